@@ -14,6 +14,9 @@ import { behavioralActionSchemas } from './behavioral/actions.ts';
 const interviewArgs = z.object({ interviewId: integerArg });
 export type InterviewIdArgs = z.output<typeof interviewArgs>;
 
+/** `stage` is the stage that the button leaves. Buttons from earlier versions have none. */
+const nextStageArgs = interviewArgs.extend({ stage: z.enum(INTERVIEW_STAGE_IDS).optional() });
+
 const meetingArgs = z.object({ meetingId: integerArg });
 export type MeetingIdArgs = z.output<typeof meetingArgs>;
 
@@ -44,7 +47,7 @@ const ownActions = defineActions('mock', {
   drawn: interviewArgs.extend({ draftHash: z.string().optional() }),
   brief: interviewArgs,
   hint: interviewArgs,
-  next: interviewArgs,
+  next: nextStageArgs,
   reveal: interviewArgs,
   pause: interviewArgs,
   resume: interviewArgs,
@@ -65,7 +68,7 @@ const ownActions = defineActions('mock', {
   /** `kit` opens the interviewer guide. `guide` and `advance` are its own buttons, and update it in place. */
   kit: interviewArgs,
   guide: interviewArgs.extend({ page: integerArg.default(0), tag: uniquenessTagArg }),
-  advance: interviewArgs,
+  advance: nextStageArgs,
   ballot: interviewArgs,
   /** `dimensions` has one digit per rubric dimension that this person scores. */
   levels: interviewArgs.extend({ dimensions: z.string().default('') }),

@@ -3,7 +3,7 @@
  * stored move never needs to be applied again.
  */
 
-import type { Problem } from '../../content/problems/index.ts';
+import type { InterviewStageId, Problem } from '../../content/problems/index.ts';
 import type { Probe } from '../../design/judge/probes.ts';
 import { InvalidInputError } from '../../lib/errors.ts';
 import { giveHint } from './conversation/hints.ts';
@@ -25,7 +25,7 @@ import {
   isNewQuestion,
 } from './interview.ts';
 import type { DesignFeature } from './lab/design-features.ts';
-import { formatStageHeading } from './stages.ts';
+import { formatStageHeading, INTERVIEW_STAGES } from './stages.ts';
 import { describeSubmissions, hasPassedDesign, recordSubmission } from './submissions.ts';
 import {
   advanceStage,
@@ -48,7 +48,9 @@ export type InterviewMove =
   /** A human interviewer's message, which is only recorded. */
   | { readonly type: 'interviewer-message'; readonly message: string }
   | ({ readonly type: 'enter-design' } & EnteredDesign)
-  | { readonly type: InterviewControlAction };
+  /** `stage` is set if the move came from a button, which leaves only that stage. */
+  | { readonly type: 'next'; readonly stage?: InterviewStageId }
+  | { readonly type: Exclude<InterviewControlAction, 'next'> };
 
 interface EnteredDesign {
   readonly design: string;
@@ -99,6 +101,9 @@ export function applyInterviewMove(
   now: number,
 ): InterviewTransition {
   assertCanMove(interview, move.type);
+  // A double click, or a press that is repeated because the platform reported a failure, must not skip a stage.
+  if (move.type === 'next' && move.stage !== undefined && move.stage !== interview.stage)
+    return { interview, replyText: formatCurrentStage(interview, problem) };
   // The first move after downtime must not hide the gap from the next tick, which offers to refund the time.
   const current = {
     ...interview,
@@ -122,6 +127,11 @@ export function assertCanMove(interview: InterviewState, type: InterviewMove['ty
   if (isInterviewOver(interview)) throw new InvalidInputError(OVER_MESSAGE);
   if (interview.clock.status === 'waiting' && type !== 'begin' && type !== 'end')
     throw new InvalidInputError(WAITING_MESSAGE);
+}
+
+function formatCurrentStage(interview: InterviewState, problem: Problem): string {
+  const notice = `That button belongs to another section. We’re now in **${INTERVIEW_STAGES[interview.stage].title}**.`;
+  return interview.format ? notice : `${notice}\n${formatOpenQuestion(interview, problem)}`;
 }
 
 /** These moves either answer the pending messages or leave them waiting for an answer. */

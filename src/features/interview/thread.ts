@@ -12,6 +12,7 @@ import {
   type ReplyThread,
   text,
 } from '../../chat/index.ts';
+import { retryOnDatabaseOutage } from '../../chat/outage.ts';
 import { isHoldingThread, parseThreadSubject } from './behavioral/round.ts';
 import { isInterviewOver } from './interview.ts';
 import type { InterviewContext } from './services.ts';
@@ -98,7 +99,7 @@ export function createInterviewThread(
       listeningLimit && !listeningLimit.receivesMentions ? listeningLimit : NO_THREAD_LIMIT,
     ),
     async onOpened(threadChannel) {
-      await saveChannel(threadChannel);
+      await retryOnDatabaseOutage(() => saveChannel(threadChannel));
       await thread.onOpened?.(threadChannel);
     },
   };

@@ -33,6 +33,7 @@ import { applyMoveJob } from './jobs.ts';
 import {
   buildDesignTaskBlocks,
   checkCandidateDesign,
+  type DesignEntry,
   type DesignTask,
   findDesignInMessage,
   findRevealedTask,
@@ -62,7 +63,7 @@ export type RequestedInterviewMove =
       readonly debounceKey?: string;
       readonly questionNumber?: number;
     }
-  | { readonly type: 'enter-design'; readonly text: string; readonly shouldSubmit: boolean }
+  | ({ readonly type: 'enter-design' } & DesignEntry)
   | Exclude<InterviewMove, { readonly type: 'answer' | 'partial-answer' | 'enter-design' }>;
 
 /** The limit for an answer or message, on platforms that allow this much. */
@@ -89,6 +90,17 @@ export async function handleInterviewMove(
   return reply(...echoBlocks, ...(await buildReplyBlocks(result, context)));
 }
 
+/**
+ * Returns the lines that an earlier attempt at this request saved, which are none on the first attempt. The request may
+ * have changed the interview since, so these lines say what it was, and the current state doesn't.
+ */
+export const listLinesOfEarlierAttempt = async (
+  id: number,
+  { store, chatEvent, eventKey }: InterviewContext,
+  event = eventKey,
+): Promise<readonly TranscriptLine[]> =>
+  chatEvent.crashedAttemptCount ? store.interviews.listLinesOfEvent(id, event) : [];
+
 /** A design counts as one even if it comes through the Answer form. */
 async function findDesignInAnswer(
   id: number,
@@ -96,8 +108,19 @@ async function findDesignInAnswer(
   context: InterviewContext,
 ): Promise<string | undefined> {
   if (move.type !== 'answer' || move.questionNumber !== undefined) return undefined;
-  const record = await loadInterview(id, context);
-  return findDesignInMessage(move.message, record.state, requireInterviewProblem(record));
+  return findPastedDesign(await loadInterview(id, context), move.message, context);
+}
+
+/** Returns the design in the candidate's message. A message that is already saved remains what it was taken for. */
+async function findPastedDesign(
+  record: InterviewRecord,
+  message: string,
+  context: InterviewContext,
+): Promise<string | undefined> {
+  const [savedLine] = await listLinesOfEarlierAttempt(record.id, context);
+  if (!savedLine) return findDesignInMessage(message, record.state, requireInterviewProblem(record));
+  // Prose goes into the transcript, whereas a design leaves only the interviewer's reply there.
+  return savedLine.speaker === 'candidate' ? undefined : record.state.design;
 }
 
 async function submitPastedDesign(
@@ -246,38 +269,72 @@ export async function applyAndSaveMove(
     // An earlier attempt may have stopped between releasing the verdict and judging the design.
     if (
       (await loadInterview(id, context)).state.isVerdictHeld ||
-      (await context.store.interviews.listLinesOfEvent(id, releaseEvent)).length > 0
+      (await listLinesOfEarlierAttempt(id, context, releaseEvent)).length > 0
     )
       await applyAndSaveMove(id, { type: 'next' }, context, releaseEvent);
   }
-  const result = await saveOneMove(id, move, context, event);
+  const result = await applyOneMove(id, move, context, event);
   const { design } = result.record.state;
   if (!result.replyText.endsWith(VERDICT_TEXT) || design === undefined) return result;
   const submission = { type: 'enter-design', text: design, shouldSubmit: true } as const;
-  const judged = await saveOneMove(id, submission, context, `${event} judged`);
+  const judged = await applyOneMove(id, submission, context, `${event} judged`);
   return { ...judged, candidateMessage: result.candidateMessage, textBeforeVerdict: result.replyText };
 }
 
-async function saveOneMove(
+interface SavedMove extends Pick<InterviewMoveResult, 'record' | 'buildDesignBlocks'> {
+  readonly lines: readonly TranscriptLine[];
+}
+
+async function applyOneMove(
   id: number,
-  requestedMove: RequestedInterviewMove,
+  move: RequestedInterviewMove,
   context: InterviewContext,
   event: string,
 ): Promise<InterviewMoveResult> {
-  const now = context.now();
   const before = await loadInterview(id, context);
+  const { record, lines, buildDesignBlocks } =
+    (await findSavedMove(before, move, context, event)) ?? (await saveNewMove(before, move, context, event));
+  if (lines.length > 0) await addDebrief(record, requireInterviewProblem(record), context);
+  const ownLineCount = move.type === 'interviewer-message' ? 1 : 0;
+  return {
+    record,
+    buildDesignBlocks,
+    replyText: lines
+      .filter(({ speaker }) => speaker === 'interviewer')
+      .slice(ownLineCount)
+      .map(({ text }) => text)
+      .join('\n\n'),
+    candidateMessage: lines.find(({ speaker }) => speaker === 'candidate')?.text,
+  };
+}
+
+/** A move that is already saved can't be prepared again, because the state that it led to may not allow it. */
+async function findSavedMove(
+  record: InterviewRecord,
+  move: RequestedInterviewMove,
+  context: InterviewContext,
+  event: string,
+): Promise<SavedMove | undefined> {
+  const lines = await listLinesOfEarlierAttempt(record.id, context, event);
+  if (lines.length === 0) return undefined;
+  if (move.type !== 'enter-design') return { record, lines };
+  const problem = requireInterviewProblem(record);
+  return {
+    record,
+    lines,
+    buildDesignBlocks: () => rebuildDesignBlocks(move, record.state, problem, context),
+  };
+}
+
+async function saveNewMove(
+  before: InterviewRecord,
+  requestedMove: RequestedInterviewMove,
+  context: InterviewContext,
+  event: string,
+): Promise<SavedMove> {
+  const { id } = before;
+  const now = context.now();
   const problem = requireInterviewProblem(before);
-  if (requestedMove.type === 'enter-design') {
-    // A design that is already saved can't be prepared again, because it may have closed the interview to designs.
-    const [savedReply] = await context.store.interviews.listLinesOfEvent(id, event);
-    if (savedReply)
-      return {
-        record: before,
-        replyText: savedReply.text,
-        candidateMessage: undefined,
-        buildDesignBlocks: () => rebuildDesignBlocks(requestedMove.text, before.state, problem, context),
-      };
-  }
   const { move, buildDesignBlocks } = await prepareMove(requestedMove, before, problem, context);
   // Skip the reply if a newer message has arrived or it was already sent.
   const isSkipped = ({ pendingMessages }: InterviewState) =>
@@ -305,19 +362,7 @@ async function saveOneMove(
   };
   const result = await save(before.state);
   if (!result) throw createInterviewNotFoundError();
-  const { record, lines } = result;
-  if (lines.length > 0) await addDebrief(record, problem, context);
-  const ownLineCount = move.type === 'interviewer-message' ? 1 : 0;
-  return {
-    record,
-    buildDesignBlocks,
-    replyText: lines
-      .filter(({ speaker }) => speaker === 'interviewer')
-      .slice(ownLineCount)
-      .map(({ text }) => text)
-      .join('\n\n'),
-    candidateMessage: lines.find(({ speaker }) => speaker === 'candidate')?.text,
-  };
+  return { ...result, buildDesignBlocks };
 }
 
 function toTranscriptLines(move: InterviewMove, { learner, now }: InterviewContext): TranscriptLine[] {
@@ -357,20 +402,9 @@ export async function handleInterviewThreadMessage(
   const before = await store.interviews.get(Number(threadSubject));
   if (!before || before.state.clock.status === 'waiting') return undefined;
   const isCandidate = before.learner === learner.id;
-  if (isInterviewOver(before.state)) {
-    // After a crash, the message that ended the interview may need its reply again. Any later message is left
-    // to other handlers.
-    const retriedReply =
-      chatEvent.crashedAttemptCount && isCandidate
-        ? await replyToPendingMessages(before.id, context)
-        : EMPTY_REPLY;
-    if (retriedReply !== EMPTY_REPLY) return retriedReply;
-    // A crashed process already saved this message, so it must not be treated as a new one.
-    if (
-      chatEvent.crashedAttemptCount &&
-      (await store.interviews.getTranscript(before.id)).some((line) => line.text === message)
-    )
-      return EMPTY_REPLY;
+  // After a crash, the message that ended the interview needs its reply again. Any later message is left to other
+  // handlers.
+  if (isInterviewOver(before.state) && (await listLinesOfEarlierAttempt(before.id, context)).length === 0) {
     await store.threads.release(chatEvent.channelRef);
     return undefined;
   }
@@ -406,9 +440,7 @@ async function handleParticipantText(
     await interviewTimerControlPolicy.check({ args: { interviewId: before.id } }, context);
     return toReply(await applyAndSaveMove(before.id, { type: controlAction }, context), context);
   }
-  const designText = isCandidate
-    ? await findDesignInMessage(message, before.state, requireInterviewProblem(before))
-    : undefined;
+  const designText = isCandidate ? await findPastedDesign(before, message, context) : undefined;
   if (designText !== undefined)
     return toReply(await submitPastedDesign(before.id, designText, context), context);
   if (isCandidate && !before.state.format) return recordAndDebounceReply(before.id, message, context);
@@ -433,11 +465,8 @@ async function recordAndDebounceReply(
   await applyAndSaveMove(id, { type: 'partial-answer', message, debounceKey: eventKey }, context);
   const delayMs = getRemainingReplyDelayMs((await loadInterview(id, context)).state, eventKey, now());
   if (delayMs !== undefined) await context.sleep(delayMs);
-  return replyToPendingMessages(id, context);
+  return toReply(await applyAndSaveMove(id, { type: 'reply' }, context, `${eventKey} answered`), context);
 }
-
-const replyToPendingMessages = async (id: number, context: InterviewContext): Promise<Reply> =>
-  toReply(await applyAndSaveMove(id, { type: 'reply' }, context, `${context.eventKey} answered`), context);
 
 const toReply = async (result: InterviewMoveResult, context: InterviewContext): Promise<Reply> =>
   result.replyText === '' ? EMPTY_REPLY : reply(...(await buildReplyBlocks(result, context)));

@@ -231,6 +231,7 @@ it('goes from a problem to a solo interview, submits a design and survives a rel
   for (const stage of ['Capacity estimation', 'API', 'Data model', 'High-level design']) {
     await getButton(page, 'Next section').click();
     await page.locator('[aria-current=step]', { hasText: stage }).waitFor();
+    await page.getByRole('log').getByText(stage, { exact: true }).first().waitFor();
   }
   await expect.poll(() => page.getByRole('button', { name: 'End interview' }).count()).toBe(1);
   await getDiagramNode(page, 'Never charge twice').waitFor();
@@ -279,6 +280,7 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   for (const stage of ['Capacity estimation', 'API', 'Data model', 'High-level design']) {
     await getButton(interviewer, 'Next section').click();
     await interviewer.locator('[aria-current=step]', { hasText: stage }).waitFor();
+    await interviewer.getByRole('log').getByText(stage, { exact: true }).first().waitFor();
   }
   await getButton(candidate, 'Add a note').click();
   await candidate.keyboard.insertText('Ask about refunds');

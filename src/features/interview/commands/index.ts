@@ -23,7 +23,6 @@ import { mockInterviewActions } from '../actions.ts';
 import {
   behavioralHandlers,
   completePrinciple,
-  endBehavioralRound,
   endBehavioralRoundsInRemovedChannels,
   isBehavioralStart,
   showBehavioralStatus,
@@ -66,7 +65,7 @@ import {
   showModelAnswerSection,
   showProblemList,
 } from './model-answer.ts';
-import { endActiveInterview, playMove } from './moves.ts';
+import { endCurrentInterview, leaveStage, playMove } from './moves.ts';
 import { runRecommendedScenario } from './next-steps.ts';
 import { handleJoinInterview, showInterviewerStageNotes, startPanelInterview } from './participants.ts';
 import { confirmPoints, showStageReview } from './review.ts';
@@ -178,7 +177,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       summary: 'End your interview and get your scorecard',
       policy: allowAll,
       input: z.object({}),
-      run: async (_input, context) => (await endBehavioralRound(context)) ?? endActiveInterview(context),
+      run: (_input, context) => endCurrentInterview(context),
     }),
     history: defineSubcommand({
       summary: 'Show your past interviews and scorecards',
@@ -257,7 +256,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     },
     brief: { policy: interviewRoomPolicy, ackMode: 'private', run: showDesignBrief },
     hint: createMoveHandler('hint'),
-    next: createMoveHandler('next'),
+    next: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: leaveStage },
     reveal: createMoveHandler('reveal'),
     pause: createMoveHandler('pause'),
     resume: createMoveHandler('resume'),
@@ -286,7 +285,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     begin: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: startPanelInterview },
     kit: { policy: interviewerKitPolicy, ackMode: 'private', run: showInterviewerStageNotes },
     guide: { policy: interviewerKitPolicy, ackMode: 'update', run: showInterviewerStageNotes },
-    advance: { ...createMoveHandler('next'), ackMode: 'update' },
+    advance: { policy: interviewTimerControlPolicy, ackMode: 'update', run: leaveStage },
     /**
      * A ballot takes three steps (introduction, levels and vote), because a form can have only five fields.
      */

@@ -37,7 +37,7 @@ import { RUBRIC_DIMENSIONS } from '../rubric.ts';
 import type { InterviewContext } from '../services.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { handleInterviewMove, requireInterviewProblem } from '../turn.ts';
+import { handleInterviewMove, listLinesOfEarlierAttempt, requireInterviewProblem } from '../turn.ts';
 import { formatInterviewTimeLeft } from '../views/interview.ts';
 
 /** Role rotation considers this many of each person's past interviews. */
@@ -102,7 +102,10 @@ export async function handleJoinInterview(
       record.id,
       assignInterviewRoles(await interviews.listParticipants(record.id), record.id),
     );
-    if (record.state.clock.status !== 'waiting')
+    const wasStartedByAnotherRequest =
+      record.state.clock.status !== 'waiting' &&
+      (await listLinesOfEarlierAttempt(record.id, context)).length === 0;
+    if (wasStartedByAnotherRequest)
       return reply(text(`**${displayName}** joined as an interviewer.`), buildKitButton(record));
     const response = await handleInterviewMove(record.id, { type: 'begin' }, context);
     return {
@@ -210,7 +213,10 @@ export function buildInterviewerGuide(
       ...(page > 0 ? [createPageButton(page - 1, 'back', '◀ Back')] : []),
       ...(page < pages.length - 1 ? [createPageButton(page + 1, 'more', 'More ▶')] : []),
       { action: mockInterviewActions.reference.id({ interviewId }), label: 'Model answer' },
-      { action: mockInterviewActions.advance.id({ interviewId }), label: 'Next section' },
+      {
+        action: mockInterviewActions.advance.id({ interviewId, stage: record.state.stage }),
+        label: 'Next section',
+      },
     ),
   ];
 }

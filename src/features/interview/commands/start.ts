@@ -29,6 +29,7 @@ import {
   findListeningLimit,
   formatHowToAnswer,
 } from '../thread.ts';
+import { requireInterviewProblem } from '../turn.ts';
 import { buildInterviewControls, formatInterviewTimeLeft } from '../views/interview.ts';
 import { buildInterviewLobbyButtons } from './participants.ts';
 
@@ -51,39 +52,22 @@ export async function startInterview(
   options: StartInterviewOptions,
   context: InterviewContext,
 ): Promise<Reply> {
-  const problem = await chooseInterviewProblem(options, context);
-  const { store, learner, channelRef, eventKey } = context;
+  const { store, learner } = context;
+  const chosenProblem = await chooseInterviewProblem(options, context);
   await assertThreadIsFree(learner.id, context);
   if (options.meetingId === undefined) await assertThreadIsNotReserved(context);
   const listeningLimit = await findListeningLimit(context);
-  const now = context.now();
-  const format = parseHumanFormat(options);
-  const opening = format ? WAITING_MESSAGE : INTERVIEW_STAGES.clarify.openingPrompts[0];
-  const earlier = format ? [] : await store.interviews.listByLearner(learner.id, MAX_REMEMBERED_INTERVIEWS);
-  const plan = format
-    ? {}
-    : await planSoloInterview(
-        problem,
-        earlier.map(({ state }) => state),
-      );
-  const state = createInterviewState({ ...chooseInterviewSetup(problem, options, context), ...plan }, now);
-  const record = await store.interviews.create(
-    {
-      learner: learner.id,
-      channelRef,
-      state: { ...state, ...chooseConductor(options, context) },
-      at: now,
-    },
-    eventKey,
-    [{ speaker: 'interviewer', text: `${problem.prompt}\n\n${opening}`, at: now }],
-  );
+  const record = await createInterview(chosenProblem, options, context);
   if (!record) return buildAlreadyRunningReply(context);
+  // A repeated request gets the interview of its first attempt, which may have drawn another problem.
+  const problem = requireInterviewProblem(record);
+  const { format } = record.state;
   // The next request in this thread can be handled before `onOpened` is called.
   await claimThread(record, context);
   await loadRubric(problem);
   warmUpMatching(problem, context);
   const buildOpening = (openingLimit: ListeningLimit | undefined) => [
-    ...buildOpeningBlocks(record, problem, opening, openingLimit, now, context),
+    ...buildOpeningBlocks(record, problem, openingLimit, context),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
   ];
   return {
@@ -101,6 +85,38 @@ export async function startInterview(
     }),
   };
 }
+
+/** Returns undefined if the learner already has an interview in progress. */
+async function createInterview(
+  problem: Problem,
+  options: StartInterviewOptions,
+  context: InterviewContext,
+): Promise<InterviewRecord | undefined> {
+  const { store, learner, channelRef, eventKey } = context;
+  const now = context.now();
+  const format = parseHumanFormat(options);
+  const earlier = format ? [] : await store.interviews.listByLearner(learner.id, MAX_REMEMBERED_INTERVIEWS);
+  const plan = format
+    ? {}
+    : await planSoloInterview(
+        problem,
+        earlier.map(({ state }) => state),
+      );
+  const state = createInterviewState({ ...chooseInterviewSetup(problem, options, context), ...plan }, now);
+  return store.interviews.create(
+    {
+      learner: learner.id,
+      channelRef,
+      state: { ...state, ...chooseConductor(options, context) },
+      at: now,
+    },
+    eventKey,
+    [{ speaker: 'interviewer', text: `${problem.prompt}\n\n${getOpeningText(state)}`, at: now }],
+  );
+}
+
+const getOpeningText = ({ format }: InterviewState): string =>
+  format ? WAITING_MESSAGE : INTERVIEW_STAGES.clarify.openingPrompts[0];
 
 /** Without a target level, the interview is held at the level at which the problem is usually asked. */
 export const chooseInterviewSetup = (
@@ -128,10 +144,8 @@ function chooseConductor(
 function buildOpeningBlocks(
   record: InterviewRecord,
   problem: Problem,
-  opening: string,
   limit: ListeningLimit | undefined,
-  now: number,
-  { interviewerModel }: InterviewContext,
+  { interviewerModel, now }: InterviewContext,
 ): MessageBlock[] {
   const privacyNote = record.channelRef.isDirect
     ? ''
@@ -139,7 +153,7 @@ function buildOpeningBlocks(
   return [
     markChatOnly(heading(problem.title)),
     text(problem.prompt),
-    text(opening),
+    text(getOpeningText(record.state)),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
     footnote(
       `This ${LEVEL_NAMES[record.state.level]} interview takes ${INTERVIEW_DURATION_MS / 60_000} minutes and has eight sections. ${record.state.format ? VOTES_ARE_PUBLIC_NOTE : describeSoloMode(record.state)}${privacyNote}`,
@@ -147,7 +161,7 @@ function buildOpeningBlocks(
     ...(interviewerModel && record.state.conductor === 'model'
       ? [text(`${interviewerModel.notice} Your scorecard shows its assessment apart from the score.`)]
       : []),
-    markChatOnly(footnote(formatInterviewTimeLeft(record.state, now))),
+    markChatOnly(footnote(formatInterviewTimeLeft(record.state, now()))),
     record.state.format ? buildInterviewLobbyButtons(record) : buildInterviewControls(record, problem),
   ];
 }

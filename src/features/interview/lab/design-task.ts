@@ -42,6 +42,12 @@ export interface DesignTask {
   readonly followUpChange?: string;
 }
 
+/** A design as the candidate sends it. Without `shouldSubmit`, its text is only checked for mistakes. */
+export interface DesignEntry {
+  readonly text: string;
+  readonly shouldSubmit: boolean;
+}
+
 const NOTATION_BUTTON: Button = { action: crossFeatureActions.judge.notation.id(), label: 'Notation help' };
 
 /** A form must open at once, with no time to load a specification. */
@@ -125,7 +131,7 @@ export async function findDesignInMessage(
  * @throws UserError if the text is empty or too long, or InvalidInputError if the worker pool turns it down.
  */
 export async function checkCandidateDesign(
-  { text: designText, shouldSubmit }: { readonly text: string; readonly shouldSubmit: boolean },
+  { text: designText, shouldSubmit }: DesignEntry,
   interview: InterviewState,
   problem: Problem,
   context: InterviewContext,
@@ -196,7 +202,7 @@ const buildJudgedDesignBlocks = async (
 
 /** Shows a design that an earlier attempt at this request entered. It submits nothing, so a held verdict stays held. */
 export async function rebuildDesignBlocks(
-  designText: string,
+  { text: designText, shouldSubmit }: DesignEntry,
   interview: InterviewState,
   problem: Problem,
   context: InterviewContext,
@@ -205,7 +211,8 @@ export async function rebuildDesignBlocks(
   if (submission) return buildJudgedDesignBlocks(submission, context);
   const { brief } = await loadDesignTask(interview, problem);
   const { mistakes } = await context.workers.run(outlineDesignJob, { brief, text: designText });
-  return mistakes.length > 0 ? buildMistakeBlocks(designText, mistakes) : [code(designText)];
+  if (mistakes.length > 0) return buildMistakeBlocks(designText, mistakes);
+  return shouldSubmit ? [code(designText)] : [];
 }
 
 /** Returns the questions about a design, unless the interview has no use for them or already has this design's. */

@@ -107,21 +107,19 @@ export function createBehavioralRoundRepository(database: Database) {
 
   return {
     /**
-     * Creates a round and ends the candidate's earlier ones. If one of those was started by the event with this key, it
-     * is returned instead.
+     * Creates a round and ends the candidate's earlier ones. If the latest was started by the event with this key, it
+     * is returned instead, even if it has ended since.
      */
     create: (round: Omit<BehavioralRound, 'id' | 'partner'>, eventKey: string): Promise<BehavioralRound> =>
       database.transaction(async (tx) => {
         await lockLearners(tx, [round.learner]);
+        const latest = await fetchFirstRow(selectRounds(tx, eq(rounds.learner, round.learner), 1));
+        if (latest?.state.handledEvents.some(({ key }) => key === eventKey)) return latest;
         const isUnfinished = and(eq(rounds.learner, round.learner), isNotNull(rounds.activeAt));
         const earlierIds = (await selectRounds(tx, isUnfinished)).map(({ id }) => id);
         // The rounds are read again under their locks, so that a message saved in the meantime is not overwritten.
         if (earlierIds.length > 0) await lockRows(tx, rounds.id, earlierIds);
         const earlier = await selectRounds(tx, isUnfinished);
-        const redelivered = earlier.find(({ state }) =>
-          state.handledEvents.some(({ key }) => key === eventKey),
-        );
-        if (redelivered) return redelivered;
         for (const { id, state } of earlier) await saveState(tx, id, endRound(state));
         const { id } = await fetchFirstRowOrThrow(
           tx

@@ -255,7 +255,7 @@ export function createInterviewRepository(database: Database) {
   return {
     /**
      * Creates an interview, or returns undefined if the learner already has an active one. A redelivered event
-     * returns the interview that it created before.
+     * returns the interview that it created before, even if that has ended since.
      */
     create: (
       interview: Omit<InterviewRecord, 'id'>,
@@ -265,10 +265,11 @@ export function createInterviewRepository(database: Database) {
       database.transaction(async (tx) => {
         await lockLearners(tx, [interview.learner]);
         const running = await fetchFirstRow(selectRunning(tx, interview));
-        if (running) {
-          const isRedelivery = await hasRows(selectLinesOfEvent(tx, { id: running.id, event }));
-          return isRedelivery ? toInterview(running) : undefined;
-        }
+        const latest =
+          running ?? (await fetchFirstRow(selectHistory(tx, { learner: interview.learner, limit: 1 })));
+        if (latest && (await hasRows(selectLinesOfEvent(tx, { id: latest.id, event }))))
+          return toInterview(latest);
+        if (running) return undefined;
         const { id } = await fetchFirstRowOrThrow(
           tx.insert(interviews).values(interview).returning({ id: interviews.id }),
         );

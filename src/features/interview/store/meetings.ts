@@ -230,6 +230,8 @@ export function createMeetingRepository(database: Database) {
   const { learners } = learnerTables(database);
   const { meeting: _meeting, ...guestColumns } = getTableColumns(guests);
   const isActive = ne(meetings.stage, 'over');
+  const hasGuest = (db: DatabaseConnection, learner: number) =>
+    inArray(meetings.id, db.select({ id: guests.meeting }).from(guests).where(eq(guests.learner, learner)));
 
   const selectById = prepareQuery((db) => db.select().from(meetings).where(equalsPlaceholder(meetings.id)));
   const selectGuests = prepareQuery((db) =>
@@ -384,12 +386,12 @@ export function createMeetingRepository(database: Database) {
         return meeting;
       }),
     get: (id: number): Promise<Meeting | undefined> => database.read((db) => getMeeting(db, id)),
+    /** Returns the learner's meetings, including those that have ended, earliest first. */
+    listByLearner: (learner: number): Promise<readonly Meeting[]> =>
+      database.read((db) => listMeetings(db, hasGuest(db, learner))),
     /** Returns the learner's unfinished meetings, soonest first. */
     listActiveByLearner: (learner: number): Promise<readonly Meeting[]> =>
-      database.read((db) => {
-        const meetingIds = db.select({ id: guests.meeting }).from(guests).where(eq(guests.learner, learner));
-        return listMeetings(db, and(inArray(meetings.id, meetingIds), isActive));
-      }),
+      database.read((db) => listMeetings(db, and(hasGuest(db, learner), isActive))),
     /** Returns all unfinished meetings. */
     listActive: (): Promise<readonly Meeting[]> => database.read((db) => listMeetings(db, isActive)),
     /**

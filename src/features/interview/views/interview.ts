@@ -128,17 +128,7 @@ export function formatInterviewTimeLeft(interview: InterviewState, now: number):
   return `${title} · ${stageMinutes > 0 ? formatCountWithNoun(stageMinutes, 'minute') : 'No time'} left in this section, ${totalMinutes} min overall`;
 }
 
-type MoveButtonName =
-  | 'hint'
-  | 'kit'
-  | 'brief'
-  | 'reveal'
-  | 'next'
-  | 'pause'
-  | 'resume'
-  | 'extend'
-  | 'forgive'
-  | 'end';
+type MoveButtonName = 'hint' | 'kit' | 'brief' | 'reveal' | 'pause' | 'resume' | 'extend' | 'forgive' | 'end';
 
 const createButtonFactory =
   (interviewId: number) =>
@@ -146,6 +136,11 @@ const createButtonFactory =
     action: mockInterviewActions[name].id({ interviewId }),
     label,
   });
+
+const createNextButton = (interviewId: number, { stage }: InterviewState): Button => ({
+  action: mockInterviewActions.next.id({ interviewId, stage }),
+  label: 'Next section',
+});
 
 /** Builds the row of buttons that ends every question and the notice of a pause. */
 export const buildInterviewControls = (record: InterviewRecord, problem: Problem): MessageBlock => ({
@@ -183,7 +178,7 @@ export function buildInterviewButtons({ id, state }: InterviewRecord, problem: P
           createButton('brief', 'Design brief'),
         ]
       : []),
-    createButton('next', 'Next section'),
+    createNextButton(id, state),
     createButton('pause', 'Pause'),
     createButton('end', 'End interview'),
   ];
@@ -198,7 +193,7 @@ export function buildTimeAlertButtons({ id, state }: InterviewRecord): MessageBl
         createButton('pause', 'Pause'),
       )
     : buttons(
-        { ...createButton('next', 'Next section'), style: 'primary' },
+        { ...createNextButton(id, state), style: 'primary' },
         createButton('extend', 'Add 5 minutes'),
         createButton('end', 'End interview'),
       );

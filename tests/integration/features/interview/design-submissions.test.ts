@@ -171,7 +171,10 @@ it('asks for the follow-up after the failure section, and makes it the design ta
   while (!ana.replyText.includes(change))
     await ana.press(findOptionLetter((await loadOwnInterview(ana)).state, true));
   expect(await handIn(ACCEPTED)).toMatch(/Rejected by.*costs nothing/s);
-  expect(await handIn(await getListedDesign(PROBLEM_ID, 'follow-up'))).toMatch(/meets the changed.*Wrap-up/s);
+  const lastVerdict = await writeInThread(ana, await getListedDesign(PROBLEM_ID, 'follow-up'));
+  expect(lastVerdict).toMatch(/meets the changed.*Wrap-up/s);
+  // The wrap-up takes no design, but the message was one when it arrived.
+  expect(await recoverLastEvent()).toBe(lastVerdict);
   const { state: first } = await loadOwnInterview(ana);
   expect(await openScorecard()).toContain('✓ Judged: changed requirement met');
 

@@ -75,6 +75,10 @@ async function isWaitingForPartner(user: TestUser): Promise<boolean> {
   return partner?.waitingSince !== undefined;
 }
 
+/** Handles the user's last event again, as if the process had died before it stored the reply. */
+const recoverLastEvent = async ({ lastEvent }: TestUser) =>
+  toPlainText((await site.bot.handle({ ...lastEvent!, crashedAttemptCount: 1 }))?.blocks ?? []);
+
 /** Matches Ana and Ben for a meeting on Friday at 19:00 Lisbon time. */
 async function matchAnaAndBen(): Promise<[TestUser, TestUser]> {
   const ana = await requestPartner('Ana', 'Europe/Lisbon', { workdays: ['19'] });
@@ -113,8 +117,14 @@ it('matches two people, reminds them, opens a thread and swaps their roles halfw
   expect(await ana.press('Swap roles')).toMatch(inOrder('Ben', 'candidate', 'Ana', 'interviewer'));
   await ben.runCommand('/mock end');
   expect(ben.replyText).toContain('Both interviews are complete');
+  expect(await recoverLastEvent(ben)).toBe(ben.replyText);
   await advanceTo(now + HOUR_MS);
   expect((await site.store.meetings.listActive()).length).toBe(0);
+});
+
+it('confirms leaving the waiting list after a crash', async () => {
+  const ana = await requestPartner('Ana', 'Europe/Lisbon', { workdays: ['19'] });
+  expect(await ana.press('Stop looking')).toBe(await recoverLastEvent(ana));
 });
 
 it('frees the partner of someone who cancels and puts them first in line', async () => {

@@ -270,12 +270,12 @@ async function matchAndNotify(workspace: WorkspaceIdentity, services: InterviewS
 }
 
 export async function handleLeavePartnerQueue(context: InterviewContext): Promise<Reply> {
-  const { store, learner, channelRef } = context;
+  const { store, learner, channelRef, chatEvent } = context;
   const partner = await store.partners.get(learner.id, channelRef);
-  if (partner?.waitingSince === undefined)
+  if (partner?.waitingSince !== undefined) await store.partners.save({ ...partner, waitingSince: undefined });
+  // After a crash, the first attempt may have taken them off the list, unless a match did.
+  else if (!chatEvent.crashedAttemptCount || (await findUpcomingPairMeeting(context)))
     throw new UserError('You’re not on the waiting list. Use `/mock pair` to find a partner.');
-  const { waitingSince: _, ...rest } = partner;
-  await store.partners.save(rest);
   return privateReply(
     text('You’ve left the waiting list. Your availability is saved, so you can rejoin with `/mock pair`.'),
   );

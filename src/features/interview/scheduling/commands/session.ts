@@ -133,10 +133,11 @@ export async function advanceMeetingAfterInterview(
 ): Promise<MessageBlock[]> {
   const record = await store.interviews.get(interviewId);
   if (!record?.state.format || !isInterviewOver(record.state)) return [];
-  const meeting = (await store.meetings.listActiveByLearner(record.learner)).find(({ interviewIds }) =>
+  const meeting = (await store.meetings.listByLearner(record.learner)).find(({ interviewIds }) =>
     interviewIds.includes(interviewId),
   );
-  if (meeting?.kind !== 'pair') return [];
+  // An earlier attempt at this request may have marked the meeting as done, and then the reply must still say so.
+  if (meeting?.kind !== 'pair' || (meeting.stage === 'over' && meeting.endReason !== 'done')) return [];
   if (meeting.interviewIds.length === 1) {
     await store.meetings.update(meeting.id, now(), ({ stage }) =>
       stage === 'open' ? { stage: 'halftime' } : undefined,

@@ -1,0 +1,167 @@
+/** Plays each script twice, with and without crashes, and expects the same replies and the same stored data. */
+import { memoize } from 'es-toolkit';
+import { afterEach, expect, it, vi } from 'vitest';
+import { createBot } from '../../../../src/bot/index.ts';
+import { type ChatEvent, type Reply, toPlainText } from '../../../../src/chat/index.ts';
+import mock from '../../../../src/features/interview/commands/index.ts';
+import { POSTGRES_UNREACHABLE_CODE } from '../../../../src/infra/db/postgres/errors.ts';
+import type { WorkerPool } from '../../../../src/infra/workers/pool.ts';
+import { createCrashInjector } from '../../../support/crash-injector.ts';
+import {
+  getListedDesign,
+  getRequirement,
+  loadOwnInterview,
+  skipToStage,
+  startMockInterview,
+  writeInThread,
+} from '../../../support/interviews.ts';
+import { createErrorCollectingLog } from '../../../support/log.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+
+const REPOSITORIES = ['interviews', 'behavioralRounds', 'threads', 'designSubmissions', 'drafts'] as const;
+const REJECTED_DESIGN = await getListedDesign('payments', 'rejected');
+const TABLE = 'table payments in dynamodb, key (purchase_id)';
+
+const sites: TestApp[] = [];
+afterEach(async () => {
+  for (const site of sites.splice(0)) {
+    await site.store.close();
+    expect(site.errors).toEqual([]);
+  }
+});
+
+const jobResults = new Map<string, Promise<unknown>>();
+
+/** Opens an app that runs each job once, because every attempt would otherwise judge the same design again. */
+async function openSite(): Promise<TestApp> {
+  const site = await createTestApp('file::memory:', [mock], () => 1_800_000_000_000);
+  const run: WorkerPool['run'] = site.workers.run.bind(site.workers);
+  const runOnce = memoize((call: Parameters<typeof run>) => run(...call), {
+    getCacheKey: (call) => JSON.stringify(call),
+    cache: jobResults,
+  });
+  Object.assign(site.workers, { run: (...call: Parameters<typeof run>) => runOnce(call) });
+  sites.push(site);
+  return site;
+}
+
+const formatReply = (reply: Reply | undefined) =>
+  toPlainText([...(reply?.blocks ?? []), ...(reply?.thread?.firstMessage ?? [])]);
+
+const recover = ({ bot }: TestApp, event: ChatEvent) => bot.handle({ ...event, crashedAttemptCount: 1 });
+
+/** Crashes after the first call to the store, then after the second and so on, and finally before the reply is stored. */
+async function handleWithCrashes(site: TestApp, event: ChatEvent) {
+  for (let at = 0; ; at++) {
+    const injector = createCrashInjector({ at, after: true });
+    const services = { ...site.services, store: injector.store(site.store, REPOSITORIES) };
+    const bot = createBot([mock], services, createErrorCollectingLog([]), async () => {});
+    const reply = await (at === 0 ? bot.handle(event) : recover({ ...site, bot }, event));
+    if (injector.dead) continue;
+    const recovered = await recover(site, event);
+    expect(formatReply(recovered)).toBe(formatReply(reply));
+    return recovered;
+  }
+}
+
+type Script = (ana: TestUser, ben: TestUser) => Promise<unknown>;
+
+async function play(script: Script, hasCrashes: boolean) {
+  const site = await openSite();
+  const replies: string[] = [];
+  async function handle(event: ChatEvent) {
+    const reply = await (hasCrashes ? handleWithCrashes(site, event) : site.bot.handle(event));
+    replies.push(formatReply(reply));
+    return reply;
+  }
+  const getSite = () => ({ ...site, bot: { ...site.bot, handle } });
+  const ana = new TestUser(getSite, 'Ana');
+  await script(ana, new TestUser(getSite, 'Ben'));
+
+  const { id: learner } = await ana.learner();
+  const { interviews, behavioralRounds } = site.store;
+  const records = await interviews.listByLearner(learner, 10);
+  return {
+    replies,
+    records,
+    transcripts: await Promise.all(records.map(({ id }) => interviews.getTranscript(id))),
+    rounds: (await behavioralRounds.listByLearner(learner, 10)).map(({ state }) => ({
+      ...state,
+      handledEvents: state.handledEvents.length,
+    })),
+  };
+}
+
+const SCRIPTS: Readonly<Record<string, Script>> = {
+  async 'a random problem, a question and a typed end'(ana) {
+    await startMockInterview(ana, 'solo');
+    await writeInThread(ana, getRequirement((await loadOwnInterview(ana)).state.problem).question);
+    await writeInThread(ana, 'end');
+  },
+  async 'a table that is prose in one section and a design in the next'(ana) {
+    await startMockInterview(ana, 'payments');
+    await skipToStage(ana, 'api');
+    while ((await loadOwnInterview(ana)).state.stage === 'api') await writeInThread(ana, `${TABLE}\nskip`);
+    await ana.fill('Enter design', { text: TABLE, next: ['check'] });
+    await ana.fill('Answer', { words: TABLE });
+  },
+  async 'a typed design whose verdict is held until the end'(ana) {
+    await startMockInterview(ana, 'payments');
+    await skipToStage(ana, 'design');
+    await writeInThread(ana, REJECTED_DESIGN);
+    await ana.press('Not sure');
+    await ana.runCommand('/mock end');
+  },
+  async 'a pair that the interviewer starts and ends'(ana, ben) {
+    await startMockInterview(ana, 'pair payments');
+    Object.assign(ben, { thread: ana.thread, reply: ana.reply });
+    await ben.press('Join as interviewer');
+    await writeInThread(ben, 'What would you like to know?');
+    await writeInThread(ben, 'end');
+  },
+  async 'ending an interview while a behavioral round is open'(ana) {
+    await startMockInterview(ana, 'behavioral');
+    await writeInThread(ana, 'I once moved our billing to a new database.');
+    await writeInThread(ana, 'done');
+    Object.assign(ana, { channel: 'other', thread: undefined });
+    await startMockInterview(ana, 'payments');
+    await ana.runCommand('/mock end');
+  },
+};
+
+it.each(Object.entries(SCRIPTS))('recovers from a crash at any step of %s', async (_name, script) => {
+  expect(await play(script, true)).toEqual(await play(script, false));
+});
+
+it.each(['payments', 'behavioral'])(
+  'does not start %s again if it has ended by the recovery',
+  async (args) => {
+    const site = await openSite();
+    const ana = new TestUser(() => site, 'Ana');
+    await startMockInterview(ana, args);
+    const start = ana.lastEvent!;
+    await ana.runCommand('/mock end');
+    await recover(site, start);
+    expect(await ana.runCommand('/mock status')).toContain('You don’t have an interview in progress');
+  },
+);
+
+it('waits for the database when it restarts while the thread is being opened', async () => {
+  const site = await openSite();
+  const ana = new TestUser(() => site, 'Ana');
+  const outage = Object.assign(new Error('The database is restarting.'), { code: POSTGRES_UNREACHABLE_CODE });
+  vi.spyOn(site.store.interviews, 'setChannel').mockRejectedValueOnce(outage);
+  await startMockInterview(ana, 'payments');
+  expect((await loadOwnInterview(ana)).channelRef.thread).toBe(ana.thread);
+});
+
+it('moves on by one section if the same Next section button is pressed twice', async () => {
+  const site = await openSite();
+  const ana = new TestUser(() => site, 'Ana');
+  await startMockInterview(ana, 'payments');
+  const press = { kind: 'press', action: ana.button('Next section').action };
+  await ana.sendEvent(press);
+  expect(await ana.sendEvent(press)).toMatch(/another section.*Capacity estimation.*left in this section/s);
+  expect((await loadOwnInterview(ana)).state.stage).toBe('estimate');
+  expect(await ana.press('Next section')).toContain('**API**');
+});
