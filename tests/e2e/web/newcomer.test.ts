@@ -51,6 +51,11 @@ describe.runIf(IS_FULL_SWEEP)('a newcomer', () => {
       await page.waitForTimeout(EXAM_RULES.doubleTapWindowMs);
       await page.locator('.loading').waitFor({ state: 'detached' });
       hasSeenDiagram = await page.locator('.run-diagram img').isVisible();
+      if (hasSeenDiagram) {
+        const frame = await page.locator('.run-diagram').boundingBox();
+        const image = await page.locator('.run-diagram img').boundingBox();
+        expect(image!.width, 'the whole diagram is in view').toBeLessThanOrEqual(frame!.width);
+      }
       if (number === 1 || hasSeenDiagram) await audit(hasSeenDiagram ? 'exam-diagram' : 'exam-question');
       // This chooses an option or types a number, and Enter submits whatever needs submitting.
       const needsSubmit = await getButton('Submit answer').isVisible();

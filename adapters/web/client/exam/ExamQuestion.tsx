@@ -2,6 +2,7 @@ import '../quiz/quiz.css';
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { ExamQuestionRef, RunningExam } from '../../../../src/features/exam/api.ts';
 import type { QuizResponse } from '../../../../src/features/practice/api.ts';
+import { DiagramImage } from '../components/DiagramImage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
@@ -65,9 +66,8 @@ function Diagram(question: ExamQuestionRef) {
   );
   if (data?.image)
     return (
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: A region that scrolls must be reachable by keyboard.
-      <figure className="run-diagram" tabIndex={0}>
-        <img src={`data:image/png;base64,${data.image.png}`} alt={data.image.alt} />
+      <figure className="run-diagram">
+        <DiagramImage src={`data:image/png;base64,${data.image.png}`} alt={data.image.alt} />
       </figure>
     );
   if (isValidating) return <Loading />;
