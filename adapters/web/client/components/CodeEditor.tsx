@@ -42,7 +42,7 @@ const createTheme = (dark: boolean) =>
       '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '1.55' },
       '.cm-gutters': { backgroundColor: 'var(--surface)', color: 'var(--text-muted)', border: 'none' },
       '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'rgb(128 150 175 / 10%)' },
-      // The default marks for diagnostics are data URLs, which the content security policy blocks.
+      // The default marks for diagnostics are images, whose colors don't follow the theme.
       '.cm-lintRange, .cm-lint-marker': { '--mark': 'var(--warning)' },
       '.cm-lintRange-error, .cm-lint-marker-error': { '--mark': 'var(--danger)' },
       '.cm-content .cm-lintRange': {
@@ -53,10 +53,12 @@ const createTheme = (dark: boolean) =>
       '.cm-gutter .cm-lint-marker': {
         content: 'normal',
         margin: '2px 0',
-        borderRadius: '50%',
         backgroundColor: 'var(--mark)',
         scale: '0.75',
       },
+      '.cm-lint-marker-error': { borderRadius: '50%' },
+      '.cm-lint-marker-warning': { clipPath: 'polygon(50% 0, 100% 100%, 0 100%)' },
+      '.cm-tooltip-lint': { maxWidth: 'min(480px, 90vw)' },
       '.cm-tooltip': { backgroundColor: 'var(--surface-raised)', border: '1px solid var(--border)' },
     },
     { dark },

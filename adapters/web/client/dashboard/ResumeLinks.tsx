@@ -1,7 +1,8 @@
 import { GraduationCap, type LucideIcon, Mic } from 'lucide-react';
 import { Link } from 'wouter';
 import { formatMinutesAndSeconds } from '../../../../src/lib/format.ts';
-import { interviewApi, pollEvery } from '../interviews/api.ts';
+import { interviewApi } from '../interviews/api.ts';
+import { pollEvery } from '../lib/api.ts';
 import { useCountdownMs } from '../lib/countdown.ts';
 import { dashboardApi } from './api.ts';
 import { Panel } from './Panel.tsx';

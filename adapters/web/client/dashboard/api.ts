@@ -5,6 +5,3 @@ import type { ProgressApi } from '../../../../src/features/practice/api.ts';
 import { createApiClient } from '../lib/api.ts';
 
 export const dashboardApi = createApiClient<PlanApi & ProgressApi & CourseApi & ExamApi>();
-
-/** The `useQuery` options for data that the user may have changed on the page that they have just left. */
-export const ALWAYS_RELOAD = { dedupingInterval: 0 };

@@ -12,6 +12,4 @@ export type WorkerRequest = {
   [Job in keyof WorkerJobs]: { job: Job; input: WorkerJobs[Job]['input'] };
 }[keyof WorkerJobs];
 
-export type WorkerResponse<Job extends keyof WorkerJobs = keyof WorkerJobs> =
-  | { output: WorkerJobs[Job]['output'] }
-  | { error: string };
+export type WorkerResponse = { output: WorkerJobs[keyof WorkerJobs]['output'] } | { error: string };

@@ -7,6 +7,7 @@ import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading, PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { LocalTime } from '../components/RichText.tsx';
+import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { designApi } from './api.ts';
 import { DesignWorkspace } from './DesignWorkspace.tsx';
@@ -90,7 +91,7 @@ function DesignEditor({
 }
 
 function DesignListDialog({ onClose }: { onClose(): void }) {
-  const { data, error, mutate } = designApi.useQuery('design/list', {}, { dedupingInterval: 0 });
+  const { data, error, mutate } = designApi.useQuery('design/list', {}, ALWAYS_RELOAD);
   return (
     <Dialog title="Open a design" className="design-list" onClose={onClose}>
       {error && <ErrorMessage error={error} onRetry={mutate} />}

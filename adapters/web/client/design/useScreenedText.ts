@@ -4,33 +4,17 @@
  */
 import workerFileName from 'virtual:design-worker';
 import { useEffect, useState } from 'react';
-import { createWorkerStarter } from '../lib/workers.ts';
+import { createWorkerClient } from '../lib/workers.ts';
 
 /** The worker judges a text by its own clock. This stops one that is stuck, and allows for downloading it. */
 const WORKER_TIMEOUT_MS = 15_000;
 
-const startWorker = createWorkerStarter(workerFileName);
-let worker: Worker | undefined;
-let queue: Promise<unknown> = Promise.resolve();
+const worker = createWorkerClient<string, boolean>(workerFileName, WORKER_TIMEOUT_MS);
 
-function tryOutText(text: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    worker ??= startWorker();
-    const giveUp = () => {
-      clearTimeout(timeout);
-      worker?.terminate();
-      worker = undefined;
-      resolve(false);
-    };
-    const timeout = setTimeout(giveUp, WORKER_TIMEOUT_MS);
-    worker.onerror = giveUp;
-    worker.onmessage = ({ data }: MessageEvent<boolean>) => {
-      if (!data) return giveUp();
-      clearTimeout(timeout);
-      resolve(true);
-    };
-    worker.postMessage(text);
-  });
+async function tryOutText(text: string): Promise<boolean> {
+  const isAffordable = (await worker.send(text)) === true;
+  if (!isAffordable) worker.stop();
+  return isAffordable;
 }
 
 /** A busy machine can make any text look slow once. The second try is in a new worker, which has cached nothing. */
@@ -54,7 +38,7 @@ export function useScreenedText(text: string): ScreenedText {
   useEffect(() => {
     if (isSafe) return setIsHeldBack(false);
     let isLatest = true;
-    queue = queue.then(async () => {
+    void worker.enqueue(async () => {
       const isAffordable = isLatest && (await isTextAffordable(text).catch(() => false));
       if (!isLatest) return;
       setIsHeldBack(!isAffordable);

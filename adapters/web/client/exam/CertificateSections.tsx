@@ -5,12 +5,13 @@ import { sendChatMessage } from '../chat/outbox.ts';
 import { getConversationPath } from '../chat/store.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
+import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSession } from '../lib/session.ts';
 import { examApi } from './api.ts';
 
 /** Shows what the certificate still needs, and the learner's skills by topic. */
 export function CertificateSections() {
-  const { data, error, mutate } = examApi.useQuery('assess/progress', {}, { dedupingInterval: 0 });
+  const { data, error, mutate } = examApi.useQuery('assess/progress', {}, ALWAYS_RELOAD);
   if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
   const { requirements, isEarned, skills } = data;
   return (

@@ -9,7 +9,7 @@ import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { showToast } from '../components/Toasts.tsx';
-import { pollEvery } from '../interviews/api.ts';
+import { pollEvery } from '../lib/api.ts';
 import { useCountdownMs } from '../lib/countdown.ts';
 import { examApi } from './api.ts';
 import { CertificateSections } from './CertificateSections.tsx';

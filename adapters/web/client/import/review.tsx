@@ -22,7 +22,7 @@ interface ReviewActionsProps {
 
 export function ReviewActions({ confirmLabel, onConfirm, onBack, children }: ReviewActionsProps) {
   return (
-    <div className="toolbar review-actions">
+    <div className="toolbar">
       <button type="button" className="primary" disabled={!onConfirm} onClick={onConfirm}>
         {confirmLabel}
       </button>

@@ -5,7 +5,8 @@ import { Link } from 'wouter';
 import type { InterviewSummary } from '../../../../src/features/interview/api.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { LocalTime } from '../components/RichText.tsx';
-import { FORMAT_NAMES, interviewApi, pollEvery } from './api.ts';
+import { pollEvery } from '../lib/api.ts';
+import { FORMAT_NAMES, interviewApi } from './api.ts';
 import { StartForm } from './StartForm.tsx';
 
 const POLL_INTERVAL_MS = 4000;

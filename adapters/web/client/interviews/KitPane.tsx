@@ -2,7 +2,8 @@ import { Circle, CircleCheck, Lock } from 'lucide-react';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
-import { interviewApi, pollEvery } from './api.ts';
+import { pollEvery } from '../lib/api.ts';
+import { interviewApi } from './api.ts';
 
 const KIT_POLL_INTERVAL_MS = 3000;
 

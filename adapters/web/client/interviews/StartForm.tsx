@@ -7,9 +7,10 @@ import { useChatStore } from '../chat/store.ts';
 import { useMessages } from '../chat/useMessages.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { RichText } from '../components/RichText.tsx';
+import { pollEvery } from '../lib/api.ts';
 import { createRequestId } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
-import { FORMAT_NAMES, type InterviewFormat, interviewApi, pollEvery } from './api.ts';
+import { FORMAT_NAMES, type InterviewFormat, interviewApi } from './api.ts';
 
 const FORMATS = [
   {

@@ -128,7 +128,7 @@ export function LineFormView({
 
   const mistakes = typing?.isValid === false ? [describeInput(typing.slot).rule] : listMistakes(line);
   return (
-    <form ref={element} className="line-form stack" onSubmit={save}>
+    <form ref={element} className="stack" onSubmit={save}>
       <fieldset className="slots" aria-label="Slots">
         {fields.map(renderField)}
       </fieldset>

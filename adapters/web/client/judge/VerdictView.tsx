@@ -9,8 +9,9 @@ import {
   type TestName,
   type Verdict,
 } from '../../../../src/design/browser.ts';
+import { formatDollars } from '../../../../src/design/model/format.ts';
 import type { SubmissionDetails } from '../../../../src/features/design/api.ts';
-import { formatPercent, formatThousands, joinWithAnd } from '../../../../src/lib/format.ts';
+import { formatPercent, joinWithAnd } from '../../../../src/lib/format.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 
@@ -40,7 +41,7 @@ export interface VerdictViewProps {
   /** Called with the line that the chosen step concerns, or with undefined once no step is chosen. */
   onHighlightLine(line: number | undefined): void;
   /** Called to play the counterexample on the design's diagram. */
-  onPlay?(): void;
+  onPlay(): void;
 }
 
 export function VerdictView({
@@ -55,7 +56,7 @@ export function VerdictView({
   const { headline, requirement, counterexample, errors, headroom, notJudged, judgeVersion } = verdict;
   const { tone, Icon } = VERDICT_STYLES[verdict.verdict];
   const steps = [...errors.map(({ line, message }) => ({ line, text: message })), ...counterexample];
-  const canPlay = onPlay && counterexample.some(({ event, line }) => event ?? line);
+  const canPlay = counterexample.some(({ event, line }) => event ?? line);
   const showsLimits = verdict.verdict !== 'rejected' && errors.length === 0;
   return (
     <div className="verdict stack">
@@ -221,7 +222,7 @@ function Cost({ verdict: { monthlyCost, components } }: { readonly verdict: Verd
   return (
     <table className="cost">
       <caption>
-        <strong>Cost:</strong> ${formatThousands(monthlyCost)} per month, without traffic to users.
+        <strong>Cost:</strong> {formatDollars(monthlyCost)} per month, without traffic to users.
       </caption>
       <thead>
         <tr>
@@ -237,7 +238,7 @@ function Cost({ verdict: { monthlyCost, components } }: { readonly verdict: Verd
               <code>{name}</code> {description !== name && <span className="hint">{description}</span>}
             </th>
             <td>{utilization === null ? 'Autoscaled' : formatPercent(utilization)}</td>
-            <td>${formatThousands(cost)}</td>
+            <td>{formatDollars(cost)}</td>
           </tr>
         ))}
       </tbody>

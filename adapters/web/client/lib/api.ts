@@ -26,6 +26,21 @@ interface SlowEndpointCallOptions<Progress> extends EndpointCallOptions {
 /** The `useQuery` options for content, such as a lesson, that changes only when the server is upgraded. */
 export const LOAD_ONCE = { revalidateIfStale: false, revalidateOnFocus: false, revalidateOnReconnect: false };
 
+/** The `useQuery` options for data that the user may have changed on the page that they have just left. */
+export const ALWAYS_RELOAD = { dedupingInterval: 0 };
+
+const POLL_RETRY_DELAY_MS = 2000;
+
+/** Returns the `useQuery` options that reload every `intervalMs` while the tab is visible, even after a lost connection. */
+export const pollEvery = (
+  intervalMs: number,
+): Pick<SWRConfiguration, 'refreshInterval' | 'dedupingInterval' | 'onErrorRetry'> => ({
+  refreshInterval: intervalMs,
+  // By default, SWR skips any poll within two seconds of the last one, and backs off for minutes after errors.
+  dedupingInterval: 0,
+  onErrorRetry: (_error, _key, _config, revalidate) => void setTimeout(revalidate, POLL_RETRY_DELAY_MS),
+});
+
 /** Functions that stand in for a server's endpoints. */
 export type LocalEndpoints<Api extends ApiContract> = {
   readonly [Name in keyof Api]: (input: Api[Name]['input']) => Promise<Api[Name]['output']>;

@@ -8,17 +8,55 @@ declare const trustedTypes:
     }
   | undefined;
 
+/** Why a worker gave no response: it took too long, or it couldn't be downloaded or crashed. */
+type WorkerFailure = 'timeout' | 'error';
+
 /**
- * Returns a function that starts a Web Worker in a way that the content security policy allows.
+ * Creates the page's side of a Web Worker that answers each message with one of its own. The worker starts on first use,
+ * in a way that the content security policy allows.
  *
  * @param fileName The default export of the worker's `virtual:` module.
  */
-export function createWorkerStarter(fileName: string): () => Worker {
+export function createWorkerClient<Input, Output>(fileName: string, timeoutMs: number) {
   const url = new URL(fileName, import.meta.url).href;
   // The policy ignores its input, so it cannot be used to load any other script.
   const policy =
     typeof trustedTypes === 'undefined'
       ? undefined
       : trustedTypes.createPolicy('worker', { createScriptURL: () => url });
-  return () => new Worker(policy?.createScriptURL('') ?? url, { type: 'module' });
+  let worker: Worker | undefined;
+  let queue: Promise<unknown> = Promise.resolve();
+
+  /** The next message starts a new worker. */
+  function stop(): void {
+    worker?.terminate();
+    worker = undefined;
+  }
+
+  /** A failure stops the worker. Call this only in a task of `enqueue`, because a response doesn't name its message. */
+  const send = (input: Input) =>
+    new Promise<Output | WorkerFailure>((resolve) => {
+      worker ??= new Worker(policy?.createScriptURL('') ?? url, { type: 'module' });
+      const giveUp = (failure: WorkerFailure) => {
+        clearTimeout(timeout);
+        stop();
+        resolve(failure);
+      };
+      const timeout = setTimeout(() => giveUp('timeout'), timeoutMs);
+      worker.onerror = () => giveUp('error');
+      worker.onmessage = ({ data }: MessageEvent<Output>) => {
+        clearTimeout(timeout);
+        resolve(data);
+      };
+      worker.postMessage(input);
+    });
+
+  /** Runs a task once the earlier ones have settled. */
+  function enqueue<Result>(task: () => Promise<Result>): Promise<Result> {
+    const result = queue.then(task);
+    queue = result.catch(() => {});
+    return result;
+  }
+
+  return { enqueue, send, stop };
 }

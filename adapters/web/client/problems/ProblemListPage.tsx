@@ -10,6 +10,7 @@ import { FullAppLink } from '../components/FullAppLink.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
 import { interviewApi } from '../interviews/api.ts';
+import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useHasServer } from '../lib/session.ts';
 import { getDifficulty, ProblemDifficulty, StatusBadge } from './Badges.tsx';
 
@@ -19,7 +20,7 @@ export default function ProblemListPage() {
   const hasServer = useHasServer();
   const catalog = interviewApi.useQuery('mock/problems', {});
   // A problem may have been solved a moment ago.
-  const progress = designApi.useQuery('design/problems', {}, { dedupingInterval: 0 });
+  const progress = designApi.useQuery('design/problems', {}, ALWAYS_RELOAD);
   if (!catalog.data) return <PendingPage query={catalog} />;
   if (!progress.data) return <PendingPage query={progress} />;
 

@@ -1,6 +1,6 @@
 import { formatVerdictTitle } from '../../../../src/design/browser.ts';
+import { formatDollars } from '../../../../src/design/model/format.ts';
 import type { DesignSubmission } from '../../../../src/features/design/api.ts';
-import { formatThousands } from '../../../../src/lib/format.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { VERDICT_STYLES } from '../judge/VerdictView.tsx';
@@ -34,7 +34,7 @@ export function SubmissionList({ submissions, openedId, onOpen }: SubmissionList
                 <LocalTime epochMs={at} />
                 {isAccepted &&
                   verdict.monthlyCost !== null &&
-                  ` · $${formatThousands(verdict.monthlyCost)} per month`}
+                  ` · ${formatDollars(verdict.monthlyCost)} per month`}
                 {isAccepted && isAssisted && ' · With help'}
                 {isDisputed && ' · Disputed'}
               </span>

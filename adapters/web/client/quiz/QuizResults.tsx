@@ -3,6 +3,7 @@ import { Link } from 'wouter';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
+import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { quizApi } from './api.ts';
 import { OUTCOME_STYLES } from './Solution.tsx';
 
@@ -15,11 +16,7 @@ interface QuizResultsProps {
 }
 
 export function QuizResults({ sessionId, onOpen, children }: QuizResultsProps) {
-  const { data, error, mutate } = quizApi.useQuery(
-    'quiz/summary',
-    { sessionId, position: 0 },
-    { dedupingInterval: 0 },
-  );
+  const { data, error, mutate } = quizApi.useQuery('quiz/summary', { sessionId, position: 0 }, ALWAYS_RELOAD);
   if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
   return (
     <section className="quiz-results card" aria-label="Results">
