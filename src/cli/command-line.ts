@@ -165,6 +165,14 @@ export function writeOutput(content: string | Uint8Array, file?: string): void {
   }
 }
 
+/** Replaces the last line on stderr, if that is a terminal. An empty text clears the line. */
+export function showProgressLine(text: string): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
+}
+
+/** Makes untrusted text safe to print as one line. A terminal would interpret its control characters. */
+export const sanitizeForTerminal = (text: string): string => text.replace(/[\p{Cc}\p{Cf}]/gu, ' ').trimEnd();
+
 const READ_ERROR_DESCRIPTIONS: Readonly<Record<string, string>> = {
   ENOENT: 'no such file',
   EISDIR: 'it is a folder',

@@ -1,7 +1,7 @@
 import type { Command } from '@commander-js/extra-typings';
 import { formatUtcDateTime } from '../chat/index.ts';
 import { formatVerdict } from '../design/judge/report.ts';
-import { createChoiceOption, writeOutput } from './command-line.ts';
+import { createChoiceOption, sanitizeForTerminal, writeOutput } from './command-line.ts';
 import { withConfiguredStore } from './configured-store.ts';
 
 export function configureCliCommand(command: Command): void {
@@ -26,9 +26,8 @@ export function configureCliCommand(command: Command): void {
     });
 }
 
-/** A terminal would interpret the control characters in what a learner wrote. */
 const indentUntrustedText = (text: string): string =>
   text
     .split(/\r?\n/)
-    .map((line) => `  ${line.replace(/[\p{Cc}\p{Cf}]/gu, ' ')}`.trimEnd())
+    .map((line) => sanitizeForTerminal(`  ${line}`))
     .join('\n');

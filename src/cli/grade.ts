@@ -24,6 +24,7 @@ import {
   enterCallerDirectory,
   exitOnSignals,
   forceExitIfStuck,
+  showProgressLine,
   UsageError,
   writeOutput,
 } from './command-line.ts';
@@ -48,8 +49,6 @@ Exit status: 0 all checks passed, 1 a check failed or the file doesn't run, 2 ba
 
 /** Each thread has to warm up on its own, so more than this gains little. */
 const MAX_THREADS = 4;
-
-const CLEAR_LINE = '\r\x1b[K';
 
 function defineOptions(command: Command) {
   return command
@@ -128,9 +127,9 @@ async function testGraders(ids: readonly string[], { seeds, format, out }: Optio
   for (const results of ids.flatMap((id) => [testIncorrectSolutions(id), testCorrectSolutions(id, seeds)]))
     for await (const row of results) {
       rows.push(row);
-      if (process.stderr.isTTY) process.stderr.write(`${CLEAR_LINE}${row.exercise} ${row.solution}`);
+      showProgressLine(`${row.exercise} ${row.solution}`);
     }
-  if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE);
+  showProgressLine('');
   writeOutput(format === 'json' ? JSON.stringify(rows) : formatSelfTestTable(rows), out);
   if (!rows.every((row) => row.isAsExpected)) process.exitCode = EXIT_FAILURE;
 }
@@ -219,7 +218,7 @@ function createProgressReporter(): (progress: GradingProgress) => void {
     // Stages run interleaved, so the failure may be in a later stage, and an earlier one may still replace it.
     const failureNote = failure ? `; so far, "${failure.property}" has failed in ${gradeSoFar.stage}` : '';
     const line = `${stage}: ${passed} of ${judged} runs passed, ${seeds - judged} to go${failureNote}`;
-    if (process.stderr.isTTY) process.stderr.write(`${CLEAR_LINE}${judged === seeds ? '' : line}`);
+    if (process.stderr.isTTY) showProgressLine(judged === seeds ? '' : line);
     else if (failure && lastViolatedProperty !== failure.property) process.stderr.write(`${line}\n`);
     lastViolatedProperty = failure?.property ?? '';
   };

@@ -13,7 +13,7 @@ import {
 } from '../infra/local-models/installation.ts';
 import { SPEECH_MODEL_NAME, SPEECH_SOURCE } from '../infra/speech/files.ts';
 import { checkSpeechModel } from '../infra/speech/index.ts';
-import { EXIT_FAILURE, exitOnSignals, writeOutput } from './command-line.ts';
+import { EXIT_FAILURE, exitOnSignals, showProgressLine, writeOutput } from './command-line.ts';
 import { readModelSettings } from './configured-model.ts';
 import { runNpm } from './npm.ts';
 
@@ -94,7 +94,7 @@ async function installModel(model: InstallableModel, folder: string, hubUrl: str
       onProgress: drawProgressBar,
     });
   } finally {
-    if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');
+    showProgressLine('');
   }
   if (await model.check(folder).catch(() => false)) return;
   await installRuntime(folder);
@@ -102,10 +102,9 @@ async function installModel(model: InstallableModel, folder: string, hubUrl: str
 }
 
 function drawProgressBar(receivedBytes: number, totalBytes: number): void {
-  if (!process.stderr.isTTY) return;
   const bar = '#'.repeat((PROGRESS_BAR_WIDTH * receivedBytes) / totalBytes).padEnd(PROGRESS_BAR_WIDTH);
   const [received, total] = [receivedBytes, totalBytes].map((bytes) => (bytes / 2 ** 20).toFixed(1));
-  process.stderr.write(`\rDownloading the model [${bar}] ${received} of ${total} MB`);
+  showProgressLine(`Downloading the model [${bar}] ${received} of ${total} MB`);
 }
 
 /** Installs into a temporary folder and then renames it, so that a failure leaves the previous runtime in place. */

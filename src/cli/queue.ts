@@ -6,7 +6,7 @@ import { type DeadLetterJob, openPostgresQueue } from '../infra/cluster/postgres
 import { isPostgresUrl } from '../infra/db/index.ts';
 import { UNCLAIMED_DELIVERY_OWNER } from '../infra/db/repositories/deliveries.ts';
 import { formatCountWithNoun } from '../lib/format.ts';
-import { UsageError, writeOutput } from './command-line.ts';
+import { sanitizeForTerminal, UsageError, writeOutput } from './command-line.ts';
 import { readDatabaseUrl, withConfiguredStore } from './configured-store.ts';
 import { formatQuorumCommand } from './shell-commands.ts';
 
@@ -90,8 +90,7 @@ function getDeliveryKey(failed: DeadLetterJob): string {
 }
 
 function formatFailedJob(job: DeadLetterJob): string {
-  return `${job.id}  ${formatUtcDateTime(job.failedAt.getTime())}  ${getDeliveryKey(job)}  ${job.failureReason}`.replace(
-    /\p{Cc}+/gu,
-    ' ',
+  return sanitizeForTerminal(
+    `${job.id}  ${formatUtcDateTime(job.failedAt.getTime())}  ${getDeliveryKey(job)}  ${job.failureReason}`,
   );
 }

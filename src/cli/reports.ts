@@ -1,7 +1,7 @@
 import type { Command } from '@commander-js/extra-typings';
 import { formatUtcDateTime } from '../chat/index.ts';
 import type { QuestionReport } from '../features/practice/index.ts';
-import { writeOutput } from './command-line.ts';
+import { sanitizeForTerminal, writeOutput } from './command-line.ts';
 import { withConfiguredStore } from './configured-store.ts';
 
 export function configureCliCommand(command: Command): void {
@@ -21,7 +21,7 @@ export function configureCliCommand(command: Command): void {
 
 function formatReport(report: QuestionReport): string {
   const variant = report.instanceId === report.question ? '' : ` (${report.instanceId})`;
-  const line = `  ${formatUtcDateTime(report.at)}  ${report.reason}${report.isSetAside ? ', set aside' : ''}${variant}  ${report.note}`;
-  // Notes are untrusted, and a terminal would interpret their control characters.
-  return line.replace(/[\p{Cc}\p{Cf}]+/gu, ' ').trimEnd();
+  return sanitizeForTerminal(
+    `  ${formatUtcDateTime(report.at)}  ${report.reason}${report.isSetAside ? ', set aside' : ''}${variant}  ${report.note}`,
+  );
 }

@@ -16,6 +16,7 @@ import {
   describeReadError,
   EXIT_FAILURE,
   enterCallerDirectory,
+  showProgressLine,
   UsageError,
   writeOutput,
 } from './command-line.ts';
@@ -247,6 +248,6 @@ function createProgressReporter(total: number, unit: string): (completed: number
       const line = `${completed} of ${total} ${unit}`;
       process.stderr.write(isTerminal ? `\r${line}` : `${line}\n`);
     }
-    if (completed === total && hasReported && isTerminal) process.stderr.write('\r\x1b[K');
+    if (completed === total && hasReported) showProgressLine('');
   };
 }
