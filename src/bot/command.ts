@@ -241,6 +241,12 @@ export const getFormFieldValue = ({ fields }: ActionInteraction, name: string): 
   return typeof value === 'string' ? value : (value?.[0] ?? '');
 };
 
+/** Returns a parser's result, or throws a `UserError` if the parser returned an error message instead. */
+export function unwrapOrThrow<T>(parsed: T | string): T {
+  if (typeof parsed === 'string') throw new UserError(parsed);
+  return parsed;
+}
+
 /** One request. A handler receives it merged with the services that its feature declares. */
 export interface RequestContext {
   readonly channelRef: ChannelRef;

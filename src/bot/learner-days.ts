@@ -29,7 +29,7 @@ const DEFAULT_ROLLOVER_MINUTE = 4 * 60;
 
 /** Day arithmetic for spaced repetition. Times are in epoch milliseconds. */
 export interface StudyCalendar {
-  /** The result is negative if `to` is earlier than `effectiveFrom`. */
+  /** The result is negative if `to` is earlier than `from`. */
   countDaysBetween(from: number, to: number): number;
   /** Returns the start of the day that comes `days` days after `at`. */
   getDayStartAfter(at: number, days: number): number;

@@ -1,7 +1,4 @@
-/**
- * Checked alternatives to non-null assertions. They live in the simulator because it is the lowest layer, so every
- * other layer can import them. Prefer a type that rules out the missing value; use these where no type can.
- */
+/** Checked alternatives to non-null assertions. Prefer a type that rules out the missing value; use these where no type can. */
 
 /** An array whose first element is known to exist. */
 export type NonEmptyArray<T> = readonly [T, ...T[]];

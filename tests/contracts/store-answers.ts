@@ -87,7 +87,7 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
           { card: undefined, isFirstAttempt: true, wasUndone: false, closelyFollowedAnswerCount: 0 },
         ]);
         const reopened = await fixture.reopen();
-        expect(await reopened.answers.get(review.id)).toEqual(review);
+        expect(await reopened.answers.listByLearner(ana.id)).toEqual([review]);
         expect(await reopened.cards.get(ana.id, 'q1')).toEqual({
           ...createCardState(),
           question: 'q1',

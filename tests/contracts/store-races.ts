@@ -319,7 +319,7 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
     await practiceSessions.saveDraft(session.id, 0, 'a\0b\ud83dc');
     expect((await practiceSessions.getItem(session.id, 0))?.draft).toBe('a\ufffdb\ufffdc');
     for (const invalidId of [1.5, Number.NaN, 1e30, Number.POSITIVE_INFINITY])
-      expect([await answers.get(invalidId), await rounds.update(invalidId, () => ({}))]).toEqual([
+      expect([await rounds.get(invalidId), await rounds.update(invalidId, () => ({}))]).toEqual([
         undefined,
         undefined,
       ]);

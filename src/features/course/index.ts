@@ -5,10 +5,9 @@
  * Reading order:
  * 1. `course.ts` caches the lessons and the glossary, which `src/content/lessons` loads.
  * 2. `progress.ts` works out where a learner is and what to recommend next, from what `load-progress.ts` reads.
- * 3. `search.ts` scores the passages from `passages.ts`, which `terms.ts` tokenizes. `semantic-search.ts` adds
- *   the local model's scores, `lesson-ranking.ts` ranks the lessons, and
- *   `search-answer.ts` picks what to quote. `generated-answer.ts` lets a language model answer from the passages.
- *    `requests.ts` recognizes messages that ask for an action instead.
+ * 3. `search.ts` scores the passages from `passages.ts`, which `terms.ts` tokenizes. `semantic-search.ts` adds the local
+ *    model's scores, `lesson-ranking.ts` ranks the lessons, and `search-answer.ts` picks what to quote. `generated-answer.ts`
+ *    lets a language model answer from the passages, and `requests.ts` recognizes messages that ask for an action instead.
  * 4. `embedded-run.ts` shows a simulation inside a lesson, and `figures.ts` a hand-drawn figure.
  * 5. `article.ts` presents a whole lesson to the web app, whose contract is in `api.ts`.
  * 6. `commands/` has the two commands, and `store/` records which pages a learner has read.

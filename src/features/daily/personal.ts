@@ -1,6 +1,7 @@
 /** A learner's personal daily question and daily reminder. Both are private and opt-in. */
 
 import { hash } from 'node:crypto';
+import { getLocalDate } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { isGuest } from '../../chat/guest-sessions.ts';
@@ -15,11 +16,11 @@ import {
   text,
 } from '../../chat/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { addDays, formatIsoDate, toLocalTimeMs } from '../../lib/time/index.ts';
+import { addDays } from '../../lib/time/index.ts';
 import { ALL_DAYS_OF_WEEK, formatTimeOfDay } from '../../lib/time/parse-and-format.ts';
+import { computeNextDueTime } from './post.ts';
 import type { DailyStore } from './services.ts';
 import type { DailySchedule, ScheduleSettings } from './store/schedules.ts';
-import { findNextUnclaimedOccurrence } from './timing.ts';
 
 interface PersonalScheduleServices {
   readonly store: Pick<DailyStore, 'schedules' | 'dailyPosts'>;
@@ -103,11 +104,8 @@ export async function startPersonalSchedule(
     timezone,
     updatedAt: now(),
   };
-  const today = formatIsoDate(toLocalTimeMs(timezone, now()));
-  const claimedDays = existing
-    ? await store.dailyPosts.listClaimedDays(existing.id, addDays(today, -1))
-    : new Set<string>();
-  return store.schedules.save(settings, findNextUnclaimedOccurrence(settings, now(), claimedDays)?.at);
+  const nextDueAt = await computeNextDueTime({ ...settings, id: existing?.id }, { store, now });
+  return store.schedules.save(settings, nextDueAt);
 }
 
 /** Returns the options that would create a schedule again, apart from its time zone. */
@@ -175,16 +173,14 @@ export async function snoozeUntilTomorrow(
   for (const kind of ['personal', 'reminder'] as const) {
     const existing = await store.schedules.findByOwner(learner.id, kind);
     if (existing?.nextDueAt === undefined) continue;
-    const tomorrow = addDays(formatIsoDate(toLocalTimeMs(existing.timezone, now())));
+    const tomorrow = addDays(getLocalDate(existing.timezone, now()));
     const until =
       existing.pausedUntil !== undefined && existing.pausedUntil > tomorrow ? existing.pausedUntil : tomorrow;
-    const claimedDays = await store.dailyPosts.listClaimedDays(existing.id, addDays(tomorrow, -2));
     const updatedAt = now();
-    const nextDueAt = findNextUnclaimedOccurrence(
+    const nextDueAt = await computeNextDueTime(
       { ...existing, pausedUntil: until, updatedAt },
-      updatedAt,
-      claimedDays,
-    )?.at;
+      { store, now },
+    );
     await store.schedules.pause(existing.id, { until, updatedAt, nextDueAt });
   }
 }

@@ -4,7 +4,7 @@
  * searches the channel's history before sending again.
  */
 
-import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
+import { getLearnerStudyDate, getLocalDate, isRestDay } from '../../bot/learner-days.ts';
 import type { AppLogger, Outbox } from '../../chat/adapter.ts';
 import { buttons, footnote, type MessageBlock, type Platform, text } from '../../chat/index.ts';
 import {
@@ -15,7 +15,7 @@ import {
 } from '../../content/questions/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
 import { MINUTE_MS } from '../../lib/durations.ts';
-import { addDays, formatIsoDate, getLocalMinuteOfDay, toLocalTimeMs } from '../../lib/time/index.ts';
+import { addDays, getLocalMinuteOfDay } from '../../lib/time/index.ts';
 import { createRandomStream } from '../../sim/random.ts';
 import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import { type QuestionCandidate, rankQuestionsLeastUsedFirst, shouldUseGeneratedQuestion } from './pick.ts';
@@ -31,6 +31,7 @@ import {
   getQuestionLevelForDay,
   isTooLateToPostOccurrence,
   type ScheduleOccurrence,
+  type ScheduleTiming,
 } from './timing.ts';
 
 export interface DailyPostingServices {
@@ -61,17 +62,26 @@ export interface PreparedDailyPost {
   readonly nextDueAt: number | undefined;
 }
 
+/** A schedule that has never been saved has no id. */
+type ScheduleWithOptionalId = ScheduleTiming & { readonly id: number | undefined };
+
+interface ClaimedDayServices extends Pick<DailyPostingServices, 'now'> {
+  readonly store: Pick<DailyStore, 'dailyPosts'>;
+}
+
 /** Returns the dates from yesterday on that have already been claimed. */
-const getClaimedDays = (schedule: DailySchedule, { store, now }: DailyPostingServices) =>
-  store.dailyPosts.listClaimedDays(
-    schedule.id,
-    addDays(formatIsoDate(toLocalTimeMs(schedule.timezone, now())), -1),
-  );
+const getClaimedDays = async (
+  { id, timezone }: ScheduleWithOptionalId,
+  { store, now }: ClaimedDayServices,
+) =>
+  id === undefined
+    ? new Set<string>()
+    : store.dailyPosts.listClaimedDays(id, addDays(getLocalDate(timezone, now()), -1));
 
 /** Returns when a schedule is next due, in epoch milliseconds, given what it has already posted. */
 export async function computeNextDueTime(
-  schedule: DailySchedule,
-  services: DailyPostingServices,
+  schedule: ScheduleWithOptionalId,
+  services: ClaimedDayServices,
 ): Promise<number | undefined> {
   return findNextUnclaimedOccurrence(schedule, services.now(), await getClaimedDays(schedule, services))?.at;
 }
@@ -89,7 +99,7 @@ export async function prepareDailyPost(
   const schedule = await moveReminderToOwnerZone(stored, services);
   const now = services.now();
   const claimedDays = await getClaimedDays(schedule, services);
-  const today = formatIsoDate(toLocalTimeMs(schedule.timezone, now));
+  const today = getLocalDate(schedule.timezone, now);
   const due: ScheduleOccurrence | undefined = isEarly
     ? claimedDays.has(today)
       ? undefined

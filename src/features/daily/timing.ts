@@ -1,14 +1,8 @@
 /** Pure date arithmetic that decides when a schedule is due. */
 
+import { getLocalDate } from '../../bot/learner-days.ts';
 import { HOUR_MS, MINUTE_MS } from '../../lib/durations.ts';
-import {
-  addDays,
-  formatIsoDate,
-  getIsoWeekday,
-  getLocalMinuteOfDay,
-  localTimeToEpochMs,
-  toLocalTimeMs,
-} from '../../lib/time/index.ts';
+import { addDays, getIsoWeekday, getLocalMinuteOfDay, localTimeToEpochMs } from '../../lib/time/index.ts';
 import type { ScheduleSettings } from './store/schedules.ts';
 
 export type ScheduleTiming = Pick<
@@ -47,7 +41,7 @@ export function findNextUnclaimedOccurrence(
   now: number,
   claimedDays: ReadonlySet<string>,
 ): ScheduleOccurrence | undefined {
-  const today = formatIsoDate(toLocalTimeMs(timing.timezone, now));
+  const today = getLocalDate(timing.timezone, now);
   const paused = timing.pausedUntil;
   let day = addDays(today, -1);
   // A long pause is skipped at once instead of day by day.
@@ -68,7 +62,7 @@ export function isTooLateToPostOccurrence(
   { day, at }: ScheduleOccurrence,
   now: number,
 ): boolean {
-  return formatIsoDate(toLocalTimeMs(timing.timezone, now)) > day && now > at + MIDNIGHT_GRACE_MS;
+  return getLocalDate(timing.timezone, now) > day && now > at + MIDNIGHT_GRACE_MS;
 }
 
 const MAX_OPEN_MS = 7 * 24 * 60 * MINUTE_MS;

@@ -6,7 +6,7 @@
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import { formatCountWithNoun } from '../../lib/format.ts';
-import { addDays, getIsoWeekday } from '../../lib/time/index.ts';
+import { addDays, countDaysBetween, getIsoWeekday } from '../../lib/time/index.ts';
 import type { ReviewCard } from './store/cards.ts';
 
 /** The default daily limit, which takes about twenty minutes, and the highest that a learner can choose. */
@@ -71,7 +71,7 @@ export function computeReviewWorkload(
   const date = getLearnerStudyDate(learner, now);
   const counts = new Map<number, number>();
   for (const at of forecast) {
-    const daysAhead = (Date.parse(getLearnerStudyDate(learner, at)) - Date.parse(date)) / 86_400_000;
+    const daysAhead = countDaysBetween(date, getLearnerStudyDate(learner, at));
     counts.set(daysAhead, (counts.get(daysAhead) ?? 0) + 1);
   }
   const dueTodayCount = Math.min(due, Math.max(0, getDailyReviewLimit(learner, date) - done));

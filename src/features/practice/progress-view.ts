@@ -6,16 +6,16 @@ import { buttons, type ChannelRef, footnote, heading, type MessageBlock, text } 
 import type { ChartViews } from '../../infra/render/index.ts';
 import { formatCountWithNoun, formatPercent } from '../../lib/format.ts';
 import { stripMarkdown, truncateAtWord } from '../../lib/text.ts';
+import { addDays } from '../../lib/time/index.ts';
 import type { Readiness } from './api.ts';
-import type { RecallForecastAccuracy } from './fsrs/accuracy.ts';
-import { MIN_PREDICTIONS_FOR_ACCURACY } from './fsrs/accuracy.ts';
+import { MIN_PREDICTIONS_FOR_ACCURACY, type RecallForecastAccuracy } from './fsrs/accuracy.ts';
 import type { GroupProgress } from './group.ts';
 import type { ReviewWorkload } from './load.ts';
 import type { LearnerProgress } from './progress.ts';
 
 const CALENDAR_DAYS = 17 * 7;
 
-const formatRecallPercent = (fraction: number): string => `${Math.round(fraction * 100)}%`;
+const formatRecallPercent = (fraction: number): string => formatPercent(fraction, 0);
 
 /** A button's label has to leave room for the warning about a public thread. */
 const MAX_STEP_LABEL_LENGTH = 55;
@@ -52,7 +52,7 @@ export function buildProgressChart(
   const { streak, seenCount: seen, questionCount } = progress;
   const due = workload.dueTodayCount;
   const frozen = new Set(streak.frozenDays);
-  const from = new Date(Date.parse(today) - CALENDAR_DAYS * 86_400_000).toISOString().slice(0, 10);
+  const from = addDays(today, -CALENDAR_DAYS);
   const days = [
     ...progress.dailyActivity.map(({ day, answers }) => ({ day, count: answers })),
     ...streak.frozenDays.map((day) => ({ day, count: 0, frozen: true })),
@@ -83,7 +83,7 @@ export function formatProgressAltText(
   today: string,
 ): string {
   const { weakestQuestions, seenCount, questionCount, streak } = progress;
-  const week = progress.dailyActivity.filter(({ day }) => day > getDateWeekBefore(today));
+  const week = progress.dailyActivity.filter(({ day }) => day > addDays(today, -7));
   const answers = sumBy(week, (d) => d.answers);
   return [
     `Your progress: ${seenCount} of ${questionCount} questions seen, ${due} due now, ${formatStreak(streak)}.`,
@@ -108,9 +108,6 @@ export const formatTopicLines = ({ topics }: LearnerProgress): string[] =>
       ? `- ${topic.title}: not started`
       : `- ${topic.title}: ${formatRecallPercent(recall)} recalled (${learnedCount} of ${questionCount} learned${seenCount > learnedCount ? `, ${seenCount - learnedCount} in progress` : ''})`,
   );
-
-const getDateWeekBefore = (today: string): string =>
-  new Date(Date.parse(today) - 7 * 86_400_000).toISOString().slice(0, 10);
 
 export const getPromptExcerpt = (prompt: string): string =>
   truncateAtWord(stripMarkdown(prompt.split('\n')[0] ?? ''), 110);

@@ -10,6 +10,7 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
+import { getLocalDate } from '../../../bot/learner-days.ts';
 import {
   buttons,
   type ChannelRef,
@@ -22,7 +23,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { capitalize } from '../../../lib/text.ts';
-import { formatIsoDate, listTimeZoneCompletions, toLocalTimeMs } from '../../../lib/time/index.ts';
+import { listTimeZoneCompletions } from '../../../lib/time/index.ts';
 import { dailyActions } from '../actions.ts';
 import {
   buildScheduleStoppedBlocks,
@@ -341,9 +342,9 @@ async function savePersonalSchedule(
   const existing = await context.store.schedules.findByOwner(learner.id, 'personal');
   const {
     kind: _kind,
-    creator: _maker,
-    channelRef: _place,
-    updatedAt: _since,
+    creator: _creator,
+    channelRef: _channelRef,
+    updatedAt: _updatedAt,
     ...options
   } = parseScheduleSettings(input, channelRef, existing, context);
   const result = await startPersonalSchedule('personal', options, { learner, user, channelRef }, context);
@@ -367,9 +368,7 @@ async function setPause(
   const { store, now } = context;
   const schedule = await requireScheduleForChannel(channelArg, context);
   const date =
-    until === undefined
-      ? undefined
-      : parsePauseEndDate(until, formatIsoDate(toLocalTimeMs(schedule.timezone, now())));
+    until === undefined ? undefined : parsePauseEndDate(until, getLocalDate(schedule.timezone, now()));
   const { pausedUntil: _, ...rest } = schedule;
   const updatedAt = now();
   const changed: DailySchedule = { ...rest, ...(date !== undefined && { pausedUntil: date }), updatedAt };

@@ -1,10 +1,11 @@
 /** Parses, saves and describes the settings of a schedule. */
 
-import { UserError } from '../../../bot/command.ts';
+import { UserError, unwrapOrThrow } from '../../../bot/command.ts';
+import { getLocalDate } from '../../../bot/learner-days.ts';
 import { parseTimezoneOrThrow } from '../../../bot/timezone-prompt.ts';
 import { type ChannelRef, formatTimeTag } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { addDays, formatIsoDate, toLocalTimeMs } from '../../../lib/time/index.ts';
+import { addDays } from '../../../lib/time/index.ts';
 import {
   ALL_DAYS_OF_WEEK,
   formatDateRanges,
@@ -15,9 +16,10 @@ import {
   parseTimeOfDay,
   parseWeekdays,
 } from '../../../lib/time/parse-and-format.ts';
+import { computeNextDueTime } from '../post.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
 import type { DailySchedule, ScheduleSettings } from '../store/schedules.ts';
-import { findNextUnclaimedOccurrence, parseAnswerWindow, parseLevelRange } from '../timing.ts';
+import { parseAnswerWindow, parseLevelRange } from '../timing.ts';
 
 /** The settings as the user typed them. An omitted setting keeps its current or default value. */
 export interface DailySetupCommandInput {
@@ -33,12 +35,6 @@ export interface DailySetupCommandInput {
   readonly runs?: number;
   /** The date on which a pause ends. An empty string means no pause. */
   readonly until?: string;
-}
-
-/** Returns the parsed value, or throws a UserError if the parser returned an error message. */
-function unwrapOrThrow<T>(parsed: T | string): T {
-  if (typeof parsed === 'string') throw new UserError(parsed);
-  return parsed;
 }
 
 const ANY_KEYWORD_PATTERN = /^(all|any)$/i;
@@ -108,7 +104,7 @@ export function parseScheduleSettings(
       ? existing?.pausedUntil
       : input.until === ''
         ? undefined
-        : parsePauseEndDate(input.until, formatIsoDate(toLocalTimeMs(timezone, now())));
+        : parsePauseEndDate(input.until, getLocalDate(timezone, now()));
   const candidates = [
     ...learning.bank.filter({ topic }),
     ...(generatedPercent > 0 ? learning.generators.filter({ topic }) : []),
@@ -144,15 +140,10 @@ export async function saveSchedule(
   existing: DailySchedule | undefined,
   services: DailyServices,
 ): Promise<DailySchedule> {
-  const { store, now } = services;
-  const yesterday = addDays(formatIsoDate(toLocalTimeMs(settings.timezone, now())), -1);
-  const claimedDays = existing
-    ? await store.dailyPosts.listClaimedDays(existing.id, yesterday)
-    : new Set<string>();
-  const next = findNextUnclaimedOccurrence(settings, now(), claimedDays)?.at;
+  const next = await computeNextDueTime({ ...settings, id: existing?.id }, services);
   if (next === undefined)
     throw new UserError('This schedule would never post because every day in the next year is a day off.');
-  return store.schedules.save(settings, next);
+  return services.store.schedules.save(settings, next);
 }
 
 /**
@@ -174,7 +165,7 @@ export function describeSchedule(schedule: DailySchedule, now: number): string {
     closeAfterMinutes,
     pausedUntil,
   } = schedule;
-  const today = formatIsoDate(toLocalTimeMs(timezone, now));
+  const today = getLocalDate(timezone, now);
   const levels = minLevel === maxLevel ? `level ${minLevel}` : `levels ${minLevel} to ${maxLevel}`;
   const daysOff = formatDateRanges(holidays.filter((day) => day.length === 5 || day >= today));
   const questionDetails = [

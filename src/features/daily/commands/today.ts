@@ -1,7 +1,7 @@
 import { PermissionError, UserError } from '../../../bot/command.ts';
+import { getLocalDate } from '../../../bot/learner-days.ts';
 import { privateReply, type Reply, text } from '../../../chat/index.ts';
 import { capitalize } from '../../../lib/text.ts';
-import { formatIsoDate, toLocalTimeMs } from '../../../lib/time/index.ts';
 import { renderQuizItem } from '../../practice/index.ts';
 import { withManualPostLease } from '../leadership.ts';
 import { deliverDailyPost, prepareDailyPost } from '../post.ts';
@@ -24,7 +24,7 @@ export async function showOrPostTodaysQuestion(context: DailyContext): Promise<R
     if (!item) throw new UserError('There are no questions yet.');
     return privateReply(...(await renderQuizItem(item, context)));
   }
-  const day = formatIsoDate(toLocalTimeMs(schedule.timezone, now()));
+  const day = getLocalDate(schedule.timezone, now());
   const existing = await store.dailyPosts.findByDay(schedule.id, day);
   if (existing?.messageId !== undefined)
     return privateReply(...(await buildOwnAnswerBlocks(existing, context)));

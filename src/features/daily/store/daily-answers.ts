@@ -5,7 +5,6 @@ import { upgradeStoredResponse } from '../../../content/questions/legacy-respons
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
-  type DatabaseConnection,
   defineTables,
   equalsPlaceholder,
   fetchFirstRow,
@@ -64,14 +63,14 @@ export const dailyAnswerTables = defineTables((schema) => {
 });
 
 /** Marks every closed post that shows one of the learner's answers to be rendered again. */
-export async function markLearnerPostsForRerender(db: DatabaseConnection, learner: number): Promise<void> {
-  const { dailyPosts } = dailyPostTables(db);
-  const { dailyAnswers } = dailyAnswerTables(db);
-  const answeredPosts = db
+export async function markLearnerPostsForRerender(tx: Transaction, learner: number): Promise<void> {
+  const { dailyPosts } = dailyPostTables(tx);
+  const { dailyAnswers } = dailyAnswerTables(tx);
+  const answeredPosts = tx
     .select({ id: dailyAnswers.postId })
     .from(dailyAnswers)
     .where(eq(dailyAnswers.learner, learner));
-  await db
+  await tx
     .update(dailyPosts)
     .set({ revealedAt: null })
     .where(and(isNotNull(dailyPosts.revealedAt), inArray(dailyPosts.id, answeredPosts)));
@@ -195,12 +194,6 @@ export function createDailyAnswerRepository(database: Database) {
     async setGradingSession(postId: number, learner: number, session: number): Promise<void> {
       await database.write((db) => updateSession(db, { postId, learner, session }));
     },
-    /**
-     * Marks every closed post that the learner answered to be rendered again. Call it before erasing or after
-     * hiding the learner.
-     */
-    invalidatePostsOfLearner: (learner: number): Promise<void> =>
-      database.write((db) => markLearnerPostsForRerender(db, learner)),
   };
 }
 
@@ -208,8 +201,7 @@ function toDailyAnswer({ session, ...row }: RowOf<typeof dailyAnswerTables, 'dai
   return { ...row, ...(session !== null && { session }) };
 }
 
-/** Selects the date and time of each answer of a `learner` that is not in the review log yet. */
-/** These answers count toward a streak even before they are graded. */
+/** Selects the date and time of a `learner`'s answers that are not in the review log yet, but count toward a streak. */
 export const selectUngradedDailyAnswers = prepareQuery((db) => {
   const { dailyAnswers } = dailyAnswerTables(db);
   return db
@@ -219,7 +211,7 @@ export const selectUngradedDailyAnswers = prepareQuery((db) => {
     .orderBy(dailyAnswers.at);
 });
 
-/** Recomputes the date of each of the learner's replies. The caller holds the lock on the learner's row. */
+/** Recomputes the date of each of the learner's answers. The caller holds the lock on the learner's row. */
 export async function recomputeDailyAnswerDates(
   tx: Transaction,
   learner: number,

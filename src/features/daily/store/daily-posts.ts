@@ -81,11 +81,11 @@ export const dailyPostTables = defineTables((schema) => {
       generatedQuestion: json<unknown>({ name: 'made', upgrade: upgradeGeneratedQuestion }),
       /** The practice session of a personal question. */
       session: integer(),
-      /** When the lease of the process that is working on this slot expires. */
+      /** When the lease of the process that is working on this post expires. */
       leaseExpiresAt: integer('lease').notNull(),
       attemptCount: integer('tries').notNull().default(0),
       messageId: text('message'),
-      /** The reason why this slot will never be posted. */
+      /** The reason why this post will never be sent. */
       dropReason: text('dropped'),
       /** Set when grading starts. No more answers are accepted, even by a process whose clock is behind. */
       sealed: flag(),
@@ -212,12 +212,12 @@ export function createDailyPostRepository(database: Database) {
     await database.write((db) => db.update(dailyPosts).set(changes).where(eq(dailyPosts.id, id)));
   }
 
-  /** Returns a method that lists a platform's slots whose deadline has passed, most overdue first. */
+  /** Returns a method that lists a platform's posts whose deadline has passed, most overdue first. */
   function createOverdueQuery(
     deadline: PgColumn,
     ...conditions: SQL[]
   ): (platform: Platform, now: number, limit: number) => Promise<readonly DailyPost[]> {
-    // With a join, the planner would start from the platform's schedules and visit every slot they ever had.
+    // With a join, the planner would start from the platform's schedules and visit every post they ever had.
     const platformOfPost = sql`(select ${schedules.platform} from ${schedules} where ${schedules.id} = ${dailyPosts.schedule})`;
     const selectOverdue = prepareQuery((db) =>
       db

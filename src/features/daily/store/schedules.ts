@@ -415,8 +415,8 @@ function toTarget({
 }
 
 const toSchedule = ({
-  targetKey: _target,
+  targetKey: _targetKey,
   platform: _platform,
-  workspaceId: _space,
+  workspaceId: _workspaceId,
   ...row
 }: ScheduleRow): DailySchedule => omitNulls(row);

@@ -98,14 +98,18 @@ export function createCertificateRepository(database: Database) {
     listByLearner: (learner: number): Promise<readonly HeldCertificate[]> =>
       database.read((db) => selectByLearner(db, { learner })),
     /**
-     * Revokes a certificate. Revoking it again keeps the original date. Unless the holder `isRevokedByHolder` it, this
+     * Revokes a certificate. Revoking it again keeps the original date. Unless the holder revokes it, this
      * also revokes any other certificate that they hold through a linked account, and queues a notice.
      */
-    revoke: (code: string, now: number, returned: boolean): Promise<CertificateRecord | undefined> =>
+    revoke: (code: string, now: number, isRevokedByHolder: boolean): Promise<CertificateRecord | undefined> =>
       database.transaction(async (tx) => {
         const holder = (await fetchFirstRow(selectByCode(tx, { code })))?.learner ?? undefined;
         if (holder !== undefined) await lockLearners(tx, [holder]);
-        if ((await markRevoked(tx, code, now, returned)) && !returned && holder !== undefined)
+        if (
+          (await markRevoked(tx, code, now, isRevokedByHolder)) &&
+          !isRevokedByHolder &&
+          holder !== undefined
+        )
           await revokeUnearnedCertificates(tx, holder, now);
         return fetchFirstRow(selectByCode(tx, { code }));
       }),
@@ -164,7 +168,7 @@ export async function revokeUnearnedCertificates(
   for (const { code } of held) await markRevoked(tx, code, now, false);
 }
 
-/** Revokes one certificate and tells its holder unless they `isRevokedByHolder` it. Returns whether it was valid. */
+/** Revokes one certificate, and tells its holder unless they did it themselves. Returns whether it was valid. */
 async function markRevoked(
   tx: Transaction,
   code: string,
@@ -180,14 +184,14 @@ async function markRevoked(
       .returning({ scope: certificates.scope }),
   );
   if (!certificate) return false;
-  const award = await fetchFirstRow(
+  const holder = await fetchFirstRow(
     tx
       .update(certificateHolders)
       .set({ isRevokedByHolder })
       .where(eq(certificateHolders.code, code))
       .returning({ learner: certificateHolders.learner }),
   );
-  if (award && !isRevokedByHolder)
-    await queueExamNotice(tx, award.learner, { kind: 'revoked', code }, certificate);
+  if (holder && !isRevokedByHolder)
+    await queueExamNotice(tx, holder.learner, { kind: 'revoked', code }, certificate);
   return true;
 }

@@ -88,7 +88,7 @@ export type ExerciseAttemptRepository = ReturnType<typeof createExerciseAttemptR
 
 export function createExerciseAttemptRepository(database: Database) {
   const { exerciseAttempts } = exerciseAttemptTables(database);
-  const { reproCase: _failed, ...summaryColumns } = getTableColumns(exerciseAttempts);
+  const { reproCase: _reproCase, ...summaryColumns } = getTableColumns(exerciseAttempts);
   const insertionOrder = sql`rowid`;
 
   const selectById = prepareQuery((db) =>

@@ -1,6 +1,6 @@
 /** Starts or books the plan's interviews. Meetings with other people belong to `/mock`. */
 import ical, { ICalAlarmType, ICalCalendarMethod } from 'ical-generator';
-import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
+import { type ActionInteraction, getFormFieldValue, UserError, unwrapOrThrow } from '../../../bot/command.ts';
 import { getLocalDate } from '../../../bot/learner-days.ts';
 import { createStartInterviewButton, crossFeatureActions } from '../../../bot/links.ts';
 import { buildTimezonePrompt, formatTimezoneCity } from '../../../bot/timezone-prompt.ts';
@@ -121,8 +121,7 @@ export async function bookSoloSlot(
 ): Promise<MessageBlock[]> {
   const date = parseIsoDate(getFormFieldValue(interaction, 'day'));
   if (typeof date === 'string') throw new UserError('Choose a day.');
-  const minute = parseTimeOfDay(getFormFieldValue(interaction, 'time'));
-  if (typeof minute === 'string') throw new UserError(minute);
+  const minute = unwrapOrThrow(parseTimeOfDay(getFormFieldValue(interaction, 'time')));
   const timezone = learner.timezone ?? 'UTC';
   const at = localTimeToEpochMs(timezone, date.day, minute);
   const localTime = `${formatDay(date.day)} at ${formatTimeOfDay(minute)} (${formatTimezoneCity(timezone)} time)`;

@@ -1,5 +1,5 @@
 /** The form that creates or changes a plan, and the offer of the placement quiz that follows it. */
-import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
+import { type ActionInteraction, getFormFieldValue, unwrapOrThrow } from '../../../bot/command.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
 import { buttons, type Form, heading, type MessageBlock, text } from '../../../chat/index.ts';
@@ -94,8 +94,8 @@ export async function saveGoalForm(
   const interviewDate = parseInterviewDate(readField('interview'), context.learner, now);
   const level = parseTargetLevel(readField('level'));
   const hoursPerWeek = parseHoursPerWeek(readField('hours'));
-  const minuteOfDay = readField('remind') === '' ? undefined : parseTimeOfDay(readField('remind'));
-  if (typeof minuteOfDay === 'string') throw new UserError(minuteOfDay);
+  const minuteOfDay =
+    readField('remind') === '' ? undefined : unwrapOrThrow(parseTimeOfDay(readField('remind')));
 
   const isNewPlan = findActiveGoal(context.learner, now) === undefined;
   await saveStudyGoal(context.learner, { interviewDate, level, hoursPerWeek }, store, now);

@@ -129,8 +129,6 @@ export function createAnswerRepository(
       question: string,
     ): Promise<Omit<PriorAnswerState, 'closelyFollowedAnswerCount'>> =>
       database.read((db) => loadCardAndAttemptStatus(db, learner, question)),
-    get: (id: number): Promise<Review | undefined> =>
-      fetchFirstRow(readReviews((db) => selectReview(db, { id }))),
     findByItem: (session: number, position: number): Promise<Review | undefined> =>
       fetchFirstRow(readReviews((db) => selectByPosition(db, { session, position }))),
     /** Returns every answer of a session, in order. */

@@ -124,7 +124,7 @@ export const selectReview = prepareQuery((db) => {
   return db.select().from(reviews).where(equalsPlaceholder(reviews.id));
 });
 
-export const rowToReview = ({ precedingLearner: _after, ...row }: ReviewRow): Review => ({
+export const rowToReview = ({ precedingLearner: _precedingLearner, ...row }: ReviewRow): Review => ({
   ...omitNulls({ ...row, channel: row.channel || null }),
   // Null is a valid response, so this property is never omitted.
   response: row.response,

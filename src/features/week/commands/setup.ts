@@ -6,6 +6,7 @@ import {
   defineSubcommand,
   PermissionError,
   UserError,
+  unwrapOrThrow,
 } from '../../../bot/command.ts';
 import { parseTimezoneOrThrow } from '../../../bot/timezone-prompt.ts';
 import { footnote, formatChannelTag, formatTimeTag, privateReply, text } from '../../../chat/index.ts';
@@ -67,12 +68,6 @@ function parseWeekday(input: string): number {
   return getElementOrThrow(weekdays, 0);
 }
 
-function parseMinuteOfDay(input: string): number {
-  const minuteOfDay = parseTimeOfDay(input);
-  if (typeof minuteOfDay === 'string') throw new UserError(minuteOfDay);
-  return minuteOfDay;
-}
-
 async function requireActiveSchedule({ store, channelRef }: WeekContext): Promise<WeekSchedule> {
   const schedule = await store.weeks.findSchedule(channelRef);
   if (!schedule?.isActive)
@@ -105,7 +100,10 @@ export const startSubcommand = defineSubcommand<WeekServices, typeof startInput>
       channelRef,
       learner: learner.id,
       weekday: day === undefined ? (existing?.weekday ?? DEFAULT_WEEKDAY) : parseWeekday(day),
-      minuteOfDay: at === undefined ? (existing?.minuteOfDay ?? DEFAULT_MINUTE_OF_DAY) : parseMinuteOfDay(at),
+      minuteOfDay:
+        at === undefined
+          ? (existing?.minuteOfDay ?? DEFAULT_MINUTE_OF_DAY)
+          : unwrapOrThrow(parseTimeOfDay(at)),
       timezone:
         timezone === undefined
           ? (existing?.timezone ?? learner.timezone ?? 'UTC')

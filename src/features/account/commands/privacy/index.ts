@@ -216,8 +216,6 @@ async function erasePersonalData(context: AccountContext): Promise<Reply> {
   // The web app's data is erased first. If the process stops between the two steps, the learner still exists
   // and can ask again.
   for (const id of webUserIds) await store.webChat.deleteUserData(id);
-  // Posts that name the learner must be marked for an update while we still know which ones they are.
-  await store.dailyPosts.invalidatePostsOfLearner(learner.id);
   await store.learners.erase(learner.id, context.eventKey);
   // A request may have started in the meantime.
   await context.cancelOtherRequests([]);

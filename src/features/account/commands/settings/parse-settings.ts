@@ -1,5 +1,5 @@
 /** Parsers for the settings that a user types. */
-import { UserError } from '../../../../bot/command.ts';
+import { UserError, unwrapOrThrow } from '../../../../bot/command.ts';
 import { ALL_DAYS_OF_WEEK, parseTimeOfDay, parseWeekdays } from '../../../../lib/time/parse-and-format.ts';
 
 export const OFF_KEYWORD_PATTERN = /^(off|none|no|never|stop|-)$/i;
@@ -33,15 +33,12 @@ export function parseScheduleTime(input: string): ScheduleTimeSetting {
   const minuteOfDay = parseTimeOfDay(time);
   if (typeof minuteOfDay === 'string') throw new UserError(`${minuteOfDay} Use \`off\` to turn it off.`);
   if (days.trim() === '') return { minuteOfDay };
-  const weekdays = parseWeekdays(days);
-  if (typeof weekdays === 'string') throw new UserError(weekdays);
-  return { minuteOfDay, weekdays };
+  return { minuteOfDay, weekdays: unwrapOrThrow(parseWeekdays(days)) };
 }
 
 export function parseWeekdaySubset(input: string, dayDescription: string): readonly number[] {
   if (OFF_KEYWORD_PATTERN.test(input.trim()) || input.trim() === '') return [];
-  const days = parseWeekdays(input);
-  if (typeof days === 'string') throw new UserError(days);
+  const days = unwrapOrThrow(parseWeekdays(input));
   if (days.length === ALL_DAYS_OF_WEEK.length)
     throw new UserError(
       `You can’t make every day ${dayDescription}. Choose up to six days, such as \`sat sun\`.`,

@@ -1,6 +1,11 @@
 /** Settings for a learner's routine: when their day ends, their days off and their daily review limit. */
 import { z } from 'zod';
-import { type ActionInteraction, getFormFieldValue, UserError } from '../../../../bot/command.ts';
+import {
+  type ActionInteraction,
+  getFormFieldValue,
+  UserError,
+  unwrapOrThrow,
+} from '../../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';
 import type { Form } from '../../../../chat/index.ts';
 import type { Learner, StudyPreferencesUpdate } from '../../../../infra/db/index.ts';
@@ -117,8 +122,7 @@ const filterUpcomingDays = (days: readonly string[], today: string) =>
   days.filter((day) => day.length < today.length || day >= today);
 
 function parseUpcomingHolidays(input: string, today: string): readonly string[] {
-  const days = parseDatesAndRanges(input);
-  if (typeof days === 'string') throw new UserError(days);
+  const days = unwrapOrThrow(parseDatesAndRanges(input));
   if (days.length > 0 && filterUpcomingDays(days, today).length === 0)
     throw new UserError(
       'Those dates are in the past. Holidays protect your streak from today on, but they can’t restore a broken streak.',

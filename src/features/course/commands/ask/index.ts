@@ -210,10 +210,11 @@ async function answerQuestion(
   };
 }
 
-/** Quotes the start of a passage as plain text, so that the cut cannot leave markup open. */
+/** Shortens Markdown to one line of plain text, so that the cut cannot leave markup open. */
+const shorten = (markdown: string, maxLength: number): string =>
+  truncateAtWord(stripMarkdown(markdown).replace(/\s+/g, ' '), maxLength);
+
 function formatExcerpt({ question, markdown }: LessonPassage): string {
-  const shorten = (source: string, length: number) =>
-    truncateAtWord(stripMarkdown(source).replace(/\s+/g, ' '), length);
   return question
     ? `> ${shorten(question.prompt, MAX_EXCERPT_LENGTH / 2)}\n\n${shorten(markdown, MAX_EXCERPT_LENGTH / 2)}`
     : shorten(markdown, MAX_EXCERPT_LENGTH);
@@ -280,8 +281,7 @@ function listOtherAnswers(
 ): MessageBlock[] {
   if (answers.length === 0) return [];
   const lines = answers.map(
-    ({ passage: { lesson, markdown } }) =>
-      `- **${lesson.title}:** ${truncateAtWord(stripMarkdown(markdown).replace(/\s+/g, ' '), MAX_PREVIEW_LENGTH)}`,
+    ({ passage: { lesson, markdown } }) => `- **${lesson.title}:** ${shorten(markdown, MAX_PREVIEW_LENGTH)}`,
   );
   return [
     text(['These lessons may also help:', ...lines].join('\n')),
@@ -295,7 +295,6 @@ function listOtherAnswers(
  */
 function formatPassage({ question, page, markdown, searchWeight, isDefinition }: LessonPassage): string {
   if (isDefinition) return markdown;
-  if (question)
-    return `> ${truncateAtWord(stripMarkdown(question.prompt).replace(/\s+/g, ' '), 450)}\n\n${truncateAtWord(markdown, 950)}`;
+  if (question) return `> ${shorten(question.prompt, 450)}\n\n${truncateAtWord(markdown, 950)}`;
   return page && searchWeight >= 1 && markdown.length < 300 ? page.markdown : markdown;
 }
