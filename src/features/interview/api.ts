@@ -121,8 +121,8 @@ export interface InterviewRoom {
   readonly clock: InterviewClock;
   readonly draft: DesignDraft;
   /**
-   * What the judge requires. It is absent before the design stage, because the candidate has to ask for the
-   * requirements, and for a problem that the judge doesn't have.
+   * What the judge requires. It is absent until the stage that first takes a design, because the candidate has to ask
+   * for the requirements, and for a problem that the judge doesn't have.
    */
   readonly brief?: Brief;
   /** The design to start from. It is empty while there is no brief. */

@@ -11,6 +11,7 @@ import {
 } from '../../content/problems/index.ts';
 import { loadJudgedProblem } from '../../design/examples/judged-problems.ts';
 import type { InterviewHistory, InterviewState } from './interview.ts';
+import { scaleBytes } from './reading/quantities.ts';
 
 /** Decides what a solo interview asks, given the learner's earlier interviews on any problem. */
 export async function planSoloInterview(
@@ -94,8 +95,6 @@ export function varyEstimate(
   };
 }
 
-const BYTE_UNITS = ['bytes', 'KB', 'MB', 'GB', 'TB', 'PB', 'EB'];
-
 function formatFigure(value: number, unit: QuantityUnit): string {
   const format = (amount: number) =>
     amount.toLocaleString('en-US', {
@@ -104,6 +103,6 @@ function formatFigure(value: number, unit: QuantityUnit): string {
     });
   if (unit === 'share') return `${format(100 * value)}%`;
   if (!unit.startsWith('bytes')) return unit === 'count' ? format(value) : `${format(value)} ${unit}`;
-  const power = Math.min(BYTE_UNITS.length - 1, Math.max(0, Math.floor(Math.log10(value) / 3)));
-  return `${format(value / 1000 ** power)} ${unit.replace('bytes', BYTE_UNITS[power] ?? '')}`;
+  const size = scaleBytes(value);
+  return `${format(size.amount)} ${unit.replace('bytes', size.unit)}`;
 }

@@ -1,6 +1,6 @@
 /**
  * Turns the results of checks into a scorecard. Only what code has verified counts toward the score. Scorecards
- * are stored as JSON, so renaming a field requires a migration.
+ * are stored as JSON, so renaming a field requires an upgrade in `store/legacy-interviews.ts`.
  */
 
 import { sum } from 'es-toolkit/math';

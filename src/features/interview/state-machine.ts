@@ -1,6 +1,6 @@
 /**
- * The interview state machine. It is pure: the same state, move and time always produce the same result, so a
- * stored move never needs to be applied again.
+ * The interview state machine. It is pure: the same state, move and time always produce the same result, so it
+ * can run in a worker or in a transaction that is retried.
  */
 
 import type { InterviewStageId, Problem } from '../../content/problems/index.ts';

@@ -1,4 +1,4 @@
-/** Applies a move, saves it in the same transaction, and builds the reply. */
+/** Turns a button press, form or thread message into a move, saves it, and builds the reply. */
 
 import { isDeepStrictEqual } from 'node:util';
 import { type ThreadMessage, UserError } from '../../bot/command.ts';
@@ -247,7 +247,7 @@ async function computeTransition(
   ]);
   return (state) => {
     if (!isDeepStrictEqual(state, expected)) return undefined;
-    // The error waits until here, because a redelivered move that is already saved must not fail.
+    // The error waits until here, because it doesn't apply if the move is already saved or the state has changed.
     if (outcome.status === 'rejected') throw outcome.reason;
     return outcome.value;
   };

@@ -12,7 +12,10 @@ import { type BehavioralQuestion, findQuestion, getPrinciples, type Principle } 
 export const STORIES_PER_ROUND = 3;
 /** With fewer principles than this, another story is worth more than a rehearsal even on the last day. */
 const ENOUGH_STORIES = 6;
-/** By frequency score, when a principle's turns come. The core ones are retold before the others are begun. */
+/**
+ * A principle's place in the queue is `first` plus `interval` for each story told, and the lowest goes next. Both are
+ * indexed by its frequency score, so that the core principles are retold before the others are begun.
+ */
 const TURNS = { first: [2.75, 2, 1.5, 0, 0], interval: [3, 1.5, 1, 1, 1] };
 /** This close to the interview, rounds keep to the core principles. */
 export const RETELLING_DAYS = 8;
@@ -42,7 +45,10 @@ export interface BehavioralStory {
   readonly phase: 'asked' | 'telling' | 'probing' | 'finished';
 }
 
-/** This is stored as JSON, so its field names must remain stable. Times are in epoch milliseconds. */
+/**
+ * This is stored as JSON, so renaming a field requires an upgrade in `store/legacy-interviews.ts`. Times are in epoch
+ * milliseconds.
+ */
 export interface BehavioralRoundState {
   readonly level: InterviewLevel;
   /** For each story, the ids of the questions to choose from, best first. */

@@ -13,13 +13,12 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { formatCountWithNoun } from '../../../lib/format.ts';
 import { truncateAtWord } from '../../../lib/text.ts';
 import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { loadInterviewDisplayNames } from '../display-names.ts';
+import { getProblemTitle, loadInterviewDisplayNames } from '../display-names.ts';
 import {
   formatHireDecision,
   getVotingDeadline,
@@ -139,7 +138,7 @@ async function buildDebriefBlocks(
 ): Promise<MessageBlock[]> {
   const { id, state } = record;
   const { candidate, participants } = await loadInterviewDisplayNames(record, context);
-  const title = getProblemCatalog().find(state.problem)?.title ?? state.problem;
+  const title = getProblemTitle(state.problem);
   const candidateMessages = (await context.store.interviews.getTranscript(id)).flatMap(({ speaker, text }) =>
     speaker === 'candidate' ? text : [],
   );

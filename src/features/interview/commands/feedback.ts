@@ -36,9 +36,7 @@ export async function saveInterviewSelfAssessment(
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadFinishedInterview(interaction, context);
-  await context.store.interviews.saveSelfAssessment(record.id, {
-    selfAssessment: parseRubricLevels(interaction),
-  });
+  await context.store.interviews.saveSelfAssessment(record.id, parseRubricLevels(interaction));
   return privateReply(
     text(
       'Your self-assessment is saved. It appears on your scorecard, is visible only to you and doesn’t affect your score.',

@@ -67,7 +67,7 @@ import {
 } from './model-answer.ts';
 import { endCurrentInterview, leaveStage, playMove } from './moves.ts';
 import { runRecommendedScenario } from './next-steps.ts';
-import { handleJoinInterview, showInterviewerStageNotes, startPanelInterview } from './participants.ts';
+import { handleJoinInterview, showInterviewerGuide, startPanelInterview } from './participants.ts';
 import { confirmPoints, showStageReview } from './review.ts';
 import { buildScorecardBlocks, exportInterviewTranscript } from './scorecard.ts';
 import { requireProblem, startInterview } from './start.ts';
@@ -283,8 +283,8 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     run: { policy: allowAll, ackMode: 'private', run: runRecommendedScenario },
     join: { policy: joinInterviewPolicy, ackMode: 'reply', run: handleJoinInterview },
     begin: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: startPanelInterview },
-    kit: { policy: interviewerKitPolicy, ackMode: 'private', run: showInterviewerStageNotes },
-    guide: { policy: interviewerKitPolicy, ackMode: 'update', run: showInterviewerStageNotes },
+    kit: { policy: interviewerKitPolicy, ackMode: 'private', run: showInterviewerGuide },
+    guide: { policy: interviewerKitPolicy, ackMode: 'update', run: showInterviewerGuide },
     advance: { policy: interviewTimerControlPolicy, ackMode: 'update', run: leaveStage },
     /**
      * A ballot takes three steps (introduction, levels and vote), because a form can have only five fields.

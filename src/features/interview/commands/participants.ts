@@ -180,7 +180,7 @@ export async function requireOwnParticipant(
 }
 
 /** Privately shows the questions, answers and hints for the current stage. */
-export async function showInterviewerStageNotes(
+export async function showInterviewerGuide(
   { args }: ActionInteraction<InterviewIdArgs & { readonly page?: number }>,
   context: InterviewContext,
 ): Promise<Reply> {

@@ -1,9 +1,9 @@
 import { buildBrowserBlocks, createStartInterviewButton } from '../../../bot/links.ts';
 import { buttons, formatTimeTag, privateReply, type Reply, text } from '../../../chat/index.ts';
-import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { buildBehavioralHistoryBlocks } from '../behavioral/history.ts';
 import { formatOpenQuestion } from '../conversation/questions.ts';
+import { getProblemTitle } from '../display-names.ts';
 import { formatScore } from '../scorecard/view.ts';
 import type { InterviewContext } from '../services.ts';
 import { requireActiveInterview, requireInterviewProblem } from '../turn.ts';
@@ -35,7 +35,6 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
         createStartInterviewButton(mockInterviewActions.solo.id(), 'Start an interview', context.channelRef),
       ),
     );
-  const getTitle = (id: string) => getProblemCatalog().find(id)?.title ?? id;
   const scored = records.flatMap(({ id, state, scorecard }) =>
     scorecard === undefined ? [] : [{ id, state, card: scorecard }],
   );
@@ -45,7 +44,7 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
         .slice(0, MAX_HISTORY_LINES)
         .map(
           ({ at, state, scorecard }) =>
-            `${formatTimeTag(at)} **${getTitle(state.problem)}** ${scorecard ? formatScore(scorecard) : 'in progress'}`,
+            `${formatTimeTag(at)} **${getProblemTitle(state.problem)}** ${scorecard ? formatScore(scorecard) : 'in progress'}`,
         )
         .join('\n'),
     ),
@@ -57,7 +56,7 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
             placeholder: 'Open a scorecard',
             options: scored.map(({ id, state, card }) => ({
               value: String(id),
-              label: getTitle(state.problem),
+              label: getProblemTitle(state.problem),
               description: formatScore(card),
             })),
           },

@@ -15,7 +15,7 @@ import {
 } from '../interview.ts';
 import { fitsDesign } from '../lab/design-features.ts';
 import { varyEstimate } from '../retakes.ts';
-import { INTERVIEW_STAGES, listExpectedPoints } from '../stages.ts';
+import { findRubricPoint, INTERVIEW_STAGES, listExpectedPoints } from '../stages.ts';
 import { hasDesignTask, hasPassedDesign } from '../submissions.ts';
 
 /** Until a design passes, each stage that is about the design counts at least this many predictions. */
@@ -133,7 +133,7 @@ export function listUnseenChecks(
 ): OpenInterviewQuestion[] {
   const { level, history, designFeatures } = interview;
   return listStockChecks(interview, problem, stage).filter((question) => {
-    const point = problem.rubric.points.find(({ id }) => 'point' in question && id === question.point);
+    const point = 'point' in question && findRubricPoint(problem, question.point);
     if (!point || point.level > level) return false;
     if (question.kind === 'estimate') {
       const estimate = point.estimates[question.index];

@@ -131,6 +131,8 @@ const judgeDesign = {
   async run(_input, { interview, problem }, { store, learner }) {
     if (!hasDesignTask(problem))
       return 'The judge doesn’t have this problem, so discuss the design in words.';
+    if (interview.isVerdictHeld)
+      return 'The candidate has submitted a design. The verdict comes after their last prediction.';
     const latest = interview.submissions.at(-1);
     const submission = latest && (await store.designSubmissions.get(learner.id, latest.id));
     return submission

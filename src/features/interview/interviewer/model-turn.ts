@@ -81,10 +81,11 @@ export async function conductTurn(
     { actionNames, report: { justToldTheCandidate: news || undefined } },
     context,
   );
-  if (failure)
+  // The model has seen this sentence in the transcript, and a reply that ends with it submits the candidate's design.
+  if (failure || text.endsWith(VERDICT_TEXT))
     return recordFailure(
       await context.workers.run(applyMoveJob, { state, problemId: problem.id, move, now }),
-      failure,
+      failure ?? 'looping',
     );
   return {
     interview: session.interview,
@@ -113,11 +114,10 @@ export async function addDebrief(
 ): Promise<void> {
   const model = findModel(state, context);
   if (!model || !isInterviewOver(state) || state.messageCount === 0 || state.modelReview?.debrief) return;
-  const { interviews } = context.store;
   const session: RefereeSession = {
     interview: state,
     problem,
-    transcript: await interviews.getTranscript(id),
+    transcript: await context.store.interviews.getTranscript(id),
   };
   const { text: debrief } = await requestTurn(
     model,
@@ -126,11 +126,20 @@ export async function addDebrief(
     { actionNames: ['judge_design'], report: { task: DEBRIEF_INSTRUCTIONS } },
     context,
   );
-  if (debrief === undefined) return;
-  await interviews.applyUpdate(id, `${context.eventKey} debrief`, ({ state: latest }) => ({
-    state: { ...latest, modelReview: latest.modelReview && { ...latest.modelReview, debrief } },
+  if (debrief !== undefined) await saveDebrief(id, debrief, context);
+}
+
+/** Returns the updated interview, or undefined if it no longer exists. */
+export async function saveDebrief(
+  id: number,
+  debrief: string,
+  { store, eventKey }: InterviewContext,
+): Promise<InterviewRecord | undefined> {
+  const saved = await store.interviews.applyUpdate(id, `${eventKey} debrief`, ({ state }) => ({
+    state: { ...state, modelReview: state.modelReview && { ...state.modelReview, debrief } },
     lines: [],
   }));
+  return saved?.record;
 }
 
 async function requestTurn(

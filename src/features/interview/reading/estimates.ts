@@ -13,6 +13,7 @@ import {
   type Measurement,
   type QuantityMention,
   type StemmedText,
+  scaleBytes,
   toSeconds,
 } from './quantities.ts';
 
@@ -436,15 +437,14 @@ function grade(quantity: Measurement, target: EstimateMatchTarget): EstimateOpti
 }
 
 const PERIOD_NAMES = ['second', 'minute', 'hour', 'day', 'week', 'month', 'year'];
-const SIZE_NAMES = ['bytes', 'KB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 const NUMBER_FORMAT = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 3 });
 
 function formatMeasurement({ kind, value, periodSeconds }: Measurement, target: EstimateMatchTarget): string {
   const { format } = NUMBER_FORMAT;
-  const power = Math.min(Math.max(0, Math.floor(Math.log10(value) / 3)), SIZE_NAMES.length - 1);
+  const size = scaleBytes(value);
   const amount = {
     number: format(value),
-    bytes: `${format(value / 1000 ** power)} ${SIZE_NAMES[power]}`,
+    bytes: `${format(size.amount)} ${size.unit}`,
     dollars: `$${format(value)}`,
     share: `${format(100 * value)}%`,
     seconds: value < 1 ? `${format(1000 * value)} ms` : `${format(value)} s`,

@@ -3,6 +3,7 @@
  * together with the words around them that tell what they measure.
  */
 
+import { clamp } from 'es-toolkit/math';
 import { findSentenceRanges, tokenizeWords } from '../../../content/questions/index.ts';
 import { parseLeadingNumber } from '../../../lib/numerals.ts';
 import { rewriteSpokenNumbers } from './spoken-numbers.ts';
@@ -55,6 +56,14 @@ const DURATION_PATTERNS = DURATIONS.map(
 /** Returns the length of a unit of time, such as `min` or `daily`. */
 export const toSeconds = (unit: string): number =>
   DURATION_PATTERNS.find(([pattern]) => pattern.test(unit))?.[1] ?? 1;
+
+const SIZE_NAMES = ['bytes', 'KB', 'MB', 'GB', 'TB', 'PB', 'EB'];
+
+/** Expresses a number of bytes in the largest decimal unit that it fills, such as 1.5 and `GB`. */
+export function scaleBytes(bytes: number): { readonly amount: number; readonly unit: string } {
+  const power = clamp(Math.floor(Math.log10(bytes) / 3), 0, SIZE_NAMES.length - 1);
+  return { amount: bytes / 1000 ** power, unit: SIZE_NAMES[power] ?? '' };
+}
 
 const TIME_UNIT = new RegExp(`^[ -]?${DURATION}(?<!ly)`, 'i');
 const SIZE_UNIT =

@@ -27,7 +27,7 @@ export interface RubricMatches {
   readonly method: MatchingMethod;
   /** The points and misconceptions that the message mentions, each with the whole sentence that does so best. */
   readonly mentions: readonly { readonly point: string; readonly quote: string }[];
-  /** The ids of those points and of any others that it may cover, so that the interviewer does not ask for them. */
+  /** The ids of those points and of any others that it may cover, so that the feedback does not call them missing. */
   readonly possiblyCoveredPoints: readonly string[];
 }
 

@@ -16,6 +16,9 @@ export interface WeeklyAvailability {
 
 const isWeekend = (day: number) => day > 5;
 
+const listHoursOnDay = (hoursOfWeek: readonly number[], day: number): number[] =>
+  hoursOfWeek.filter((hour) => Math.floor(hour / 24) === day - 1).map((hour) => hour % 24);
+
 export const toHoursOfWeek = ({
   workdayHours,
   weekendHours,
@@ -29,16 +32,15 @@ export const toHoursOfWeek = ({
 
 /** Converts hours of the week back to the form's representation. */
 export function toWeeklyAvailability(hoursOfWeek: readonly number[]): WeeklyAvailability {
-  const getHoursOn = (day: number) =>
-    hoursOfWeek.filter((hour) => Math.floor(hour / 24) === day - 1).map((hour) => hour % 24);
   const getHoursOnAny = (days: readonly number[]) =>
-    [...new Set(days.flatMap(getHoursOn))].sort((a, b) => a - b);
+    [...new Set(days.flatMap((day) => listHoursOnDay(hoursOfWeek, day)))].sort((a, b) => a - b);
   const hours = { workdayHours: getHoursOnAny([1, 2, 3, 4, 5]), weekendHours: getHoursOnAny([6, 7]) };
   return {
     ...hours,
     daysOff: ALL_DAYS_OF_WEEK.filter(
       (day) =>
-        getHoursOn(day).length === 0 && (isWeekend(day) ? hours.weekendHours : hours.workdayHours).length > 0,
+        listHoursOnDay(hoursOfWeek, day).length === 0 &&
+        (isWeekend(day) ? hours.weekendHours : hours.workdayHours).length > 0,
     ),
   };
 }
@@ -47,7 +49,7 @@ export function toWeeklyAvailability(hoursOfWeek: readonly number[]): WeeklyAvai
 export function formatAvailability(hoursOfWeek: readonly number[]): string {
   const days = new Map<string, number[]>();
   for (const day of ALL_DAYS_OF_WEEK) {
-    const hours = hoursOfWeek.filter((hour) => Math.floor(hour / 24) === day - 1).map((hour) => hour % 24);
+    const hours = listHoursOnDay(hoursOfWeek, day);
     if (hours.length > 0)
       days.set(formatHourRanges(hours), [...(days.get(formatHourRanges(hours)) ?? []), day]);
   }

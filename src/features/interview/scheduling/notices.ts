@@ -12,10 +12,10 @@ import {
   mention,
   text,
 } from '../../../chat/index.ts';
-import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { getElementOrThrow } from '../../../lib/invariants.ts';
 import { capitalize } from '../../../lib/text.ts';
 import { mockInterviewActions } from '../actions.ts';
+import { getProblemTitle } from '../display-names.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Meeting, MeetingAttendee, MeetingNoticeKind } from '../store/meetings.ts';
 import { createCalendarFile, formatLocalDateTime, formatTimeInAttendeeZones } from './index.ts';
@@ -35,7 +35,7 @@ const getOtherGuests = ({ guests }: Meeting, recipient: MeetingAttendee) =>
 const formatChannel = ({ channelRef }: Meeting) => formatChannelTag(channelRef.channel);
 
 const formatMeetingProblem = ({ problem }: Pick<Meeting, 'problem'>): string =>
-  problem === undefined ? 'chosen at random' : `*${getProblemCatalog().find(problem)?.title ?? problem}*`;
+  problem === undefined ? 'chosen at random' : `*${getProblemTitle(problem)}*`;
 
 /** Returns a phrase such as `your mock interview with **Ben**`. */
 const describeMeeting = (meeting: Meeting, recipient: MeetingAttendee): string =>

@@ -311,10 +311,8 @@ export function createInterviewRepository(database: Database) {
     setChannel: (id: number, channelRef: ChannelRef): Promise<void> =>
       database.write((db) => update(db, id, { channelRef })),
     /** Saves the candidate's self-assessment, replacing any earlier one. */
-    saveSelfAssessment: (
-      id: number,
-      selfAssessment: Pick<InterviewRecord, 'selfAssessment'>,
-    ): Promise<void> => database.write((db) => update(db, id, selfAssessment)),
+    saveSelfAssessment: (id: number, selfAssessment: RubricLevelsByDimension): Promise<void> =>
+      database.write((db) => update(db, id, { selfAssessment })),
     /** Returns the learner's interviews, newest first. */
     listByLearner: (learner: number, limit: number): Promise<readonly InterviewRecord[]> =>
       readInterviews((db) => selectHistory(db, { learner, limit })),

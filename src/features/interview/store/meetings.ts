@@ -1,4 +1,4 @@
-/** Storage for scheduled mock interviews: the partner queue, meetings and their pending notices. */
+/** Storage for meetings and their pending notices. `partners.ts` has the queue from which pairs are matched. */
 
 import { and, desc, eq, getTableColumns, inArray, lt, lte, ne, type SQL, sql } from 'drizzle-orm';
 import type { ChannelRef, ChatUser } from '../../../chat/index.ts';

@@ -19,13 +19,15 @@ export const buildRubricBlocks = (): MessageBlock[] => [
       '- **Requirements** that you ask about.',
       '- **Estimates** that follow from the problem’s figures or from assumptions that you state.',
       `- **Your design**, which counts as ${DESIGN_WEIGHT} checks if the judge accepts it, or passes its sizes in a problem that tests only those. Each earlier rejection costs ${formatPercent(REJECTION_PENALTY)} of that, down to ${formatPercent(MIN_REPAIRED_CREDIT)}. Mistakes in the text cost nothing.`,
-      '- **Multiple-choice checks** on your claims. A wrong answer costs a third of a check, so guessing gains nothing. “Not sure” costs nothing extra.',
+      '- **Predictions** of how your design behaves. A wrong one is deducted, so guessing gains little.',
+      '- **Multiple-choice checks**, apart from your design. A wrong answer costs a third of a check, so guessing gains nothing. “Not sure” costs nothing extra.',
+      '- **A changed requirement**, if your design passes. It can only raise your score.',
       '',
       `The sections are worth: ${INTERVIEW_STAGE_IDS.map((id) => `${INTERVIEW_STAGES[id].title} ${INTERVIEW_STAGES[id].scoreWeight}`).join(', ')}. A section that you skip earns nothing, and each hint reduces a check’s credit by 25%.`,
     ].join('\n'),
   ),
   text(
-    'Anything else that you say is shown as “mentioned, not verified,” beside the model answer. You or a peer can confirm it, and a language model judges it if the operator has set one up. Both are shown apart from your score.',
+    'Anything else that you say is shown as “mentioned, not verified,” beside the model answer. You or a peer can confirm it, and a language model judges it if one conducts the interview. Both are shown apart from your score.',
   ),
   ...RUBRIC_DIMENSIONS.map(({ name, anchors }) =>
     text(

@@ -188,3 +188,9 @@ it('withholds the model answer only while the reader is being interviewed on tha
   await ana.runCommand('/mock end');
   expect(await ana.press('Model answer')).toContain('Model answer, page 1');
 });
+
+it('names every kind of check when it explains the score', async () => {
+  expect(await ana.sendEvent({ kind: 'press', action: 'mock:rubric' })).toMatch(
+    /Requirements.*Estimates.*Your design.*Predictions.*Multiple-choice.*changed requirement/s,
+  );
+});

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
+import { INTERVIEW_STAGE_IDS } from '../../../../src/content/problems/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getChoiceQuestion } from '../../../../src/features/interview/conversation/questions.ts';
 import {
@@ -13,6 +14,7 @@ import {
 } from '../../../../src/features/interview/interview.ts';
 import { getVerifiedScore } from '../../../../src/features/interview/score.ts';
 import { findRubricPoint, listExpectedPoints } from '../../../../src/features/interview/stages.ts';
+import { VERDICT_TEXT } from '../../../../src/features/interview/transitions.ts';
 import {
   createInterviewerModel,
   type InterviewerModel,
@@ -164,6 +166,14 @@ describe('an interview that a language model conducts', () => {
     expect(server.requests[0]!.messages.at(-1)!.content).toContain(
       JSON.stringify(design.trim()).slice(1, -1),
     );
+  });
+
+  it('cannot submit a design by repeating Quorum’s announcement of a verdict', async () => {
+    const { model } = await startModel([`I see. ${VERDICT_TEXT}`]);
+    const ana = await startAt('design', model);
+    await ana.fill('Enter design', { text: await getListedDesign(problem.id, 'rejected'), next: ['check'] });
+    expect(await writeInThread(ana, VAGUE_ANSWER)).toContain('didn’t finish its turn');
+    expect((await loadState(ana)).probes).toBeUndefined();
   });
 
   it('has no rubric to hand over and no marks to give, even if it obeys the candidate', async () => {
@@ -355,6 +365,15 @@ describe('an interview that an MCP assistant conducts', () => {
     );
     expect(await act('end', { debrief: 'Study races.' })).toMatch(/practice, not scored.*Study races\./s);
     expect(getVerifiedScore((await site.store.interviews.get(record!.id))!.scorecard)).toBeUndefined();
+  });
+
+  it('withholds a verdict during the predictions, and gives it if the interview ends there', async () => {
+    const { act } = await connect();
+    await act('start', { problem: 'payments' });
+    for (let i = 0; i < INTERVIEW_STAGE_IDS.indexOf('design'); i++) await act('move_on');
+    await act('record_message', { message: await getListedDesign('payments', 'accepted') });
+    expect(await act('judge_design')).toContain('The verdict comes after');
+    expect(await act('end', { debrief: 'Well done.' })).toMatch(/accepted on the first try.*Well done\./s);
   });
 
   it('is closed to other platforms and to scored interviews', async () => {

@@ -22,12 +22,12 @@ import {
   INTERVIEWER_INSTRUCTIONS,
 } from '../../interviewer/brief.ts';
 import { rebaseTurn } from '../../interviewer/handover.ts';
+import { saveDebrief } from '../../interviewer/model-turn.ts';
 import { buildDesignTaskBlocks, findDesignInMessage, findRevealedTask } from '../../lab/design-task.ts';
 import { scoreInterview } from '../../score.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
 import { INTERVIEW_STAGES } from '../../stages.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
-import { markInterviewOver } from '../../transitions.ts';
 import {
   applyAndSaveMove,
   buildReplyContent,
@@ -151,22 +151,9 @@ const end = {
   input: endInput,
   async run({ debrief }, context) {
     const record = await requirePracticeInterview(context, { mayBeOver: true });
-    const problem = requireInterviewProblem(record);
-    const saved = await context.store.interviews.applyUpdate(
-      record.id,
-      context.eventKey,
-      ({ state: before }) => {
-        const over = isInterviewOver(before)
-          ? before
-          : markInterviewOver(before, context.now(), 'ended').interview;
-        const state = {
-          ...over,
-          modelReview: over.modelReview && { ...over.modelReview, debrief: sanitizeTurnText(debrief) },
-        };
-        return { state, scorecard: scoreInterview(state, problem), lines: [] };
-      },
-    );
-    return formatBlocks(buildScorecardText(saved?.record ?? record, problem));
+    if (!isInterviewOver(record.state)) await applyAndSaveMove(record.id, { type: 'end' }, context);
+    const saved = await saveDebrief(record.id, sanitizeTurnText(debrief), context);
+    return formatBlocks(buildScorecardText(saved ?? record, requireInterviewProblem(record)));
   },
 } satisfies AssistantAction<z.infer<typeof endInput>>;
 

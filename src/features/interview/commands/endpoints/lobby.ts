@@ -1,12 +1,11 @@
 /** Finds the interviews whose rooms a user can open. */
 
 import { canReadChannel } from '../../../../bot/access.ts';
-import { getProblemCatalog } from '../../../../content/problems/index.ts';
 import { isOpenWebChannel } from '../../access.ts';
 import type { InterviewApi, InterviewInvitation, InterviewSummary } from '../../api.ts';
 import { summarizeRound } from '../../behavioral/history.ts';
 import { formatBehavioralRoomId, isRoundOver, parseThreadSubject } from '../../behavioral/round.ts';
-import { loadInterviewDisplayNames } from '../../display-names.ts';
+import { getProblemTitle, loadInterviewDisplayNames } from '../../display-names.ts';
 import { getInterviewTimeLeft } from '../../interview.ts';
 import { getVerifiedScore } from '../../score.ts';
 import { formatScore } from '../../scorecard/view.ts';
@@ -38,7 +37,7 @@ const summarizeInterview = (
   now: number,
 ): InterviewSummary => ({
   roomId: String(id),
-  title: getProblemCatalog().find(state.problem)?.title ?? state.problem,
+  title: getProblemTitle(state.problem),
   format: state.format ?? 'solo',
   status: state.clock.status,
   startedAt: at,
