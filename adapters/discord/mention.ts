@@ -1,6 +1,6 @@
 import type { APIMessage } from 'discord.js';
 import type { ChatEvent, Reply } from '../../src/chat/index.ts';
-import { reply as createReply, text } from '../../src/chat/index.ts';
+import { reply as createReply, footnote, formatChannelTag, text } from '../../src/chat/index.ts';
 import { hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
 import { DISCORD_ERROR_CODES } from './limits.ts';
 import { createOpenFormButtonReply, type DiscordMessageRef, type DiscordServices } from './services.ts';
@@ -56,9 +56,8 @@ export function createDiscordMessageHandler({ bot, api, outbox, log, enqueue }: 
         { ...toRedactedErrorLogFields(error), event: raw.id, channel: raw.channel_id },
         'missing permission to reply in the channel',
       );
-      await outbox.sendDirect(event.user, {
-        blocks: [text(reason ?? "I don't have permission to reply in that channel."), ...reply.blocks],
-      });
+      const blocks = [text(reason ?? "I don't have permission to reply in that channel."), ...reply.blocks];
+      await outbox.sendDirect(event.user, { blocks }, false, event.id);
     }
   }
 
@@ -72,10 +71,13 @@ export function createDiscordMessageHandler({ bot, api, outbox, log, enqueue }: 
   }
 
   async function replyPrivately({ id, channelRef, user }: ChatEvent, reply: Reply): Promise<void> {
-    if (await outbox.sendDirect(user, reply)) return;
+    const channel = channelRef.thread ?? channelRef.channel;
+    // An error arrives far from the message that caused it, so it says where that message was.
+    const source = reply.isRejection ? [footnote(`About your message in ${formatChannelTag(channel)}:`)] : [];
+    if (await outbox.sendDirect(user, { ...reply, blocks: [...source, ...reply.blocks] }, false, id)) return;
     const explanation =
       "That reply is private, but I can't send you direct messages. Use a slash command instead, and I'll reply here so that only you can see it.";
-    await outbox.send(channelRef.thread ?? channelRef.channel, createReply(text(explanation)), id, id);
+    await outbox.send(channel, createReply(text(explanation)), id, id);
   }
 
   return handleMention;

@@ -19,6 +19,8 @@ import { truncateAtSentence } from './text.ts';
 export interface DiscordOutbox extends Outbox {
   /** Posts a reply. Retries with the same `key` appear only once. */
   send(channel: string, reply: Reply, key: string, replyTo?: string): Promise<APIMessage>;
+  /** As in `Outbox`, and retries with the same `key` appear only once. */
+  sendDirect(user: ChatUser, reply: Reply, isRetry?: boolean, key?: string): ReturnType<Outbox['sendDirect']>;
   /** Opens a thread under `messageId`, or calls `postWithoutThread` if Discord does not allow one there. */
   openThread(
     channelRef: ChannelRef,
@@ -89,8 +91,11 @@ export function createDiscordOutbox(
     }
   }
 
-  async function post(channelRef: ChannelRef, reply: Reply): Promise<PostedMessage> {
-    const key = reply.dedupeKey ?? randomUUID();
+  async function post(
+    channelRef: ChannelRef,
+    reply: Reply,
+    key = reply.dedupeKey ?? randomUUID(),
+  ): Promise<PostedMessage> {
     const message = await send(getChannelId(channelRef), reply, key);
     if (reply.thread)
       await openThread(channelRef, message, reply.thread, key, async (first) => {
@@ -123,6 +128,7 @@ export function createDiscordOutbox(
     user: ChatUser,
     reply: Reply,
     isRetry = false,
+    key?: string,
   ): Promise<PostedMessage | undefined> {
     const channel = await api.openDirectChannel(user.id);
     if (!channel) return undefined;
@@ -132,7 +138,7 @@ export function createDiscordOutbox(
         isRetry && reply.dedupeKey !== undefined
           ? await findByDedupeKey(channelRef, reply.dedupeKey)
           : undefined;
-      return existing ?? (await post(channelRef, reply));
+      return existing ?? (await post(channelRef, reply, key));
     } catch (error) {
       if (
         hasDiscordErrorCode(

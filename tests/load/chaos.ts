@@ -76,7 +76,7 @@ const program = new Command('npm run -s chaos --')
   .addOption(createIntegerOption('--faults <n>', 'minimum number of faults', 0, 100_000).default(1000))
   .addOption(createIntegerOption('--seed <n>', 'random seed', 0, 2 ** 31).default(1))
   .addOption(
-    createIntegerOption('--patience <seconds>', 'time until a reply counts as lost', 1, 3600).default(300),
+    createIntegerOption('--timeout <seconds>', 'time until a reply counts as lost', 1, 3600).default(300),
   )
   .option('--flows <names...>', 'perform only these flows, such as submission or week (default: all)')
   .option('--log <file>', "where to write the bot's log")
@@ -87,7 +87,7 @@ program.action(async (values) => {
   if (engine === 'sqlite' && processes > 1) throw new UsageError('Several processes need --engine postgres.');
   if (engine === 'postgres' && isPrivatePostgresUnavailable)
     throw new UsageError(`This ${POSTGRES_REQUIRED_MESSAGE}.`);
-  const timeoutMs = values.patience * 1000;
+  const timeoutMs = values.timeout * 1000;
   console.log(`${engine}, processes: ${processes}, seed ${seed}`);
   process.exitCode = await TestDeployment.run(engine, async (deployment) => {
     const roles = assignRoles(deployment, values.flows);
@@ -95,7 +95,7 @@ program.action(async (values) => {
     await seedAnswerHistory(deployment.url, getPairUsers(regulars), 15);
     await deployment.start(processes, { LOG_LEVEL: 'info', ...GUEST_SETTINGS });
     try {
-      return await runSoakTest(deployment, roles, { count, seed, patience: timeoutMs });
+      return await runSoakTest(deployment, roles, { count, seed, timeoutMs });
     } finally {
       if (values.log) writeOutput(deployment.processes.map(({ output }) => output).join(''), values.log);
     }
@@ -137,7 +137,7 @@ function assignRoles(deployment: TestDeployment, flowNames?: readonly string[]):
 async function runSoakTest(
   deployment: TestDeployment,
   roles: readonly Role[],
-  { count, seed, patience: timeoutMs }: Record<'count' | 'seed' | 'patience', number>,
+  { count, seed, timeoutMs }: Record<'count' | 'seed' | 'timeoutMs', number>,
 ): Promise<number> {
   const faults = new FaultInjector(deployment, createRandomStream(seed, 'faults'));
   const thinkTimeRng = createRandomStream(seed, 'reading');
@@ -210,7 +210,9 @@ function printReport(episodes: readonly Episode[], findings: readonly AuditFindi
   });
   console.table(Object.fromEntries([...flows].map(([name, all]) => [name, describeFlow(all)])));
   const texts = episodes.flatMap((episode) => episode.listMessages().map(({ text }) => text));
-  const apologies = texts.flatMap((text) => RETRY_REQUEST_PATTERN.exec(text) ?? []);
+  const apologies = episodes
+    .flatMap((episode) => episode.listRetryRequests())
+    .flatMap(({ text }) => RETRY_REQUEST_PATTERN.exec(text) ?? []);
   console.table({
     'acts acknowledged': sum(({ acts }) => acts.acknowledged),
     'acts not acknowledged: the platform said that they failed': sum(({ acts }) => acts.unacknowledged),

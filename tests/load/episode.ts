@@ -4,6 +4,7 @@
  * or extra.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { unionBy } from 'es-toolkit';
 import type {
   LoadTestChannel,
   LoadTestPlatform,
@@ -109,6 +110,19 @@ export class Episode {
     return [...inChannel, ...direct].sort((a, b) => a.at - b.at);
   }
 
+  /** Returns the bot's requests to try again. On Discord, one about a plain message is a direct message. */
+  listRetryRequests(): PostedBotMessage[] {
+    const messages = this.listMessages();
+    const aboutThreads = this.people
+      .flatMap((user) => user.listDirectMessages())
+      .filter(({ text }) =>
+        messages.some(({ thread }) => text.includes(`About your message in <#${thread}>`)),
+      );
+    return unionBy(messages, aboutThreads, ({ id }) => id).filter(({ text }) =>
+      RETRY_REQUEST_PATTERN.test(text),
+    );
+  }
+
   expect(matcher: MessageMatcher, min: number, max = min): void {
     const before = this.expected.get(matcher.name) ?? { min: 0, max: 0 };
     this.expected.set(matcher.name, { ...matcher, min: before.min + min, max: before.max + max });
@@ -148,8 +162,7 @@ export class Episode {
     act: UserAction,
     probe: () => T | undefined | false,
   ) {
-    const countRetryRequests = () =>
-      this.listMessages().filter(({ text }) => RETRY_REQUEST_PATTERN.test(text)).length;
+    const countRetryRequests = () => this.listRetryRequests().length;
     for (let tries = 1, deadline = Date.now() + this.options.timeoutMs; Date.now() < deadline; tries++) {
       await this.options.beforeAct();
       const lateResult = tries > 1 && probe();

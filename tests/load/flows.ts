@@ -43,6 +43,9 @@ export function allowDirectMessageReply(episode: Episode, user: LoadTestUser, tr
 
 export const QUESTION_PATTERN = /· level \d/;
 export const VERDICT_PATTERN = /\*(?:Correct|Partially correct|Incorrect)\.\*/;
+/** Matches what a quiz's last reply ends with: a footnote of sources, or a part of the summary. */
+const RESULT_ENDING_PATTERN =
+  /^-# (?!.*· level \d)|started a streak|You’re on a|Upcoming reviews|I can send you a daily reminder/;
 const keepLetters = (content: string) => content.replace(/[^a-z]/gi, '');
 
 /** Returns the label of the button to press, which is the correct choice if the question has one. */
@@ -105,11 +108,7 @@ async function runQuizSession(episode: Episode, line: string): Promise<PostedBot
     if (hasVerdict) continue;
     if (!message.buttons.includes('Next'))
       episode.expect(
-        createMatcher(
-          'the rest of a long result',
-          /started a streak|You’re on a|Upcoming reviews|I can send you a daily reminder/,
-          user,
-        ),
+        { ...createMatcher('the rest of a long result', RESULT_ENDING_PATTERN, user), isFollowUp: true },
         0,
         1,
       );
@@ -233,14 +232,10 @@ export const endInterview = (episode: Episode, turn: PostedBotMessage, [user] = 
 export const interview: UserFlow = async (episode, rng) => {
   const [user] = episode.people;
   const turn = INTERVIEW_TURN;
-  const expectUtterance = (content: string, max: number) =>
-    episode.expectStored(
-      user,
-      `“${content}”`,
-      ({ transcriptLines = [] }) => transcriptLines.filter((u) => u.text === content).length,
-      1,
-      max,
-    );
+  const countUtterances = ({ transcriptLines = [] }: ExportedTables, content: string) =>
+    transcriptLines.filter((line) => line.text === content).length;
+  const expectUtterance = (content: string, min: number, max: number) =>
+    episode.expectStored(user, `“${content}”`, (tables) => countUtterances(tables, content), min, max);
   const generateSentence = () =>
     `I would plan for ${Math.floor(rng() * 1e9)} fans, with a queue before the database.`;
 
@@ -251,15 +246,26 @@ export const interview: UserFlow = async (episode, rng) => {
     submitViaForm(episode, user, opening, { words: written }),
     turn,
   );
-  expectUtterance(written, first.tries);
+  expectUtterance(written, 1, first.tries);
   await episode.options.halfway();
   const hint = await episode.actAndAwaitReply(user, pressButton(first, 'Hint'), turn);
   const burst = [generateSentence(), generateSentence()];
   const sendBurst: UserAction = async (client) => {
     for (const content of burst) await client.mention(content, opening.thread);
   };
+  const burstAt = Date.now();
   const second = await episode.actAndAwaitReply(user, sendBurst, turn);
-  for (const content of burst) expectUtterance(content, second.tries);
+  for (const content of burst) expectUtterance(content, 0, second.tries);
+  // One message can be refused while the other is answered.
+  episode.expectStored(
+    user,
+    `messages of the burst in ${episode.name} that were stored or refused`,
+    (tables) =>
+      burst.filter((content) => countUtterances(tables, content) > 0).length +
+      episode.listRetryRequests().filter(({ at }) => at >= burstAt).length,
+    burst.length,
+    Number.POSITIVE_INFINITY,
+  );
   // If seconds pass between the two messages, the bot answers each one separately.
   episode.expect(turn, 0, 1);
   const end = await endInterview(episode, second);
@@ -270,11 +276,13 @@ const ROUND_OVER_PATTERN = /round is over/;
 
 export const round: UserFlow = async (episode) => {
   const [host] = episode.people;
-  await episode.actAndAwaitReply(
+  const start = await episode.actAndAwaitReply(
     host,
     typeCommand('/round start kind=next about=raft'),
-    createMatcher('a round is on', /round has started/, host),
+    createMatcher('a round is on', /round has started|round is already in progress/, host),
   );
+  // A command that was not acknowledged can still start the round, and then the repeated command is refused.
+  if (start.tries === 1 && /already/.test(start.text)) throw new Error('a round, but one was in progress');
   const question = await episode.awaitBotPost(
     createMatcher('its question', /Votes are hidden|Voting is closed/),
   );

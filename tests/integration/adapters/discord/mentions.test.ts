@@ -1,5 +1,5 @@
 import { PermissionFlagsBits } from 'discord.js';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import { privateReply, type Reply, reply, text } from '../../../../src/chat/index.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../../support/discord/index.ts';
@@ -52,6 +52,26 @@ describe('Discord mentions and direct messages', () => {
     await ana.mention('tell me');
     await ana.waitForMessages((s) => s.some((m) => pattern.test(m.text)));
     expect(filterByText(await ben.waitForMessages(() => true), 'secret')).toEqual([]);
+  });
+
+  it('sends a private error once, even if its message is answered again, and says where the message was', async () => {
+    const { ana, bot, server } = await setUpDiscordTest({
+      handle: (event) =>
+        event.kind === 'message' && event.text === 'last'
+          ? privateReply(text('finished'))
+          : { ...privateReply(text('canceled')), isRejection: true },
+    });
+    const dispatch = vi.spyOn(server.gateway, 'dispatch');
+    await ana.mention('first');
+    await ana.waitForMessages(containsText('canceled'));
+    // The bot forgets the message, as it does in a crash.
+    bot.received.length = 0;
+    server.gateway.dispatch(...dispatch.mock.calls.find(([name]) => name === 'MESSAGE_CREATE')!);
+    await ana.mention('last');
+    const errors = filterByText(await ana.waitForMessages(containsText('finished')), 'canceled');
+    expect(bot.received).toHaveLength(2);
+    expect(errors).toHaveLength(1);
+    expect(errors[0]!.text).toContain(`About your message in <#${getMainDiscordChannel(server).channel}>`);
   });
 
   it('shows a progress message until the reply is ready', async () => {
