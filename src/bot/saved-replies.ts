@@ -14,6 +14,7 @@ import {
   text,
 } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
+import { postOnce } from '../chat/post-once.ts';
 import type { SavedReply } from '../infra/db/index.ts';
 import { DAY_MS } from '../lib/durations.ts';
 import { assertCanReadChannel, isRequestFromChannel } from './access.ts';
@@ -108,8 +109,7 @@ async function shareReply(interaction: Interaction, context: Context): Promise<R
     const problem = outbox ? await outbox.checkCanPost(channelRef) : 'Please try again in a moment.';
     if (!outbox || problem) throw new UserError(`I can’t post in that channel. ${problem}`);
     // Presses in one conversation are handled in order, so an unfinished attempt is no longer running.
-    if (sharedBy === null || !(await outbox.findByDedupeKey(channelRef, id)))
-      await outbox.post(channelRef, { blocks, dedupeKey: id });
+    await postOnce(outbox, channelRef, { blocks, dedupeKey: id }, sharedBy !== null);
     await store.savedReplies.transferClaim(id, eventKey);
   }
   return privateReply(text(`This is now shared in ${channel}.`));

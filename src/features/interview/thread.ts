@@ -13,6 +13,7 @@ import {
   text,
 } from '../../chat/index.ts';
 import { retryOnDatabaseOutage } from '../../chat/outage.ts';
+import { postOnce } from '../../chat/post-once.ts';
 import { isHoldingThread, parseThreadSubject } from './behavioral/round.ts';
 import { isInterviewOver } from './interview.ts';
 import type { InterviewContext } from './services.ts';
@@ -142,9 +143,7 @@ export async function postInInterviewThread(
 ): Promise<boolean> {
   const platformOutbox = outbox(channelRef.platform);
   if (!platformOutbox) return false;
-  if (chatEvent.crashedAttemptCount && (await platformOutbox.findByDedupeKey(channelRef, reply.dedupeKey)))
-    return true;
-  return platformOutbox.post(channelRef, reply).then(
+  return postOnce(platformOutbox, channelRef, reply, Boolean(chatEvent.crashedAttemptCount)).then(
     () => true,
     async (error: unknown) => {
       if (await platformOutbox.checkCanPost(channelRef)) return false;

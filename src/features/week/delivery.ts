@@ -8,6 +8,7 @@ import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { footnote, formatChannelTag, type Platform, type Reply, text } from '../../chat/index.ts';
 import { createKeyedQueue } from '../../chat/ordering.ts';
+import { postOnce } from '../../chat/post-once.ts';
 import { HOUR_MS, MINUTE_MS, WEEK_MS } from '../../lib/durations.ts';
 import { createRateLimitedOutbox, runAllDespiteErrors } from '../daily/index.ts';
 import { buildProblemPost, buildResultsPost } from './posts.ts';
@@ -64,13 +65,14 @@ async function deliverPost(due: WeekPost, outbox: Outbox, services: WeekServices
   // Discord ignores a repeated key even in another channel, and a week can be moved.
   const dedupeKey = `w${post.kind[0]}${week.id}-${hash('sha256', channelRef.channel).slice(0, 6)}`;
   try {
-    const earlierId =
-      post.messageId ??
-      (post.attemptCount > 1 ? (await outbox.findByDedupeKey(channelRef, dedupeKey))?.messageId : undefined);
     const { blocks, thread } = await POST_BUILDERS[post.kind](week, services);
-    if (earlierId !== undefined)
-      await outbox.edit({ channelRef, messageId: earlierId }, { blocks, dedupeKey });
-    const messageId = earlierId ?? (await outbox.post(channelRef, { blocks, thread, dedupeKey })).messageId;
+    const isRetry = post.attemptCount > 1;
+    const messageId =
+      post.messageId ??
+      (await postOnce(outbox, channelRef, { blocks, thread, dedupeKey }, isRetry)).messageId;
+    // A message that an earlier attempt posted may be out of date too.
+    if (post.messageId !== null || isRetry)
+      await outbox.edit({ channelRef, messageId }, { blocks, dedupeKey });
     await store.weeks.completePost(post, messageId);
     if (post.messageId === null) await store.weeks.updateSchedule(week.schedule, { lastError: null });
   } catch (error) {

@@ -4,8 +4,9 @@
  */
 
 import { runIfLeaseAvailable } from '../../../bot/exclusive-attempt.ts';
-import type { Outbox, PostedMessage } from '../../../chat/adapter.ts';
-import { type MessageBlock, mention, type Reply } from '../../../chat/index.ts';
+import type { Outbox } from '../../../chat/adapter.ts';
+import { type MessageBlock, mention } from '../../../chat/index.ts';
+import { postOnce } from '../../../chat/post-once.ts';
 import { MINUTE_MS } from '../../../lib/durations.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Meeting, MeetingNotice } from '../store/meetings.ts';
@@ -101,19 +102,6 @@ async function sendToGuest(
   await postOnce(outbox, channelRef, { blocks: [mention(recipient.user), ...blocks], dedupeKey }, isRetry);
 }
 
-async function postOnce(
-  outbox: Outbox,
-  channelRef: Meeting['channelRef'],
-  reply: Reply,
-  isRetry: boolean,
-): Promise<PostedMessage> {
-  const existing =
-    isRetry && reply.dedupeKey !== undefined
-      ? await outbox.findByDedupeKey(channelRef, reply.dedupeKey)
-      : undefined;
-  return existing ?? outbox.post(channelRef, reply);
-}
-
 async function sendToChannel(
   notice: MeetingNotice,
   meeting: Meeting,
@@ -148,10 +136,8 @@ async function openMeetingThread(
       thread = threadChannel;
       await store.meetings.update(id, now(), () => ({ thread: threadChannel }));
     };
-    const reply: Reply = { blocks, dedupeKey, thread: { title, firstMessage: [], onOpened: saveThread } };
-    const existing = isRetry ? await outbox.findByDedupeKey(channelRef, dedupeKey) : undefined;
-    if (existing) await outbox.edit(existing, reply);
-    else await outbox.post(channelRef, reply);
+    const reply = { blocks, dedupeKey, thread: { title, firstMessage: [], onOpened: saveThread } };
+    await postOnce(outbox, channelRef, reply, isRetry);
   }
   // If a thread cannot be created, the meeting takes place in the channel.
   await postOnce(outbox, thread ?? channelRef, { blocks: first, dedupeKey: `${dedupeKey} call` }, isRetry);

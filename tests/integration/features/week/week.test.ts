@@ -261,6 +261,24 @@ it('posts once if a response is lost, and nothing while the bot is removed', asy
   expect(['Problem', 'Results', 'The week'].map((title) => readPosts(title).length)).toEqual([2, 1, 1]);
 });
 
+it.each(['before', 'after'])(
+  'starts the discussion once if posting is interrupted %s its first message',
+  async (when) => {
+    const { platform } = group;
+    const post = platform.post.bind(platform);
+    await submit(ana, RIGHT_DESIGN);
+    platform.post = async (channelRef, reply) => {
+      if (channelRef.thread === undefined) return post(channelRef, reply);
+      if (when === 'after') await post(channelRef, reply);
+      throw new Error('timeout');
+    };
+    await expect(group.advanceMinutes(FIRST_WEEK_MINUTES)).rejects.toThrow('timeout');
+    platform.post = post;
+    await group.advanceMinutes(5);
+    expect(['Results', 'Which trade-off'].map((title) => readPosts(title).length)).toEqual([1, 1]);
+  },
+);
+
 it('posts once if a rate limit holds a message for longer than its lease', async () => {
   const { platform } = group;
   const post = platform.post.bind(platform);

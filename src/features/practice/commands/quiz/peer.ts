@@ -18,6 +18,7 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
+import { postOnce } from '../../../../chat/post-once.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   getQuestionKindHandler,
@@ -90,7 +91,7 @@ async function requestPeerMarking(
     throw new UserError(
       `I can’t request a peer review here. ${postingProblem} Your answer is saved, and you can grade it yourself.`,
     );
-  await postOnce(item, 'p', context, [
+  await postAboutItem(item, 'p', context, [
     text(
       `**${escapeDisplayName(disambiguateName(learner))}** is looking for someone to grade their answer to this question:`,
     ),
@@ -108,7 +109,7 @@ async function requestPeerMarking(
   return showQuizItem({ ...item, sessionItem: { ...sessionItem, sharedChannel } }, context);
 }
 
-async function postOnce(
+async function postAboutItem(
   { sessionItem }: QuizItem,
   keyPrefix: string,
   { outbox, channelRef, chatEvent }: PracticeContext,
@@ -116,8 +117,8 @@ async function postOnce(
 ) {
   const platformOutbox = outbox(channelRef.platform);
   const dedupeKey = `${keyPrefix}${sessionItem.session.id}-${sessionItem.position}`;
-  if (!chatEvent.crashedAttemptCount || !(await platformOutbox?.findByDedupeKey(channelRef, dedupeKey)))
-    await platformOutbox?.post(channelRef, { blocks, dedupeKey });
+  if (platformOutbox)
+    await postOnce(platformOutbox, channelRef, { blocks, dedupeKey }, Boolean(chatEvent.crashedAttemptCount));
 }
 
 async function loadSharedAnswer(interaction: ActionInteraction<QuizItemArgs>, context: PracticeContext) {
@@ -164,7 +165,7 @@ async function submitPeerMarks(
   const { review, outcome } = await submitQuizResponse(item, response, { ...context, learner: writer });
   if (review.eventKey !== context.eventKey) throw new UserError(ALREADY_MARKED_MESSAGE);
   const name = formatNameNextTo(writer, context.learner);
-  await postOnce(item, 'm', context, [
+  await postAboutItem(item, 'm', context, [
     text(`**${formatNameNextTo(context.learner, writer)}** graded **${name}**’s answer.`),
     buttons({ action: quizActions.read.id(toQuizItemArgs(item)), label: 'View grade' }),
   ]);
