@@ -28,8 +28,10 @@ export async function startChannelGameRound(
   const outbox = await requireOutbox(context);
   const recentRounds = await store.rounds.listRecent(channelRef, RECENT_ROUND_COUNT);
   const [last] = recentRounds;
-  if (last && !last.endReason && (last.event === eventKey || isUnpostedByHost(last, context)))
-    return postQuestion(last, outbox, context);
+  if (last && !last.endReason && (last.event === eventKey || isUnpostedByHost(last, context))) {
+    const resumed = last.messageId === null ? await restartTimer(last, context) : last;
+    if (resumed) return postQuestion(resumed, outbox, context);
+  }
   if (last && !last.endReason) {
     if (last.closesAt > now()) throw createAlreadyRunningError(last, context);
     // If posting the result fails, the once-a-minute job retries it.
@@ -74,6 +76,15 @@ const isUnpostedByHost = (
   messageId === null &&
   closesAt > now() &&
   playerActions.some((play) => play.action === 'start' && play.learner === learner.id);
+
+/**
+ * Keeps a round from closing while its question is being posted, after an interruption has used up most of its time.
+ * @returns Undefined if the round has ended.
+ */
+const restartTimer = ({ id, puzzle }: GroupRoundRecord, { store, now }: RoundContext) =>
+  store.rounds.update(id, ({ endReason }) =>
+    endReason ? undefined : createRoundClosingChange(now() + ROUND_KINDS[puzzle.kind].durationMs),
+  );
 
 async function requireOutbox({ channelRef, outbox: getOutbox }: RoundContext): Promise<Outbox> {
   const soloHint = `To practice on your own, use \`${PLATFORM_TRAITS[channelRef.platform].formatCommand('/quiz')}\`.`;

@@ -182,6 +182,20 @@ it('keeps the posted question when the database fails while a round is starting'
   expect(getChannelTexts()).toEqual([expect.stringContaining('Votes are hidden')]);
 });
 
+it('gives the full time to a round whose question is posted just before it would have expired', async () => {
+  const { post } = outbox;
+  outbox.post = () => Promise.reject(Object.assign(new Error('away'), { code: 'POSTGRES_AWAY' }));
+  await runRoundCommand('Ana', 'start next raft');
+  await advanceSeconds(59);
+  outbox.post = async (place, reply) => {
+    vi.advanceTimersByTime(2000);
+    await round.onTick!(tools);
+    return post(place, reply);
+  };
+  expect(await runRoundCommand('Ana', 'start next raft')).toContain('Your round has started');
+  expect(await castVote('Ben', 0)).toContain('You voted for');
+});
+
 it('does not name players who leave, hide or are erased, and keeps the answer out of exports', async () => {
   const { learners } = tools.store;
   await runRoundCommand('Ana', 'start next raft');
