@@ -104,9 +104,14 @@ function checkCount(description: string, count: number, { min, max }: CountRange
   return count > max ? [{ kind: 'doubled', description: `${description}: ${count} for ${max}` }] : [];
 }
 
-/** Formats a finding together with all messages in its channel. */
-export function formatAuditFinding({ kind, description, episode }: AuditFinding): string {
-  const formatLine = ({ at, only, text }: PostedBotMessage) =>
-    `\n    ${new Date(at).toISOString().slice(11, 23)} ${only ? '(private) ' : ''}${JSON.stringify(text.slice(0, 140))}`;
-  return `✗ ${kind}: ${description}${episode ? `; ${episode.name}${episode.listMessages().map(formatLine).join('')}` : ''}`;
+/** Formats findings, and after those of each episode, all messages in its channel. */
+export function formatAuditFindings(findings: readonly AuditFinding[]): string[] {
+  const formatMessage = ({ at, only, text }: PostedBotMessage) => {
+    const excerpt = text.length > 200 ? `${text.slice(0, 100)} … ${text.slice(-100)}` : text;
+    return `    ${new Date(at).toISOString().slice(11, 23)} ${only ? '(private) ' : ''}${JSON.stringify(excerpt)}`;
+  };
+  return [...Map.groupBy(findings, ({ episode }) => episode)].flatMap(([episode, own]) => [
+    ...own.map(({ kind, description }) => `✗ ${kind}: ${description}`),
+    ...(episode ? [`  ${episode.name}:`, ...episode.listMessages().map(formatMessage)] : []),
+  ]);
 }

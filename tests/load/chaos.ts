@@ -16,7 +16,7 @@ import {
 } from '../../src/cli/command-line.ts';
 import { createRandomStream, pickRandom } from '../../src/sim/random.ts';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
-import { type AuditFinding, auditEpisodes, formatAuditFinding } from './audit.ts';
+import { type AuditFinding, auditEpisodes, formatAuditFindings } from './audit.ts';
 import { TestDeployment } from './deployment.ts';
 import {
   createUserPairs,
@@ -185,7 +185,7 @@ async function runSoakTest(
     );
   const findings = auditEpisodes(episodes, faults.uncertainWindows);
   const failures = findings.filter(({ kind }) => kind !== 'repeated');
-  for (const finding of failures) console.log(formatAuditFinding(finding));
+  for (const line of formatAuditFindings(failures)) console.log(line);
   printReport(episodes, findings);
   for (const { kind, description } of findings)
     if (kind === 'repeated') console.log(`shown twice: ${description}`);

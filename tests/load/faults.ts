@@ -33,6 +33,7 @@ export class FaultInjector {
   /** Pending while a process or the database is restarting. */
   #outage: Promise<unknown> = Promise.resolve();
   #restart: Promise<unknown> = Promise.resolve();
+  #lastDatabaseOutage = { from: 0, to: 0 };
   #onCall: ((target: LoadTestPlatform['name']) => ApiFailure | undefined) | undefined;
   #onDelivery: ((platform: LoadTestPlatform, send: () => void) => void) | undefined;
 
@@ -179,7 +180,9 @@ export class FaultInjector {
   async #kill(): Promise<string> {
     await this.#waitUntilBusy();
     const victim = pickRandom(this.#deployment.processes, this.#random)!;
-    const at = Date.now();
+    // Nothing can be recorded during a database outage, and the bot's next attempt may come a second after its end.
+    const { from, to } = this.#lastDatabaseOutage;
+    const at = Date.now() - to < 2 * RECORD_DELAY_MS ? from : Date.now();
     await victim.kill();
     // The window extends past the kill, because the platform is still reading what the process sent.
     this.uncertainWindows.push([at - RECORD_DELAY_MS, Date.now() + 100, 'killed between sending and noting']);
@@ -200,10 +203,12 @@ export class FaultInjector {
   async #restartDatabase(mode: 'fast' | 'immediate'): Promise<string> {
     await this.#waitUntilBusy();
     const server = this.#deployment.postgres!;
+    const from = Date.now();
     this.#outage = server
       .stop(mode)
       .then(() => sleep(this.#random() * 1000))
-      .then(server.start);
+      .then(server.start)
+      .then(() => (this.#lastDatabaseOutage = { from, to: Date.now() }));
     return 'ours';
   }
 }

@@ -174,7 +174,7 @@ export async function openForm(
   // A design's form can't open after a restart, until the first click has reloaded its text.
   const excuse = createMatcher(
     'a form that did not open',
-    /Please click the button again|The design has been reloaded|^\W*Declare your components/,
+    /Please click the button again|The design has been reloaded|One more step:|^\W*Declare your components/,
     user,
   );
   let isOpen = false;

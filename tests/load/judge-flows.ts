@@ -48,13 +48,13 @@ const expectSubmission = (episode: Episode, user: LoadTestUser, name: string, de
     tries,
   );
 
-/** Each save replaces the one before, so the last text must be the only version. */
-function expectDraft(episode: Episode, user: LoadTestUser, design: string): void {
+/** Each save replaces the one before, so the only version must be one of the texts that can have been saved last. */
+function expectDraft(episode: Episode, user: LoadTestUser, ...designs: string[]): void {
   episode.expectStored(user, 'versions of the draft', ({ drafts = [] }) => drafts.length);
   episode.expectStored(
     user,
     'the latest draft',
-    ({ drafts = [] }) => drafts.filter(({ text }) => text === design).length,
+    ({ drafts = [] }) => drafts.filter(({ text }) => designs.includes(String(text))).length,
   );
 }
 
@@ -75,7 +75,7 @@ async function submitDesign(
   from: PostedBotMessage,
   design: string,
   outcome: 'Accepted' | 'Rejected',
-): Promise<PostedBotMessage> {
+) {
   const label = from.buttons.includes('Edit design') ? 'Edit design' : 'Write design';
   const verdict = await episode.actAndAwaitReply(
     user,
@@ -110,7 +110,8 @@ export const submission: UserFlow = async (episode, rng) => {
         designSubmissions.filter(({ disputeNote }) => disputeNote === note).length,
     );
     await submitDesign(episode, user, rejection, right, 'Accepted');
-    expectDraft(episode, user, right);
+    // If the first design was sent twice, one copy may still have been waiting when the other was answered.
+    expectDraft(episode, user, right, ...(rejection.tries > 1 ? [wrong] : []));
   };
   await Promise.all(episode.people.map(solve));
 };

@@ -9,7 +9,7 @@ import { EXIT_FAILURE, runCliProgram, UsageError } from '../../src/cli/command-l
 import { createRandomStream } from '../../src/sim/random.ts';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
 import { QUORUM_MAIN } from '../support/process.ts';
-import { auditEpisodes, formatAuditFinding } from './audit.ts';
+import { auditEpisodes, formatAuditFindings } from './audit.ts';
 import { type DatabaseEngine, TestDeployment } from './deployment.ts';
 import { createUserPairs, type Episode, type EpisodeOptions, getPairUsers, runEpisode } from './episode.ts';
 import { daily, exporting, interview, quiz, review, round, simulation } from './flows.ts';
@@ -44,7 +44,7 @@ const command = new Command('npm run -s parity').addHelpText('after', DETAILS).a
     const episodes = await TestDeployment.run(from[0], (deployment) => runAllFlows(deployment, from, to));
     baseline ??= episodes;
     const failures = [
-      ...auditEpisodes(episodes).map(formatAuditFinding),
+      ...formatAuditFindings(auditEpisodes(episodes)),
       ...baseline.flatMap((item, i) => diffTranscripts(item, episodes[i]!)),
     ];
     const seen = episodes.flatMap(({ transcript }) => transcript).length;
