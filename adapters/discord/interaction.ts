@@ -9,6 +9,7 @@ import type { UnansweredChatEvent } from '../../src/chat/adapter.ts';
 import {
   type AckMode,
   type ChatEvent,
+  createOpenFormButtonReply,
   type Form,
   type MessageBlock,
   privateReply,
@@ -29,7 +30,7 @@ import { DISCORD_ERROR_CODES, DISCORD_LIMITS } from './limits.ts';
 import { extractDedupeKey } from './outbox.ts';
 import { rejectInteractionAsBusy } from './overload.ts';
 import { isDiscordCallOutcomeUnknown } from './rest-clients.ts';
-import { createOpenFormButtonReply, type DiscordReplyDestination, type DiscordServices } from './services.ts';
+import type { DiscordReplyDestination, DiscordServices } from './services.ts';
 
 /** An interaction in progress. How it was acknowledged determines how its reply is displayed. */
 interface ActiveInteraction {
@@ -76,7 +77,8 @@ export function createInteractionHandler(services: DiscordServices) {
     const receivedAt = pending?.at ?? now();
     const stopAckTimer = pending ? undefined : startAckTimer('discord');
     const ackMode = bot.getAckMode(event);
-    if (ackMode.type === 'form' && event.kind !== 'submit')
+    // A recovered event may have a placeholder, which only a reply can fill.
+    if (ackMode.type === 'form' && event.kind !== 'submit' && !pending)
       return openForm(raw, ackMode.form).then(stopAckTimer);
     const overload = !pending && inbox.checkOverload?.(event, ackMode);
     if (overload)
@@ -159,7 +161,11 @@ export function createInteractionHandler(services: DiscordServices) {
   }
 
   async function deliver(active: ActiveInteraction, reply: Reply, sent: APIMessage[]): Promise<void> {
-    const { raw, event, responseMode, ackResult, receivedAt } = active;
+    const { raw, event, ackMode, responseMode, ackResult, receivedAt } = active;
+    // After a failover, Discord replays clicks that have already opened their form. Those have no placeholder.
+    const needsPlaceholder =
+      event.kind === 'press' &&
+      (ackMode.type === 'form' || (ackMode.type === 'reply' && ackMode.replacesForm));
     const isPrivate = reply.private === true || active.isPrivate;
     const inPlace = responseMode === 'update' && reply.private !== true;
     let shouldEditOriginal = inPlace || (responseMode === 'new-message' && isPrivate === active.isPrivate);
@@ -189,6 +195,7 @@ export function createInteractionHandler(services: DiscordServices) {
           continue;
         } catch (error) {
           if (shouldEditOriginal && hasDiscordErrorCode(error, DISCORD_ERROR_CODES.unknownMessage)) {
+            if (needsPlaceholder) return;
             sent.push(await api.followUp(raw, part, isPrivate, event.crashedAttemptCount !== undefined));
             shouldEditOriginal = false;
             continue;
@@ -197,6 +204,7 @@ export function createInteractionHandler(services: DiscordServices) {
           isExpired = true;
         }
       }
+      if (needsPlaceholder) return;
       const message = await postAfterExpiry(active, part, i, isPrivate, inPlace);
       if (!message) return;
       sent.push(message);

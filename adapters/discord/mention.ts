@@ -1,9 +1,15 @@
 import type { APIMessage } from 'discord.js';
 import type { ChatEvent, Reply } from '../../src/chat/index.ts';
-import { reply as createReply, footnote, formatChannelTag, text } from '../../src/chat/index.ts';
+import {
+  createOpenFormButtonReply,
+  reply as createReply,
+  footnote,
+  formatChannelTag,
+  text,
+} from '../../src/chat/index.ts';
 import { hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
 import { DISCORD_ERROR_CODES } from './limits.ts';
-import { createOpenFormButtonReply, type DiscordMessageRef, type DiscordServices } from './services.ts';
+import type { DiscordMessageRef, DiscordServices } from './services.ts';
 
 /**
  * Creates a handler for mentions and direct messages. They have no webhook, so replies are ordinary messages.

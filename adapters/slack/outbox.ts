@@ -125,7 +125,8 @@ export function createSlackOutbox(services: {
         }),
       async () => {
         const ts = await findByMetadata(channelRef, 'nonce', nonce, since);
-        return ts === undefined ? undefined : { ok: true, ts, channel: channelRef.channel };
+        if (ts === undefined) return undefined;
+        return { ok: true, ts, channel: await resolveConversation(channelRef.channel) };
       },
     );
     return { channel: sent.channel ?? channelRef.channel, ts: sent.ts ?? '' };

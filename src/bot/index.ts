@@ -23,6 +23,7 @@ import { createSingleProcessCluster } from '../chat/cluster.ts';
 import {
   type AckMode,
   type ChatEvent,
+  createOpenFormButtonReply,
   EMPTY_REPLY,
   getChatEventKey,
   type Reply,
@@ -139,8 +140,11 @@ export function createBot<Services extends BotServices>(
       );
       if (threadReply || event.overheard) return threadReply;
     }
-    const { type } = chooseAckMode(event);
-    if (type === 'form' || type === 'nothing') return undefined;
+    const ackMode = chooseAckMode(event);
+    // The form's contents may have been loaded since this event was acknowledged, and then the user awaits a reply.
+    if (ackMode.type === 'form') return createOpenFormButtonReply(ackMode.form);
+    const { type } = ackMode;
+    if (type === 'nothing') return undefined;
     const match = routeEvent(event, commandsByName);
     if ('errorBlocks' in match) return { blocks: match.errorBlocks, private: true, isRejection: true };
     if ('isIgnored' in match) return undefined;
@@ -232,7 +236,7 @@ function getAckModeForRoute(match: RouteMatch, event: ChatEvent, services: BotSe
       const form = action.form?.(interaction, services, event.user);
       return form
         ? { type: 'form', form: fitFormToPlatform(form, event.channelRef.platform) }
-        : { type: 'reply', private: true };
+        : { type: 'reply', private: true, replacesForm: true };
     }
     if (action.ackMode === 'update') return { type: 'update' };
   }

@@ -150,8 +150,11 @@ export const getAccountKey = ({ platform, id }: ChatUser): string => `${platform
 
 /** Tells the adapter how to acknowledge an event before any work is done. */
 export type AckMode =
-  /** A new message will be posted. If `private` is true, only the user sees it. */
-  | { readonly type: 'reply'; readonly private: boolean }
+  /**
+   * A new message will be posted. If `private` is true, only the user sees it. `replacesForm` means that the click
+   * would have opened a form if this process had its contents in memory, as another process may.
+   */
+  | { readonly type: 'reply'; readonly private: boolean; readonly replacesForm?: true }
   /**
    * The message that contains the button or select menu will be edited in place. Some of these events skip
    * the conversation's queue, because they cancel the task that may be blocking it.
@@ -337,6 +340,10 @@ export const reply = (...blocks: readonly MessageBlock[]): Reply => ({ blocks })
 /** The reply for an event that was handled but has nothing to display. */
 export const EMPTY_REPLY: Reply = { blocks: [] };
 export const privateReply = (...blocks: readonly MessageBlock[]): Reply => ({ blocks, private: true });
+
+/** Builds a reply with a button that opens a form, because a form opens only as the immediate response to a click. */
+export const createOpenFormButtonReply = ({ action, title }: Form): Reply =>
+  privateReply(text('One more step:'), buttons({ action, label: title, style: 'primary' }));
 
 /** Replaces time and channel tags with plain text. */
 const expandTags = (markdown: string): string =>

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
+import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import { createInteractionHandler } from '../../../adapters/discord/interaction.ts';
 import { POSSIBLE_DUPLICATE_NOTICE } from '../../../adapters/slack/answer.ts';
 import { buildCommandEvent } from '../../../bench/grading-bot.ts';
@@ -20,7 +21,9 @@ import {
 import { createInbox } from '../../../src/bot/inbox.ts';
 import { createBot } from '../../../src/bot/index.ts';
 import type { Inbox } from '../../../src/chat/adapter.ts';
+import { createNonDurableInbox } from '../../../src/chat/inbox.ts';
 import {
+  type AckMode,
   buttons,
   type ChatEvent,
   getChatEventKey,
@@ -33,6 +36,7 @@ import {
 import { createConversationQueue } from '../../../src/chat/ordering.ts';
 import { getCurrentRequester } from '../../../src/chat/request-context.ts';
 import { createStandaloneAppCluster } from '../../../src/infra/cluster/index.ts';
+import { startFakeDiscord } from '../../support/discord/index.ts';
 import { openStore } from '../../support/engine.ts';
 import { silentLog } from '../../support/log.ts';
 import { storeOrphanedEvent } from '../../support/orphaned-event.ts';
@@ -254,6 +258,63 @@ it("clears Discord's loading state when the reply to a recovered event is empty"
   expect(deleteOriginal).toHaveBeenCalledOnce();
 });
 
+describe('a click on Discord whose form is in the memory of only some processes', () => {
+  const withoutForm: AckMode = { type: 'reply', private: true, replacesForm: true };
+  /** The first process chooses the given acknowledgment, and leaves a reply that it owes to `recover`. */
+  async function clickInFirstProcess(chooseAckMode: (usual: AckMode) => AckMode) {
+    const server = await startFakeDiscord();
+    const bot = createBotThat(() => reply(buttons({ action: 'do:form', label: 'Open' })));
+    const state = { chooseAckMode, recover: async () => {} };
+    const resume = vi.fn<Inbox['resume']>();
+    const adapter = await startDiscordAdapter({
+      bot: {
+        ...bot,
+        getAckMode: (event) =>
+          event.kind === 'press' ? state.chooseAckMode(bot.getAckMode(event)) : bot.getAckMode(event),
+      },
+      inbox: {
+        ...createNonDurableInbox(silentLog),
+        resume,
+        accept(event, _, replyContext, answer) {
+          const recovered = { event: { ...event, crashedAttemptCount: 1 }, replyContext, at: Date.now() };
+          state.recover = () => resume.mock.calls[0]![1](recovered);
+          const persisted = Promise.resolve(true);
+          return { persisted, done: event.kind === 'press' ? Promise.resolve() : persisted.then(answer) };
+        },
+      },
+      log: silentLog,
+      token: server.token,
+      apiUrl: server.apiUrl,
+    });
+    onTestFinished(() => adapter.close().then(() => server.close()));
+    await adapter.resume();
+    const ana = server.person('Ana');
+    await ana.command('/do');
+    const seen = await ana.waitForMessages((all) => all.some((m) => m.buttons.includes('Open')));
+    await ana.press(seen[0]!, 'Open');
+    await expect.poll(() => [...server.world.interactions.values()].at(-1)!.acked).toBeDefined();
+    const listReplies = async () => (await ana.waitForMessages(() => true)).slice(1).map((m) => m.text);
+    return { ana, state, listReplies };
+  }
+
+  it('gets a button that opens the form if it was acknowledged without it', async () => {
+    const { state, listReplies } = await clickInFirstProcess(() => withoutForm);
+    state.chooseAckMode = (usual) => usual;
+    await state.recover();
+    expect(await listReplies()).toEqual(['One more step:']);
+  });
+
+  it('gets no reply if it is replayed after the form has opened', async () => {
+    const { ana, state, listReplies } = await clickInFirstProcess((usual) => usual);
+    const { recover } = state;
+    state.chooseAckMode = () => withoutForm;
+    await ana.redeliver!();
+    await expect.poll(() => state.recover).not.toBe(recover);
+    await state.recover();
+    expect(await listReplies()).toEqual([]);
+  });
+});
+
 describe('exactly-once replies on Slack', () => {
   async function setUpSlack(handler: TestHandler, may = allowAll) {
     const deliveries: Promise<void>[] = [];
@@ -304,6 +365,16 @@ describe('exactly-once replies on Slack', () => {
       expect(privateCounts).toEqual([0, 0, 1]);
     },
   );
+
+  it('links to a direct message whose response was lost, and does not repeat it in the channel', async () => {
+    const { server, ana, seen } = await setUpSlack(() =>
+      privateReply(text('yours'), createImageBlock('a run')),
+    );
+    server.failNext('chat.postMessage', { status: 500, done: true });
+    await ana.command('/do');
+    const texts = (await seen()).map((message) => message.text).join('\n');
+    expect(texts.match(/yours|I sent you a/g)).toEqual(['yours', 'I sent you a']);
+  });
 
   it('reports an expired form trigger once, whichever process receives the press', async () => {
     const { server, ana, seen } = await setUpSlack(() =>

@@ -176,7 +176,11 @@ describe('deliveries', () => {
     });
     expect(getAckMode(createPressEvent('say:again:1'))).toEqual({ type: 'update' });
     expect(getAckMode(createPressEvent('say:ask'))).toMatchObject({ type: 'form', form: { title: 'Ask' } });
-    expect(getAckMode(createPressEvent('say:ask:none'))).toEqual({ type: 'reply', private: true });
+    expect(getAckMode(createPressEvent('say:ask:none'))).toEqual({
+      type: 'reply',
+      private: true,
+      replacesForm: true,
+    });
     expect(getAckMode({ ...createEventBase('ana'), kind: 'submit', action: 'say:ask', fields: {} })).toEqual({
       type: 'reply',
       private: true,
