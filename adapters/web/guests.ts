@@ -36,9 +36,10 @@ export function addGuestRoutes(app: Hono<WebHonoEnv>, sessions: GuestSessions, s
     const { token } = await readJsonBody<{ token?: unknown }>(c);
     return typeof token === 'string' ? token : throwInvalidLinkError();
   };
-  const endCurrentSession = async (c: Context) => {
+  const endCurrentSession = async (c: Context<WebHonoEnv>) => {
     const sessionToken = getCookie(c, GUEST_COOKIE);
-    if (sessionToken !== undefined) await sessions.endSession(sessionToken);
+    // Anyone can send this cookie, without a token or a rate limit, so only a valid session may cause a write.
+    if (c.var.guest && sessionToken !== undefined) await sessions.endSession(sessionToken);
   };
 
   app.use(async (c, next) => {

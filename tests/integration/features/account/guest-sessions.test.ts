@@ -1,7 +1,11 @@
 /** Tests the sign-in links over HTTP. `tests/e2e/web/sign-in.test.ts` follows one from real chat clients in a browser. */
 import { randomUUID } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { GUEST_STREAM_CHECK_INTERVAL_MS } from '../../../../adapters/web/limits.ts';
+import {
+  GUEST_STREAM_CHECK_INTERVAL_MS,
+  MAX_EVENT_BODY_BYTES,
+  NETWORK_EVENT_RATE_LIMIT,
+} from '../../../../adapters/web/limits.ts';
 import { createBot } from '../../../../src/bot/index.ts';
 import type { ChannelAccess, Outbox } from '../../../../src/chat/adapter.ts';
 import type { ChatEvent, Reply } from '../../../../src/chat/index.ts';
@@ -46,6 +50,7 @@ async function startProcess(accessToken: string) {
     guestSessions,
     store: store.webChat,
     token: accessToken,
+    now: () => now,
     clientDirectory: WEB_CLIENT_FOLDER,
   });
   onTestFinished(web.close);
@@ -212,6 +217,40 @@ describe('a sign-in link', () => {
     expect(await stranger.signIn(latest)).toBe(403);
   });
 
+  it('has no preview once it is used, replaced or expired, and a session has none either', async () => {
+    const [guest, used] = [new Visitor(), await createLink()];
+    await guest.signIn(used);
+    const [replaced, latest] = [await createLink(), await createLink()];
+    const preview = (token: string) => new Visitor().getStatus('/api/sign-in/preview', { token });
+    for (const token of [used, replaced, guest.cookies.get('quorum_guest')!])
+      expect(await preview(token)).toBe(403);
+    expect(await preview(latest)).toBe(200);
+    now += 5 * MINUTE_MS;
+    expect(await preview(latest)).toBe(403);
+  });
+
+  it('refuses a malformed request, and leaves the link and the browser’s session as they were', async () => {
+    const guest = await signInAsGuest();
+    const token = await createLink(new TestUser(() => site, 'Ben', 'slack'));
+    const wrongTokens = [undefined, null, 1, [token], { token }, token.toUpperCase(), `${token}\0`];
+    for (const path of ['/api/sign-in', '/api/sign-in/preview']) {
+      for (const wrong of wrongTokens) expect(await guest.getStatus(path, { token: wrong })).toBe(403);
+      for (const body of ['', 'null', `token=${token}`])
+        expect((await fetch(url + path, { method: 'POST', body })).status).toBe(400);
+      expect(await guest.getStatus(path, { token, padding: ' '.repeat(MAX_EVENT_BODY_BYTES) })).toBe(413);
+    }
+    expect(await guest.getMe()).toMatchObject({ name: 'Ana' });
+    expect(await new Visitor().signIn(token)).toBe(200);
+  });
+
+  it('shares one limit on guesses between signing in and previewing', async () => {
+    const token = await createLink();
+    const stranger = new Visitor();
+    for (let i = 0; i < NETWORK_EVENT_RATE_LIMIT.count; i++) await stranger.signIn('guess');
+    for (const path of ['/api/sign-in', '/api/sign-in/preview'])
+      expect(await stranger.getStatus(path, { token })).toBe(429);
+  });
+
   it('cannot lead to another site', async () => {
     for (const path of ['//evil.test', '/evil.test', '../x', 'plan/../..', 'plan\\evil.test'])
       expect(await ana.sendEvent({ kind: 'press', action: `settings:browser:${path}` })).toContain('invalid');
@@ -231,6 +270,55 @@ describe('a sign-in link', () => {
 });
 
 describe('a guest session', () => {
+  it('cannot be started, ended or probed by another site, even in a browser that sends only Origin', async () => {
+    const guest = await signInAsGuest();
+    const token = await createLink(new TestUser(() => site, 'Ben', 'slack'));
+    const origins = [{ origin: 'https://evil.test' }, { origin: 'null' }, { 'sec-fetch-site': 'same-site' }];
+    for (const path of ['/api/sign-in', '/api/sign-in/preview', '/api/sign-out'])
+      for (const headers of origins) expect(await guest.getStatus(path, { token }, headers)).toBe(403);
+    // A link or an image sends no Origin, but can only make a GET request.
+    expect(await guest.getStatus('/api/sign-out')).toBe(404);
+    expect(await guest.getMe()).toMatchObject({ name: 'Ana' });
+  });
+
+  it('ends when its browser signs in as someone else', async () => {
+    const guest = await signInAsGuest();
+    const sessionToken = guest.cookies.get('quorum_guest')!;
+    await signInAsGuest(new TestUser(() => site, 'Ben', 'slack'), guest);
+    guest.cookies.set('quorum_guest', sessionToken);
+    expect(await guest.getStatus('/api/start')).toBe(403);
+  });
+
+  it('gives a stranger no way to write to the database by signing out', async () => {
+    const deleteSession = vi.spyOn(site.store.guestSessions, 'delete');
+    const stranger = new Visitor();
+    for (const cookie of ['f'.repeat(64), '%', await createLink()]) {
+      stranger.cookies.set('quorum_guest', cookie);
+      expect(await stranger.getStatus('/api/sign-out', {})).toBe(200);
+    }
+    expect(deleteSession).not.toHaveBeenCalled();
+    await (await signInAsGuest()).request('/api/sign-out', {});
+    expect(deleteSession).toHaveBeenCalledOnce();
+  });
+
+  it('reads no other guest’s private channel or files', async () => {
+    const [owner, other] = [
+      await signInAsGuest(),
+      await signInAsGuest(new TestUser(() => site, 'Ben', 'slack')),
+    ];
+    const channel = `@${(await owner.getMe()).id}`;
+    const [file] = /images\/[\w.-]+/.exec(await owner.runCommand('/exercise show leader-election'))!;
+    const call = { id: randomUUID(), input: {}, conversation: { channel } };
+    for (const [visitor, status] of [
+      [owner, 200],
+      [other, 404],
+    ] as const) {
+      expect(await visitor.getStatus(`/${file}`)).toBe(status);
+      expect(await visitor.getStatus(`/api/history?channel=${channel}`)).toBe(status);
+      expect(await visitor.getStatus('/api/call/mock/find-room', call)).toBe(status);
+    }
+  });
+
   it('reaches no shared channel, leaderboard or interview of other people', async () => {
     const member = await joinAsMember('Cy');
     const [ben, dee] = [new TestUser(() => site, 'Ben', 'discord'), new TestUser(() => site, 'Dee')];
