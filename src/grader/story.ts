@@ -72,6 +72,17 @@ export function buildFailureStory(
   };
 }
 
+/** Replaces the text of the submission's own notes. They stay in the run, so that a step means the same to every reader. */
+export function hidePrintedOutput({ role }: ExerciseGraderDefinition, run: SimulationRun): SimulationRun {
+  const nodes = new Set(run.actors.filter((actor) => actor.role === role).map(({ id }) => id));
+  const events = run.events.map((event) =>
+    event.kind === 'note' && event.eventType === undefined && nodes.has(event.node)
+      ? { ...event, text: 'prints a line that only the author can see' }
+      : event,
+  );
+  return { ...run, events };
+}
+
 /**
  * Labels the latest arrows with their type and first field, such as `Abort t6`. The trace has the other fields. A
  * broadcast is labeled once, and routine messages only if there are few.

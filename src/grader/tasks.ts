@@ -33,7 +33,9 @@ export interface GradingStageSeed {
 }
 
 /** Either a seed of a stage, or a run that is known to violate a property. */
-export type TracedRun = Pick<GradingStageSeed, 'stage' | 'seed'> | Omit<FailureReplayRequest, 'step'>;
+export type TracedRun =
+  | Pick<GradingStageSeed, 'stage' | 'seed'>
+  | Pick<FailureReplayRequest, 'runConfig' | 'property'>;
 
 export interface FailureReplayRequest {
   readonly runConfig: RunConfig;
@@ -41,6 +43,8 @@ export interface FailureReplayRequest {
   readonly property: string;
   /** The index of the trace event to focus on. */
   readonly step?: number;
+  /** Whether to replace what the submission printed with a placeholder, for a reader who is not its author. */
+  readonly hidesOutput?: boolean;
 }
 
 /** A task with a heartbeat counter, which the thread increments on every event and the watchdog monitors. */

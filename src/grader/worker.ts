@@ -113,11 +113,12 @@ async function performTask(
     const { recordFailurePlayback } = await import('./failure-playback.ts');
     return { playback: recordFailurePlayback(judge, runConfig, property) };
   }
-  const { buildFailureStory } = await import('./story.ts');
-  if (task.kind === 'replay')
-    return {
-      story: buildFailureStory(judge.grader, judge.run(task.runConfig, true), task.property, task.step),
-    };
+  const { buildFailureStory, hidePrintedOutput } = await import('./story.ts');
+  if (task.kind === 'replay') {
+    const replayed = judge.run(task.runConfig, true);
+    const shown = task.hidesOutput ? hidePrintedOutput(judge.grader, replayed) : replayed;
+    return { story: buildFailureStory(judge.grader, shown, task.property, task.step) };
+  }
   const runConfig = judge.shrink(task.failed, () => stopwatch.hasExceeded(task.shrinkMs));
   const { property, stage } = task.failed;
   const run = judge.run(runConfig, true);

@@ -32,7 +32,7 @@ export const ERASED_DURING_GRADING_NOTICE =
   'You erased your data while the tests were running, so this result wasn’t saved.';
 
 /** Returns the index of the last stage whose instructions the learner can read. */
-async function findCurrentStageIndex(
+export async function findCurrentStageIndex(
   { id, stages }: CodingExercise,
   { store, learner }: ExerciseContext,
 ): Promise<number> {

@@ -5,18 +5,28 @@
 import { expect, it } from 'vitest';
 import { splitActionId } from '../../../src/bot/action-id.ts';
 import { savedReplyCommand } from '../../../src/bot/saved-replies.ts';
-import { getInterviewDraftName } from '../../../src/lib/drafts.ts';
-import { allCommands, createGroupMember, type GroupMember, TestStudyGroup } from '../../support/group.ts';
+import { getExerciseDraftName, getInterviewDraftName, getProblemDraftName } from '../../../src/lib/drafts.ts';
+import {
+  allCommands,
+  createGroupMember,
+  type GroupMember,
+  getControlName,
+  TestStudyGroup,
+} from '../../support/group.ts';
 import { ana, ben, PRIVATE_MARKER, studyGroupFlows } from '../../support/group-flows.ts';
 import { signInAsGuest } from '../../support/guests.ts';
 import { createUnlistedDesign } from '../../support/judged-designs.ts';
+import { IS_FULL_SWEEP } from '../../support/sweep.ts';
+import { skipDesignFixSearch } from '../../support/workers.ts';
 
 /**
  * - `victim`: it concerns the victim's data, so every attacker must be refused.
  * - `channel`: it is for people who can read the victim's channel, so all others must be refused.
- * - `anyone`: it concerns public content or the requester's own data, so it may succeed.
+ * - `anyone`: it concerns public content or the requester's own data, so it may succeed, but must neither show nor
+ *   change the victim's.
  */
-type Audience = 'victim' | 'channel' | 'anyone';
+const AUDIENCES = ['victim', 'channel', 'anyone'] as const;
+type Audience = (typeof AUDIENCES)[number];
 
 const NO_INPUT = {};
 const interview = { interviewId: 1 };
@@ -25,6 +35,7 @@ const examItem = { attemptId: 1, questionNumber: 1 };
 const problem = { problem: 'payments', isFollowUp: false };
 const draft = { name: getInterviewDraftName(1) };
 const solution = { exercise: 'bulkhead', language: 'typescript', source: 'export {};' };
+const SANDBOX_DESIGN = 'buyers: client, 10/s\nshop: service\nbuyers -> shop';
 const figure = { lessonId: 'raft', figureId: 'none', theme: 'light' };
 
 /** Each endpoint's input. A word in angle brackets stands for one of the ids that `createVictim` returns. */
@@ -56,15 +67,15 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'design/answer': problem,
     'design/hint': { ...problem, index: 0 },
     'design/list': NO_INPUT,
-    'design/listed': { problem: 'payments', path: 'accepted/1' },
-    'design/open': { id: '1' },
+    'design/listed': { problem: 'payments', path: 'accepted/1-outbox' },
+    'design/open': { id: '<sandbox>' },
     'design/problem': problem,
     'design/problems': NO_INPUT,
-    'design/run': { text: '', experiment: { type: 'replay', id: '1' } },
+    'design/run': { text: SANDBOX_DESIGN, experiment: { type: 'replay', id: '<sandbox>' } },
     'design/submit': { ...problem, text: 'db: postgres' },
     'exercise/java-support': NO_INPUT,
     'exercise/list': NO_INPUT,
-    'exercise/replay-error': { ...solution, stage: 'none', seed: 1 },
+    'exercise/replay-error': { ...solution, stage: 'slots', seed: 1 },
     'exercise/run': solution,
     'exercise/show': { id: 'bulkhead' },
     'exercise/submit': solution,
@@ -78,7 +89,11 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'learn/read': { lessonId: 'raft', pageId: 'none' },
     'learn/search': { question: '' },
     'learn/start-placement': NO_INPUT,
-    'mock/answer-figure': { problem: 'payments', path: 'none', theme: 'light' },
+    'mock/answer-figure': {
+      problem: 'payments',
+      path: 'problems/payments/figures/states.svg',
+      theme: 'light',
+    },
     'mock/find-room': NO_INPUT,
     'mock/interviewer': { action: 'resume' },
     'mock/interviews': NO_INPUT,
@@ -149,19 +164,20 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
   anyone: [
     ['ask', 'form here', ''],
     ['assess', 'status start begin design certificate name verify', ''],
-    ['assess', 'hand', '1'],
-    ['assess', 'rehearse', '<victim>:1'],
+    ['assess', 'hand', '<sandbox>'],
+    ['assess', 'rehearse', '<victim>:<sandbox>'],
     ['daily', 'later', ''],
     ['daily', 'messages', 'off'],
     ['daily', 'quiet', 'reminder'],
-    ['design', 'open limit text cost assumed break check change against proof', '1'],
-    ['design', 'beside', '1:1'],
-    ['design', 'correct', '1:open'],
+    ['design', 'open limit text cost assumed break check change against proof', '<sandbox>'],
+    ['design', 'beside', '<sandbox>:<sandbox>'],
+    ['design', 'correct', '<sandbox>:check'],
     ['design', 'help problem problems notation', ''],
     ['design', 'brief recall answer history', 'payments'],
     ['design', 'hint', 'payments::0'],
     ['design', 'try', 'none:first'],
     ['design', 'write', 'payments::1:draft'],
+    ['design', 'write', 'payments::1'],
     ['exercise', 'open list stage hint more java hand run', 'bulkhead'],
     ['exercise', 'break moment clue breakers', 'none'],
     ['exercise', 'move', 'none::1'],
@@ -182,8 +198,8 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['settings', 'hour pace show edit save paced back link code linked signout', ''],
     ['settings', 'browser', 'interviews/1'],
     ['settings', 'public', 'on'],
-    ['simulate', 'open step list preset seed animate checks recording compare beside typed quiz', '1'],
-    ['simulate', 'fault fork', '1:1'],
+    ['simulate', 'open step list preset seed animate checks recording compare beside typed quiz', '<run>'],
+    ['simulate', 'fault fork', '<run>:1'],
   ],
 };
 
@@ -204,7 +220,7 @@ it('has a valid attack for every endpoint and action', () => {
   expect(inputs.map(([name]) => name).sort()).toEqual(Object.keys(endpoints).sort());
   expect(inputs.filter(([name, input]) => !endpoints[name]!.input.safeParse(input).success)).toEqual([]);
 
-  const ids = (['victim', 'channel', 'anyone'] as const).flatMap(listActionIds);
+  const ids = AUDIENCES.flatMap(listActionIds);
   expect([...new Set(ids.map((id) => id.split(':', 2).join(':')))].sort()).toEqual(
     commands
       .flatMap(({ name, actions = {} }) => Object.keys(actions).map((verb) => `${name}:${verb}`))
@@ -243,7 +259,7 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
   await group.perform(ana, 'mock:planned', { fields: { day: '2026-12-26', hour: '18' } });
   await callAsVictim('exercise/submit', {
     ...solution,
-    source: `// ${PRIVATE_MARKER}\nexport function onClient() {}\nexport function onMessage() {}`,
+    source: `export function onClient() { console.log('${PRIVATE_MARKER}'); }\nexport function onMessage() {}`,
   });
   await group.perform(ana, '/help', { text: design });
   await group.perform(ana, '/simulate lock');
@@ -259,16 +275,46 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
   await group.perform(fay, 'mock:join:1:observer');
   await group.perform(ben, 'mock:join:1:interviewer');
   await group.perform(ana, 'mock:said', words);
-  await callAsVictim('settings/save-draft', { ...draft, version: 'first', replaces: [], text: design });
+  for (const name of [
+    draft.name,
+    getProblemDraftName(problem),
+    getExerciseDraftName('bulkhead', 'typescript'),
+  ])
+    await callAsVictim('settings/save-draft', { name, version: 'first', replaces: [], text: design });
+
+  // Anyone may open a design with its id, so the one whose buttons are replayed has no marker.
+  await group.perform(ana, `/design run ${SANDBOX_DESIGN}`);
+  await callAsVictim('design/run', {
+    text: `# ${PRIVATE_MARKER}\n${SANDBOX_DESIGN}`,
+    experiment: { type: 'run' },
+  });
+  await callAsVictim('plan/save', ENDPOINTS.anyone['plan/save']!);
+  await signInAsGuest(group.site.services, ana.user, ana.channelRef);
+  await group.earnPoints(ben);
+  // These replies add her own buttons to the attacks, and put her drafts in the cache that forms open from.
+  for (const step of [
+    '/design submit payments',
+    '/exercise show bulkhead',
+    '/learn raft',
+    '/plan',
+    'plan:mock',
+    '/settings',
+    '/settings link',
+    '/privacy erase',
+  ])
+    await group.perform(ana, step);
 
   const victim = await group.getLearnerId(ana);
-  const { exerciseAttempts } = await store.learners.exportData(victim);
+  // The earlier attempts only qualified her for the certificate, and have no saved run.
+  const attempt = (await store.exerciseAttempts.listByLearner(victim)).at(-1)!;
   return {
     victim: String(victim),
-    attempt: (exerciseAttempts![0] as { id: string }).id,
+    attempt: attempt.id,
     certificate: findArgument('assess:revoke'),
     design: findArgument('design:pasted', 3),
     details: findArgument('reply:details'),
+    run: findArgument('simulate:step'),
+    sandbox: findArgument('design:break'),
     share: findArgument('reply:share'),
   };
 }
@@ -303,17 +349,26 @@ const FORM_FIELDS = {
   note: 'Forged.',
   feedback: 'Forged.',
   because: 'Forged.',
+  design: SANDBOX_DESIGN,
+  source: solution.source,
 };
 
 /** Uses an action as its control would be used, and returns everything that the user gets to see. */
 async function useAction(group: TestStudyGroup, user: GroupMember, id: string) {
   const [action, value] = id.split('=');
   const click = value === undefined ? { kind: 'press', action } : { kind: 'choose', action, values: [value] };
+  // If a form's text is not in memory, the first click loads it and the second opens the form.
+  const replies = [await group.attempt(user, click)];
   const ackMode = group.site.bot.getAckMode(group.createEvent(user, click));
-  const isForm = findAction(id).handler?.ackMode === 'form';
-  const reply = await group.attempt(user, isForm ? { kind: 'submit', action, fields: FORM_FIELDS } : click);
-  const files = reply?.blocks.map((block) => block.kind === 'file' && Buffer.from(block.bytes).toString());
-  return { isRefused: reply?.isRejection === true, seen: JSON.stringify([ackMode, reply, files]) };
+  if (findAction(id).handler?.ackMode === 'form')
+    replies.push(await group.attempt(user, { kind: 'submit', action, fields: FORM_FIELDS }));
+  const files = replies
+    .flatMap((reply) => reply?.blocks ?? [])
+    .map((block) => block.kind === 'file' && Buffer.from(block.bytes).toString());
+  return {
+    isRefused: replies.every((reply) => !reply || reply.isRejection) && replies.some(Boolean),
+    seen: JSON.stringify([ackMode, replies, files]),
+  };
 }
 
 async function useEndpoint(group: TestStudyGroup, user: GroupMember, name: string, input: string) {
@@ -321,14 +376,42 @@ async function useEndpoint(group: TestStudyGroup, user: GroupMember, name: strin
   return { isRefused: 'failure' in result, seen: JSON.stringify(result) };
 }
 
+/** These requests show the victim her own data, which proves that the ids are real and a leak would be noticed. */
+const PROBES = [
+  'mock:transcript:1',
+  'design:submission:=1',
+  'design/submission',
+  'mock/room',
+  'exercise:step:<attempt>:end',
+  'exercise:trace:<attempt>',
+  'exercise/replay-attempt',
+  'design/list',
+  'design/problem',
+  'exercise/show',
+  'settings/draft',
+  'privacy:export:',
+];
+
+/** Returns the latest id of each action for `anyone` that the victim's group was shown, with its real arguments. */
+function listShownActionIds({ controls }: TestStudyGroup): string[] {
+  const latest = new Map(controls.map((control) => [getControlName(control), control]));
+  return [...latest]
+    .filter(([name]) => listActionIds('anyone').some((id) => id.startsWith(`${name}:`)))
+    .map(([, { action, values = [] }]) => [action, ...values].join('='));
+}
+
 it('lets no attacker read or change the victim’s data through any endpoint or action', async () => {
   const group = await TestStudyGroup.open();
+  skipDesignFixSearch(group.site.workers);
+  // The Java sandbox's self-test takes seconds.
+  group.site.services.grading.getJavaUnavailableReason = async () => 'Java is not installed.';
   const ids = await createVictim(group);
+  const shownActionIds = listShownActionIds(group);
   const attackers = Object.entries(await createAttackers(group));
   const fillIn = (template: string) => template.replaceAll(/<(\w+)>/g, (_, name) => ids[name]!);
   const exportVictim = () => group.site.store.learners.exportData(Number(ids.victim));
   const listAttacks = (audience: Audience) => [
-    ...listActionIds(audience).map((id) => ({
+    ...[...listActionIds(audience), ...(audience === 'anyone' ? shownActionIds : [])].map((id) => ({
       name: id,
       run: (user: GroupMember) => useAction(group, user, fillIn(id)),
     })),
@@ -342,25 +425,37 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
     const before = await exportVictim();
     const postCount = group.platform.posts.length;
     const breaches: string[] = [];
-    for (const [attacker, user] of audience === 'channel' ? attackers.slice(2) : attackers)
-      for (const { name, run } of listAttacks(audience)) {
+    // The requests for anyone run simulations and load all the content, so a quick run sends only those that are probes.
+    const attacks = listAttacks(audience).filter(
+      ({ name }) => audience !== 'anyone' || IS_FULL_SWEEP || PROBES.includes(name),
+    );
+    for (const [attacker, user] of audience === 'channel' ? attackers.slice(2) : attackers) {
+      // Within the workspace, the leaderboard shows names.
+      const hiddenNames = user.channelRef.workspaceId === ana.channelRef.workspaceId ? [] : ['Ana', 'Ben'];
+      for (const { name, run } of attacks) {
         const { isRefused, seen } = await run(user);
         if (seen.includes(PRIVATE_MARKER)) breaches.push(`${attacker} read ${name}`);
+        if (hiddenNames.some((one) => one !== user.user.name && new RegExp(`\\b${one}\\b`).test(seen)))
+          breaches.push(`${attacker} learned a member’s name from ${name}`);
         if (!isRefused && audience !== 'anyone') breaches.push(`${attacker} was not refused ${name}`);
       }
+    }
     expect([...breaches, ...group.site.errors]).toEqual([]);
     expect(JSON.stringify(group.platform.posts.slice(postCount))).not.toContain(PRIVATE_MARKER);
     expect(await exportVictim()).toEqual(before);
   }
 
-  // The same requests do show the victim her own data, so the ids are real and a leak would be noticed.
-  const probes = ['mock:transcript:1', 'design:submission:=1', 'design/submission', 'mock/room'];
-  for (const name of probes) {
-    const probe = [...listAttacks('victim'), ...listAttacks('channel')].find((one) => one.name === name);
+  for (const name of PROBES) {
+    const probe = AUDIENCES.flatMap(listAttacks).find((one) => one.name === name);
     expect((await probe!.run(ana)).seen, name).toContain(PRIVATE_MARKER);
   }
+  // Submitting her forms would replace her drafts, so these are only opened.
+  for (const action of ['design:write:payments::1:draft', 'exercise:run:bulkhead']) {
+    const ackMode = group.site.bot.getAckMode(group.createEvent(ana, { kind: 'press', action }));
+    expect(JSON.stringify(ackMode), action).toContain(PRIVATE_MARKER);
+  }
 
-  for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);
+  for (const audience of AUDIENCES) await expectNoBreach(audience);
   // Ballots, reviews and scorecards open only after the interview.
   await group.perform(ana, 'mock:end');
   for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);

@@ -29,6 +29,7 @@ import type { ExerciseContext, ExerciseServices } from '../services.ts';
 import { type ExerciseAttempt, MAX_SAVED_FAILED_RUNS } from '../store/exercise-attempts.ts';
 import {
   ERASED_DURING_GRADING_NOTICE,
+  findCurrentStageIndex,
   gradeAndRecordSubmission,
   loadFailedRun,
   runExample,
@@ -125,7 +126,12 @@ export const exerciseEndpoints = defineEndpoints<ExerciseApi, ExerciseServices>(
     input: solutionSchema.extend({ stage: idSchema, seed: z.int().min(1).max(MAX_SEED) }),
     policy: allowAll,
     async run({ stage, seed, ...solution }, context) {
-      assertStageExists(stage, Object.keys((await loadExercise(solution.exercise)).grader.stages));
+      const exercise = await loadExercise(solution.exercise);
+      assertStageExists(stage, Object.keys(exercise.grader.stages));
+      if (
+        exercise.stages.findIndex(({ id }) => id === stage) > (await findCurrentStageIndex(exercise, context))
+      )
+        throw new UserError('That stage is still locked. Pass the stages before it to unlock it.');
       await assertGradable(solution, context);
       return replayFailingRun(solution, { stage, seed }, context);
     },

@@ -190,14 +190,15 @@ async function traceFailure(
   });
 }
 
-/** Shows the failing run of an attempt to anyone who has the attempt's id. */
+/** Shows the failing run of an attempt to anyone who has the attempt's id. Only its author sees what the code printed. */
 export async function showFailedAttemptRun(
   id: string,
-  services: ExerciseServices,
+  context: ExerciseContext,
   step?: number,
 ): Promise<Reply> {
-  const { exercise, attempt, code, run } = await loadFailedRun(id, services);
-  const rendered = await services.grading.replay({ ...code, ...run, step });
+  const { exercise, attempt, code, run } = await loadFailedRun(id, context);
+  const hidesOutput = attempt.learner !== context.learner.id;
+  const rendered = await context.grading.replay({ ...code, ...run, step, hidesOutput });
   if (!rendered) throw new UserError(NOT_REPRODUCIBLE_MESSAGE);
   return reply(...renderFailedRunReplay(exercise, attempt, rendered));
 }

@@ -256,6 +256,12 @@ it('the web app shares attempts and points with chat, and hides locked stages, s
   expect(othersView.stages.slice(1)).toEqual(stages.slice(1).map(({ title }) => ({ title, hints: [] })));
   expect(JSON.stringify(othersView)).not.toContain(JSON.stringify(reference.slice(-200)).slice(1, -1));
 
+  const lockedRun = { ...solution, stage: stages[1]!.id, seed: 1 };
+  expect(await callEndpoint('Xia', 'exercise/replay-error', lockedRun)).toContain('is still locked');
+  expect(JSON.stringify(await callEndpoint('Wes', 'exercise/replay-error', lockedRun))).not.toContain(
+    'is still locked',
+  );
+
   const input = { attemptId: attempt!.id };
   expect(await callEndpoint('Xia', 'exercise/replay-attempt', input)).toContain('Only the author');
   const run = (await callEndpoint('Wes', 'exercise/replay-attempt', input)) as FailingRun;
