@@ -139,11 +139,14 @@ export function createSlackResponder(services: {
   };
 
   const formatDirectMessageLink = async ({ channelRef, messageId }: PostedMessage): Promise<string> => {
-    const { permalink } = await api.client.chat.getPermalink({
-      channel: channelRef.channel,
-      message_ts: messageId,
-    });
-    return `I sent you a [direct message](${permalink}), because Slack can't show images privately in a channel.`;
+    // The message has been sent, so a failure here must not make the caller send it another way.
+    const link = await api.client.chat
+      .getPermalink({ channel: channelRef.channel, message_ts: messageId })
+      .then(
+        ({ permalink }) => `[direct message](${permalink})`,
+        () => 'direct message',
+      );
+    return `I sent you a ${link}, because Slack can't show images privately in a channel.`;
   };
 
   const postDirectMessage = ({ event }: DecodedSlackPayload, reply: Reply) => {

@@ -370,10 +370,12 @@ describe('exactly-once replies on Slack', () => {
     const { server, ana, seen } = await setUpSlack(() =>
       privateReply(text('yours'), createImageBlock('a run')),
     );
-    server.failNext('chat.postMessage', { status: 500, done: true });
+    server.chooseFault = (path) =>
+      path.endsWith('chat.postMessage') ? { status: 500, done: true } : undefined;
     await ana.command('/do');
     const texts = (await seen()).map((message) => message.text).join('\n');
     expect(texts.match(/yours|I sent you a/g)).toEqual(['yours', 'I sent you a']);
+    expect(server.calls).toContainEqual({ method: 'chat.getPermalink' });
   });
 
   it('reports an expired form trigger once, whichever process receives the press', async () => {
