@@ -75,8 +75,9 @@ const program = new Command('npm run -s chaos --')
   .addOption(createIntegerOption('--processes <n>', 'number of bot processes', 1, 5).default(1))
   .addOption(createIntegerOption('--faults <n>', 'minimum number of faults', 0, 100_000).default(1000))
   .addOption(createIntegerOption('--seed <n>', 'random seed', 0, 2 ** 31).default(1))
+  // A scheduled post whose process is killed waits for a lease of three minutes, and this can happen twice.
   .addOption(
-    createIntegerOption('--timeout <seconds>', 'time until a reply counts as lost', 1, 3600).default(300),
+    createIntegerOption('--timeout <seconds>', 'time until a reply counts as lost', 1, 3600).default(600),
   )
   .option('--flows <names...>', 'perform only these flows, such as submission or week (default: all)')
   .option('--log <file>', "where to write the bot's log")

@@ -45,7 +45,7 @@ export const QUESTION_PATTERN = /· level \d/;
 export const VERDICT_PATTERN = /\*(?:Correct|Partially correct|Incorrect)\.\*/;
 /** Matches what a quiz's last reply ends with: a footnote of sources, or a part of the summary. */
 const RESULT_ENDING_PATTERN =
-  /^-# (?!.*· level \d)|started a streak|You’re on a|Upcoming reviews|I can send you a daily reminder/;
+  /^-# (?!.*· level \d)|started a streak|You’re on a|Upcoming reviews|send you a daily reminder/;
 const keepLetters = (content: string) => content.replace(/[^a-z]/gi, '');
 
 /** Returns the label of the button to press, which is the correct choice if the question has one. */
