@@ -6,24 +6,8 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { execNode, exitWithError, findNode, IS_INSTALLED_PACKAGE, PROJECT_ROOT } from '../tools/runtime.mjs';
+import { getMemoryFlags, MALLOC_SETTINGS } from './memory-settings.mjs';
 import { getUserDataFolder } from './user-data-folder.mjs';
-
-/**
- * glibc reads these only when a process starts. Without them, a server that renders images all day keeps about 150 MB of
- * freed buffers in its threads' heaps.
- */
-const MALLOC_SETTINGS = {
-  MALLOC_ARENA_MAX: '2',
-  MALLOC_MMAP_THRESHOLD_: '131072',
-  MALLOC_TRIM_THRESHOLD_: '131072',
-};
-
-/**
- * By default, V8 lets the heap grow by 10 to 300% beyond what survived the last full garbage collection. Image buffers are
- * freed only by a collection, and malloc retains its peak usage, so every long gap would raise a server's memory use
- * permanently. Setting this at run time instead would make V8 reject the code that Node has cached.
- */
-const HEAP_GROWTH_FLAG = '--heap-growing-percent=40';
 
 const MAIN_SCRIPT = join(PROJECT_ROOT, 'dist/bundle/src/main.js');
 
@@ -63,16 +47,7 @@ try {
     );
 }
 
-const nodeFlags = [HEAP_GROWTH_FLAG];
-// A small young generation keeps each thread's memory use low.
-if (subcommand === 'start' || subcommand === 'mcp') nodeFlags.push('--max-semi-space-size=4');
-// Grading allocates so fast that it takes 75% more CPU time with the server's size.
-if (subcommand === 'grade') nodeFlags.push('--max-semi-space-size=16');
-// In a small container, V8's default heap limit is too low for a race search, which `design` runs in its main thread.
-if (subcommand === 'design' && process.constrainedMemory() > 0 && process.constrainedMemory() < 800 * 2 ** 20)
-  nodeFlags.push('--max-old-space-size=400');
-
-await execNode([...nodeFlags, MAIN_SCRIPT, ...args], {
+await execNode([...getMemoryFlags(subcommand), MAIN_SCRIPT, ...args], {
   ...MALLOC_SETTINGS,
   // Node runs without the cache if it cannot write to this folder.
   NODE_COMPILE_CACHE: join(cacheFolder, 'quorum-code'),

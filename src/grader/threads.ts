@@ -18,9 +18,6 @@ const CHECKS_PER_TIMEOUT = 10;
  */
 const NATIVE_LIMITS = { eventTimeoutMs: 2000, growthBytes: 512 * 2 ** 20, checkIntervalMs: 25, heapMb: 8192 };
 
-/** By default, V8 lets the young generation of a busy thread grow to well over 100 MB. */
-const YOUNG_GENERATION_MB = 24;
-
 /** A thread was stopped while it ran a submission on the native engine. */
 class NativeRunAbortedError extends Error {}
 
@@ -143,10 +140,8 @@ export class GradingThreadPool {
       maxThreads: this.#size,
       idleTimeout: IDLE_TIMEOUT_MS,
       env: {},
-      resourceLimits: {
-        maxYoungGenerationSizeMb: YOUNG_GENERATION_MB,
-        maxOldGenerationSizeMb: this.#hosts.isLocal ? NATIVE_LIMITS.heapMb : 256,
-      },
+      // bin/memory-settings.mjs sizes the young generation for the whole process.
+      resourceLimits: { maxOldGenerationSizeMb: this.#hosts.isLocal ? NATIVE_LIMITS.heapMb : 256 },
       recordTiming: false,
     });
     // A thread that fails to start must not crash the process. Waiting tasks are rejected, and the next task

@@ -5,6 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { getMemoryFlags, MALLOC_SETTINGS } from '../../bin/memory-settings.mjs';
 import { type FakeDiscordServer, startFakeDiscord } from '../support/discord/index.ts';
 import type { DiscordRateLimits } from '../support/discord/limits.ts';
 import { startPrivatePostgres } from '../support/postgres.ts';
@@ -80,13 +81,9 @@ export class TestDeployment {
       const deploymentEnv = {
         DATABASE_URL: this.url,
         SECRET_KEY: 'the same in every process of this deployment',
-        // These memory settings and the flags below match `npm start`.
-        MALLOC_ARENA_MAX: '2',
-        MALLOC_MMAP_THRESHOLD_: '131072',
-        MALLOC_TRIM_THRESHOLD_: '131072',
+        ...MALLOC_SETTINGS,
       };
-      const nodeFlags = ['--max-semi-space-size=4', '--heap-growing-percent=40'];
-      this.processes.push(new BotProcess({ ...env, ...deploymentEnv, ...extraEnv }, nodeFlags));
+      this.processes.push(new BotProcess({ ...env, ...deploymentEnv, ...extraEnv }, getMemoryFlags('start')));
     }
     await Promise.all(this.processes.map((item) => item.start()));
   }

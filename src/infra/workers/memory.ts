@@ -1,4 +1,4 @@
-/** Fits the process's worker threads into the memory of its container or machine. */
+/** Fits the process's worker threads into the memory of its container or machine, and frees memory after a burst. */
 import { totalmem } from 'node:os';
 
 /** What the main thread and both lanes of the worker pool need while a race search is at its limit. */
@@ -7,6 +7,24 @@ const GRADING_THREAD_MB = 150;
 
 /** How long a thread or a cached output stays in memory after its last use. */
 export const IDLE_TIMEOUT_MS = 60_000;
+
+/** By this time after the last job, the threads have exited and the cached outputs have expired. */
+const GARBAGE_COLLECTION_DELAY_MS = IDLE_TIMEOUT_MS + 5000;
+
+let garbageCollectionTimer: NodeJS.Timeout | undefined;
+
+/**
+ * Collects the main thread's garbage and shrinks its heap once this function has not been called for about a minute.
+ * A quiet server allocates too little for V8 to do that by itself. The collection pauses the thread for about 70 ms,
+ * and is skipped unless Node was started with `--expose-gc`.
+ */
+export function collectGarbageWhenIdle(): void {
+  clearTimeout(garbageCollectionTimer);
+  garbageCollectionTimer = setTimeout(
+    () => globalThis.gc?.({ type: 'major', execution: 'sync', flavor: 'last-resort' }),
+    GARBAGE_COLLECTION_DELAY_MS,
+  ).unref();
+}
 
 /** `constrainedMemory` returns 0 or a huge number if the process has no limit of its own. */
 const getMemoryLimitMb = (): number =>

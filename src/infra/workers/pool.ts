@@ -7,7 +7,7 @@ import { JobTimeoutError, UserQueueFullError, WorkerQueueFullError } from './err
 import { createFairSemaphore } from './fair-sharing.ts';
 import type { JobOutcome, JobRunner, WorkerJobDescriptor } from './job.ts';
 import { QueuedWorkerThread } from './lane.ts';
-import { IDLE_TIMEOUT_MS, isMemoryScarce } from './memory.ts';
+import { collectGarbageWhenIdle, IDLE_TIMEOUT_MS, isMemoryScarce } from './memory.ts';
 import type { JobRequest, JobResponse } from './messages.ts';
 import { SharedJobExecution } from './shared-execution.ts';
 
@@ -137,6 +137,7 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
         throw error;
       } finally {
         if (executions.get(key) === self) executions.delete(key);
+        collectGarbageWhenIdle();
       }
     });
     executions.set(key, execution);

@@ -1,8 +1,18 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, it, vi } from 'vitest';
-import { isMemoryScarce, limitGradingThreads, MemoryLock } from '../../../../src/infra/workers/memory.ts';
+import {
+  collectGarbageWhenIdle,
+  IDLE_TIMEOUT_MS,
+  isMemoryScarce,
+  limitGradingThreads,
+  MemoryLock,
+} from '../../../../src/infra/workers/memory.ts';
 
-afterEach(() => void vi.restoreAllMocks());
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
 
 it.each([
   [512, 1, true],
@@ -12,6 +22,18 @@ it.each([
 ])('a limit of %i MB fits %i of three grading threads', (limitMb, threadCount, isScarce) => {
   vi.spyOn(process, 'constrainedMemory').mockReturnValue(limitMb * 2 ** 20);
   expect([limitGradingThreads(3), isMemoryScarce()]).toEqual([threadCount, isScarce]);
+});
+
+it('collects garbage once, and only after the threads of the last job have exited', () => {
+  const gc = vi.fn();
+  vi.useFakeTimers().stubGlobal('gc', gc);
+  for (let job = 0; job < 3; job++) {
+    collectGarbageWhenIdle();
+    vi.advanceTimersByTime(IDLE_TIMEOUT_MS);
+  }
+  expect(gc).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(10 * IDLE_TIMEOUT_MS);
+  expect(gc).toHaveBeenCalledOnce();
 });
 
 it('a long job runs alone after the other threads have exited, and releases the lock if it fails', async () => {

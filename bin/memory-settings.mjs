@@ -1,0 +1,40 @@
+/** The memory settings that can be chosen only when a process starts. The launcher and the load tests share them. */
+
+/**
+ * Environment variables for glibc's malloc. Without them, a server that renders images all day keeps about 150 MB of
+ * freed buffers in its threads' heaps.
+ */
+export const MALLOC_SETTINGS = {
+  MALLOC_ARENA_MAX: '2',
+  // A block of this size can get its own mapping, which the system takes back when it is freed. With 128 KB, worker
+  // threads leave about 10 MB more in gaps of the heaps when they exit.
+  MALLOC_MMAP_THRESHOLD_: '32768',
+  MALLOC_TRIM_THRESHOLD_: '131072',
+};
+
+/**
+ * By default, V8 lets the heap grow by 10 to 300% beyond what survived the last full garbage collection. Image buffers are
+ * freed only by a collection, and malloc retains its peak usage, so every long gap would raise a server's memory use
+ * permanently. Setting this at run time instead would make V8 reject the code that Node has cached.
+ */
+const HEAP_GROWTH_FLAG = '--heap-growing-percent=40';
+
+/**
+ * Returns Node's flags for a subcommand of `quorum`. `--max-semi-space-size` sizes the young generation of every
+ * thread, and overrides a worker's own `maxYoungGenerationSizeMb`.
+ */
+export function getMemoryFlags(subcommand) {
+  const flags = [HEAP_GROWTH_FLAG];
+  // A small young generation keeps each thread's memory use low. src/infra/workers/memory.ts calls `gc` after a burst.
+  if (subcommand === 'start' || subcommand === 'mcp') flags.push('--max-semi-space-size=4', '--expose-gc');
+  // Grading allocates so fast that it takes 75% more CPU time with the server's size.
+  if (subcommand === 'grade') flags.push('--max-semi-space-size=16');
+  // In a small container, V8's default heap limit is too low for a race search, which `design` runs in its main thread.
+  if (
+    subcommand === 'design' &&
+    process.constrainedMemory() > 0 &&
+    process.constrainedMemory() < 800 * 2 ** 20
+  )
+    flags.push('--max-old-space-size=400');
+  return flags;
+}
