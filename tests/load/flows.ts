@@ -399,13 +399,17 @@ export const sharing: UserFlow = async (episode, rng) => {
       matches: ({ only, text, buttons }) => !only && !/Shared by/.test(text) && buttons.includes('Details'),
     },
   );
-  const details = await episode.actAndAwaitReply(
-    reader,
+  // The late reply to an unacknowledged click is a direct message, and what is made from there can't be shared.
+  const actInChannel = (act: UserAction, answer: MessageMatcher) => {
+    const isDirect = ({ id }: PostedBotMessage) => reader.listDirectMessages().some((one) => one.id === id);
+    const inChannel = { ...answer, matches: (m: PostedBotMessage) => answer.matches(m) && !isDirect(m) };
+    return episode.actAndAwaitReply(reader, act, inChannel, { ...answer, name: `${answer.name}, late` });
+  };
+  const details = await actInChannel(
     pressButton(run, 'Details'),
     matchButton('its details', 'Compare', reader, /^(?!.*uses the buggy variant)/s),
   );
-  const menu = await episode.actAndAwaitReply(
-    reader,
+  const menu = await actInChannel(
     pressButton(details, 'Compare'),
     createMatcher('a menu', /What do you want to compare it with/, reader),
   );
