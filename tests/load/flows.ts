@@ -43,7 +43,7 @@ export function allowDirectMessageReply(episode: Episode, user: LoadTestUser, tr
 
 export const QUESTION_PATTERN = /· level \d/;
 export const VERDICT_PATTERN = /\*(?:Correct|Partially correct|Incorrect)\.\*/;
-/** Matches what a quiz's last reply ends with: a footnote of sources, or a part of the summary. */
+/** Matches the end of a verdict that Discord needs two messages for: a footnote, or a part of the quiz's summary. */
 const RESULT_ENDING_PATTERN =
   /^-# (?!.*· level \d)|started a streak|You’re on a|Upcoming reviews|send you a daily reminder/;
 const keepLetters = (content: string) => content.replace(/[^a-z]/gi, '');
@@ -98,7 +98,7 @@ async function runQuizSession(episode: Episode, line: string): Promise<PostedBot
     const label = hasVerdict ? message.buttons.find((item) => item === 'Next') : chooseAnswerButton(message);
     if (label === undefined || label === 'Show answer') break;
     const before = getQuizProgress(message);
-    await episode.actUntilAnswered(
+    const { tries } = await episode.actUntilAnswered(
       hasVerdict ? 'the next question' : 'a verdict',
       user,
       pressButton(first, label),
@@ -106,12 +106,8 @@ async function runQuizSession(episode: Episode, line: string): Promise<PostedBot
     );
     message = episode.refresh(first);
     if (hasVerdict) continue;
-    if (!message.buttons.includes('Next'))
-      episode.expect(
-        { ...createMatcher('the rest of a long result', RESULT_ENDING_PATTERN, user), isFollowUp: true },
-        0,
-        1,
-      );
+    const ending = createMatcher('the rest of a long result', RESULT_ENDING_PATTERN, user);
+    episode.expect({ ...ending, isFollowUp: true }, 0, tries);
     const points = Number(/\+(\d+) points/.exec(message.text)?.[1] ?? 0);
     episode.expectStored(user, `answers in ${episode.name}`, (tables) => getChannelReviews(tables).length);
     episode.expectStored(
@@ -432,12 +428,12 @@ export const sharing: UserFlow = async (episode, rng) => {
   );
   episode.expect(shared, 1);
   episode.expect(createMatcher('a receipt', /This is now shared/, reader), 0, 1);
-  await episode.actAndAwaitReply(
-    reader,
-    pressButton(comparison, 'Share with channel'),
-    createMatcher('it was shared before', /already been shared/, reader),
-  );
-  episode.expect(createMatcher('it was shared before', /already been shared/, reader), 0, tries - 1);
+  const refusal = {
+    ...createMatcher('it was shared before', /already been shared/, reader),
+    isFollowUp: true,
+  };
+  await episode.actAndAwaitReply(reader, pressButton(comparison, 'Share with channel'), refusal);
+  episode.expect(refusal, 0, tries - 1);
 };
 
 /** Sets up a study plan, and waits for a reminder that is due 30 to 90 seconds later. */
