@@ -21,6 +21,8 @@ export interface AuditFinding {
  */
 export type UncertainWindow = readonly [from: number, to: number, why: string];
 
+export const KILLED_REASON = 'killed between sending and noting';
+
 export const auditEpisodes = (
   episodes: readonly Episode[],
   uncertainWindows: readonly UncertainWindow[] = [],
@@ -40,8 +42,12 @@ function auditMessages(episode: Episode, uncertainWindows: readonly UncertainWin
   const shown = episode.listMessages().filter((message) => !isNotice(message));
   const byMatcher = Map.groupBy(shown, (message) => matchers.find((matcher) => matcher.matches(message)));
   const isSlack = episode.platform.name === 'Slack';
-  const getUncertaintyReason = ({ at, only }: PostedBotMessage) =>
-    only !== undefined ? (uncertainWindows.find(([from, to]) => from <= at && at <= to)?.[2] ?? []) : [];
+  // On Discord, a reply in several parts can stay unfinished for seconds, so any kill before the next copy counts.
+  const getUncertaintyReason = ({ at, only }: PostedBotMessage, next: PostedBotMessage) => {
+    const explains = ([from, to, why]: UncertainWindow) =>
+      at <= to && (isSlack ? from <= at : why === KILLED_REASON && from <= next.at);
+    return only !== undefined ? (uncertainWindows.find(explains)?.[2] ?? []) : [];
+  };
   return [
     ...(byMatcher.get(undefined) ?? []).map(
       ({ text }): AuditFinding => ({ kind: 'stray', description: text.slice(0, 100) }),
@@ -50,7 +56,9 @@ function auditMessages(episode: Episode, uncertainWindows: readonly UncertainWin
       const matching = byMatcher.get(matcher) ?? [];
       const max = Math.min(matcher.max, new Set(matching.map(({ replyTo, id }) => replyTo ?? id)).size);
       const extra = matching.length - max;
-      const reasons = matching.slice(0, -1).flatMap(getUncertaintyReason);
+      const reasons = matching
+        .slice(0, -1)
+        .flatMap((message, i) => getUncertaintyReason(message, matching[i + 1]!));
       const excused = matching
         .slice(1)
         .filter(({ text }) => (isSlack ? text.includes(POSSIBLE_DUPLICATE_NOTICE) : matcher.isFollowUp));

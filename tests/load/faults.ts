@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pickRandom } from '../../src/sim/random.ts';
 import type { BotProcess } from '../support/process.ts';
-import type { UncertainWindow } from './audit.ts';
+import { KILLED_REASON, type UncertainWindow } from './audit.ts';
 import type { TestDeployment } from './deployment.ts';
 import type { LoadTestPlatform } from './platforms.ts';
 
@@ -185,7 +185,7 @@ export class FaultInjector {
     const at = Date.now() - to < 2 * RECORD_DELAY_MS ? from : Date.now();
     await victim.kill();
     // The window extends past the kill, because the platform is still reading what the process sent.
-    this.uncertainWindows.push([at - RECORD_DELAY_MS, Date.now() + 100, 'killed between sending and noting']);
+    this.uncertainWindows.push([at - RECORD_DELAY_MS, Date.now() + 100, KILLED_REASON]);
     this.#outage = this.#restart = this.#revive(victim);
     return 'ours';
   }

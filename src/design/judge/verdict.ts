@@ -3,7 +3,7 @@ import type { DesignMistake } from '../../lib/design-mistakes.ts';
 import type { NotationError } from './notation/syntax.ts';
 
 /** Increase this whenever a change to the judge, its catalog or a specification can change a verdict. */
-export const JUDGE_VERSION = 1;
+const JUDGE_VERSION = 1;
 
 /**
  * The tests, in the order in which they run. Races comes before Capacity because repairing a race changes the flows,
