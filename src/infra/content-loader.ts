@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { createScenarioRegistry, type ScenarioRegistry } from '../sim/run.ts';
 import type { Scenario } from '../sim/scenario.ts';
@@ -67,9 +68,19 @@ export async function loadCommands<T extends { readonly name: string }>(): Promi
   return commands.sort((a, b) => a.name.localeCompare(b.name));
 }
 
+const importedFiles = new Set<string>();
+
 /** Imports the default export of a module such as `problems/payments/judge`, or returns undefined if there is none. */
-export const importContentModule = <T>(path: string): Promise<T | undefined> =>
-  importDefault<T>(join(codeRoot, `${path}${extension}`));
+export async function importContentModule<T>(path: string): Promise<T | undefined> {
+  const file = join(codeRoot, `${path}${extension}`);
+  const module = await importDefault<T>(file);
+  // Node can load a module without returning to the event loop, so a series of first imports would block other requests.
+  if (module !== undefined && !importedFiles.has(file)) {
+    importedFiles.add(file);
+    await setImmediate();
+  }
+  return module;
+}
 
 /** Returns `undefined` if the file does not exist. A file that fails to load throws. */
 async function importDefault<T>(path: string): Promise<T | undefined> {

@@ -176,18 +176,26 @@ function countResults(topic: string, { cards }: StudyHistory) {
   return { seen: inTopic.length, missed: inTopic.filter(isCardLearningOrRelearning).length };
 }
 
+/** Matching every question to its lesson takes over 20 ms, which is too long to repeat for each view of a plan. */
+const questionIdsByLesson = new WeakMap<Lesson, readonly string[]>();
+
 /** Lists the ids of a lesson's questions, easiest first, without those that the learner has hidden. */
 export function listLessonQuestionIds(
   lesson: Lesson,
   hiddenIds: ReadonlySet<string>,
   sources: PlanSources,
 ): string[] {
-  const { findLessonForQuestion } = getCurriculum(sources);
-  return sources.learning.bank
-    .filter({ topic: lesson.topic.id })
-    .filter((question) => !hiddenIds.has(question.id) && findLessonForQuestion(question) === lesson)
-    .sort((a, b) => a.level - b.level)
-    .map(({ id }) => id);
+  let ids = questionIdsByLesson.get(lesson);
+  if (!ids) {
+    const { findLessonForQuestion } = getCurriculum(sources);
+    ids = sources.learning.bank
+      .filter({ topic: lesson.topic.id })
+      .filter((question) => findLessonForQuestion(question) === lesson)
+      .sort((a, b) => a.level - b.level)
+      .map(({ id }) => id);
+    questionIdsByLesson.set(lesson, ids);
+  }
+  return ids.filter((id) => !hiddenIds.has(id));
 }
 
 /** A lesson is completed by reading it to the end and answering some of its questions. */
