@@ -7,7 +7,8 @@
  * select options are also part of the web API, whose shapes must not change.
  *
  * Read next: `adapter.ts` (the bot and adapter interfaces), `ordering.ts` (reply order), `attachments.ts`
- * (uploaded files), `platforms.ts` (differences that users see) and `request-context.ts` (per-request state).
+ * (uploaded files), `platforms.ts` (differences that users see), `post-once.ts` (posts that are safe to retry) and
+ * `request-context.ts` (per-request state).
  */
 import type { Attachment, FileConstraints } from './attachments.ts';
 
