@@ -201,6 +201,21 @@ export class Episode {
     return { ...found, tries };
   }
 
+  /**
+   * Like `actAndAwaitReply`, for a flow that must go on in its channel. Discord gets the late reply to an
+   * unacknowledged action as a direct message, from which nothing is shared or entered in the week.
+   */
+  actAndAwaitReplyInChannel(user: LoadTestUser, act: UserAction, answer: MessageMatcher) {
+    const matches = (message: PostedBotMessage) =>
+      answer.matches(message) && !user.listDirectMessages().some(({ id }) => id === message.id);
+    return this.actAndAwaitReply(
+      user,
+      act,
+      { ...answer, matches },
+      { ...answer, name: `${answer.name}, late` },
+    );
+  }
+
   /** Waits for one message that the bot posts on its own. */
   awaitBotPost(matcher: MessageMatcher): Promise<PostedBotMessage> {
     this.expect(matcher, 1);

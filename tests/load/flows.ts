@@ -395,17 +395,13 @@ export const sharing: UserFlow = async (episode, rng) => {
       matches: ({ only, text, buttons }) => !only && !/Shared by/.test(text) && buttons.includes('Details'),
     },
   );
-  // The late reply to an unacknowledged click is a direct message, and what is made from there can't be shared.
-  const actInChannel = (act: UserAction, answer: MessageMatcher) => {
-    const isDirect = ({ id }: PostedBotMessage) => reader.listDirectMessages().some((one) => one.id === id);
-    const inChannel = { ...answer, matches: (m: PostedBotMessage) => answer.matches(m) && !isDirect(m) };
-    return episode.actAndAwaitReply(reader, act, inChannel, { ...answer, name: `${answer.name}, late` });
-  };
-  const details = await actInChannel(
+  const details = await episode.actAndAwaitReplyInChannel(
+    reader,
     pressButton(run, 'Details'),
     matchButton('its details', 'Compare', reader, /^(?!.*uses the buggy variant)/s),
   );
-  const menu = await actInChannel(
+  const menu = await episode.actAndAwaitReplyInChannel(
+    reader,
     pressButton(details, 'Compare'),
     createMatcher('a menu', /What do you want to compare it with/, reader),
   );

@@ -59,7 +59,7 @@ function expectDraft(episode: Episode, user: LoadTestUser, ...designs: string[])
 }
 
 async function openProblem(episode: Episode, user: LoadTestUser, problem: string): Promise<PostedBotMessage> {
-  const brief = await episode.actAndAwaitReply(user, typeCommand(`/design submit ${problem}`), {
+  const brief = await episode.actAndAwaitReplyInChannel(user, typeCommand(`/design submit ${problem}`), {
     ...matchButton('the problem', 'Write design', user, /Status: Not started/),
     isFollowUp: true,
   });

@@ -61,12 +61,16 @@ async function deliverPost(due: WeekPost, outbox: Outbox, services: WeekServices
   const { channelRef } = week;
   const isObsolete =
     post.kind === 'problem' ? week.closedAt !== null : now() > (week.closedAt ?? 0) + WEEK_MS;
-  if (post.messageId === null && isObsolete) return store.weeks.postponePost(post, null);
   // Discord ignores a repeated key even in another channel, and a week can be moved.
   const dedupeKey = `w${post.kind[0]}${week.id}-${hash('sha256', channelRef.channel).slice(0, 6)}`;
+  const isRetry = post.attemptCount > 1;
+  if (post.messageId === null && isObsolete) {
+    // An interrupted attempt may have posted the problem, which must then say that the week has closed.
+    const existing = isRetry && (await outbox.findByDedupeKey(channelRef, dedupeKey).catch(() => undefined));
+    if (!existing) return store.weeks.postponePost(post, null);
+  }
   try {
     const { blocks, thread } = await POST_BUILDERS[post.kind](week, services);
-    const isRetry = post.attemptCount > 1;
     const messageId =
       post.messageId ??
       (await postOnce(outbox, channelRef, { blocks, thread, dedupeKey }, isRetry)).messageId;

@@ -96,6 +96,9 @@ export const startSubcommand = defineSubcommand<WeekServices, typeof startInput>
     const { store, learner, outbox } = context;
     const { thread: _thread, ...channelRef } = context.channelRef;
     const existing = await store.weeks.findSchedule(channelRef);
+    const chosen = problem === undefined ? undefined : (await requireWeeklyProblem(problem)).problem;
+    const running =
+      existing && (await store.weeks.listLatest(existing.id)).find(({ closedAt }) => closedAt === null);
     const settings = {
       channelRef,
       learner: learner.id,
@@ -108,10 +111,9 @@ export const startSubcommand = defineSubcommand<WeekServices, typeof startInput>
         timezone === undefined
           ? (existing?.timezone ?? learner.timezone ?? 'UTC')
           : parseTimezoneOrThrow(timezone),
+      // A repeated command must not choose the running week's problem for the next week too.
       nextProblem:
-        problem === undefined
-          ? (existing?.nextProblem ?? null)
-          : (await requireWeeklyProblem(problem)).problem,
+        chosen === undefined || chosen === running?.problem ? (existing?.nextProblem ?? null) : chosen,
     };
     const obstacle = await outbox(channelRef.platform)
       ?.checkCanPost(channelRef)

@@ -174,6 +174,12 @@ it('says that a problem chosen during a week is for the next one', async () => {
   );
 });
 
+it('does not repeat the problem next week if the command that started it is repeated', async () => {
+  expect(await group.perform(organizer, '/week start problem=payments')).not.toContain(
+    'Next week’s problem is',
+  );
+});
+
 it('runs empty weeks with new problems until it is stopped', async () => {
   for (const _ of [1, 2]) await Promise.all([group.advanceMinutes(WEEK_MINUTES), group.advanceMinutes(0)]);
   await group.perform(organizer, '/week stop');
@@ -278,6 +284,16 @@ it.each(['before', 'after'])(
     expect(['Results', 'Which trade-off'].map((title) => readPosts(title).length)).toEqual([1, 1]);
   },
 );
+
+it('says that a week has closed even if the attempt that posted its problem was never recorded', async () => {
+  const { platform } = group;
+  const post = platform.post.bind(platform);
+  platform.post = (...args) => post(...args).then(() => Promise.reject(new Error('timeout')));
+  await expect(group.advanceMinutes(FIRST_WEEK_MINUTES)).rejects.toThrow('timeout');
+  platform.post = post;
+  await group.advanceMinutes(WEEK_MINUTES);
+  expect(readPosts('Problem').map((text) => text.includes('It closed'))).toEqual([true, true, false]);
+});
 
 it('posts once if a rate limit holds a message for longer than its lease', async () => {
   const { platform } = group;
