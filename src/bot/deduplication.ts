@@ -17,7 +17,7 @@ import type { BotServices } from './services.ts';
  */
 const CRASH_LIMITS = { isolate: 2, abandon: 8 };
 const ABANDONED_MESSAGE =
-  'I restarted several times while working on this request, so I canceled it. Please try again with a smaller request.';
+  'I restarted several times while working on this request, so I gave up on it. It may have taken effect anyway. If it didn’t, please try again, with a smaller request if you can.';
 const ALREADY_DONE_MESSAGE = 'I restarted before I could reply, but your request was completed.';
 
 /** This notice lets the adapter find the progress message that another process left behind. */

@@ -167,10 +167,10 @@ export async function openForm(
   message: PostedBotMessage,
   { label, title }: FormOpener,
 ): Promise<void> {
-  // A design's form can't open after a restart, until the first click has reloaded its text.
+  // A design's form can't open after a restart, until the first click has reloaded or shown its text.
   const excuse = createMatcher(
     'a form that did not open',
-    /Please click the button again|The design has been reloaded|One more step:|^\W*Declare your components/,
+    /Please click the button again|The design has been reloaded|One more step:|^```/,
     user,
   );
   let isOpen = false;

@@ -149,14 +149,22 @@ export const judgedInterview: UserFlow = async (episode, rng) => {
   episode.expect(createMatcher('the verdict is held', /Finish your predictions/, user), 0, tries - 1);
   while (!episode.listMessages().some(verdict.matches)) {
     const question = findLatestTurn();
+    const closed = createMatcher('a closed question', /That question is closed/, user);
+    const isRecent = ({ at }: PostedBotMessage) => at > question.at;
+    // A request that the bot gave up on after several crashes may have taken effect, and then it has no reply.
+    const wasAbandoned = () =>
+      episode.listRetryRequests().some(isRecent) &&
+      episode.listMessages().filter(isRecent).some(closed.matches);
     const answer = await episode.actUntilAnswered(
       'the reply to a prediction',
       user,
       pressButton(question, 'Not sure'),
-      () => findLatestTurn().id !== question.id,
+      () => findLatestTurn().id !== question.id || wasAbandoned(),
     );
-    episode.expect(INTERVIEW_TURN, 1);
-    episode.expect(createMatcher('a closed question', /That question is closed/, user), 0, answer.tries - 1);
+    const isAnswered = findLatestTurn().id !== question.id;
+    episode.expect(INTERVIEW_TURN, Number(isAnswered), 1);
+    episode.expect(closed, 0, answer.tries - 1);
+    if (!isAnswered) break;
   }
   // Discord splits a long turn, and only its last part has the clock.
   for (const part of [

@@ -103,7 +103,7 @@ describe('a recovered event', () => {
     expect(secondHandler).not.toHaveBeenCalled();
     expect(
       await getReplyText(createBotThat(secondHandler).handle({ ...incoming, crashedAttemptCount: 8 })),
-    ).toContain('so I canceled it');
+    ).toContain('so I gave up on it');
   });
 
   it('does not write stale state to a message that other users also update', async () => {
@@ -163,7 +163,7 @@ describe('a recovered event', () => {
     const replies = await Promise.all(
       events.map((incoming) => getReplyText(fourth.handle({ ...incoming, crashedAttemptCount: 3 }))),
     );
-    expect(replies.sort()).toEqual([expect.stringContaining('so I canceled it'), 'answered']);
+    expect(replies.sort()).toEqual([expect.stringContaining('so I gave up on it'), 'answered']);
   });
 });
 
