@@ -358,8 +358,9 @@ async function useAction(group: TestStudyGroup, user: GroupMember, id: string) {
   const [action, value] = id.split('=');
   const click = value === undefined ? { kind: 'press', action } : { kind: 'choose', action, values: [value] };
   // If a form's text is not in memory, the first click loads it and the second opens the form.
-  const replies = [await group.attempt(user, click)];
-  const ackMode = group.site.bot.getAckMode(group.createEvent(user, click));
+  const getAckMode = () => group.site.bot.getAckMode(group.createEvent(user, click));
+  const replies = getAckMode().type === 'form' ? [] : [await group.attempt(user, click)];
+  const ackMode = getAckMode();
   if (findAction(id).handler?.ackMode === 'form')
     replies.push(await group.attempt(user, { kind: 'submit', action, fields: FORM_FIELDS }));
   const files = replies
