@@ -36,8 +36,10 @@ export const auditEpisodes = (
 function auditMessages(episode: Episode, uncertainWindows: readonly UncertainWindow[]): AuditFinding[] {
   if (episode.lost) return [{ kind: 'lost', description: episode.lost }];
   const matchers = [...episode.expected.values()];
-  const isNotice = ({ text }: PostedBotMessage) =>
+  const isNotice = ({ text, buttons }: PostedBotMessage) =>
     RETRY_REQUEST_PATTERN.test(text) ||
+    // On Discord, a form that was turned away comes back in a second message.
+    (buttons.includes('Back to form') && /^(?:You wrote:|$)/.test(text)) ||
     (episode.platform.name === 'Slack' && QUEUE_NOTICE_PATTERN.test(text));
   const shown = episode.listMessages().filter((message) => !isNotice(message));
   const byMatcher = Map.groupBy(shown, (message) => matchers.find((matcher) => matcher.matches(message)));
