@@ -78,7 +78,7 @@ function auditStoredData(episodes: readonly Episode[]): AuditFinding[] {
     episodes.flatMap((episode) => episode.people.map(({ id, name }) => [id, { name, episode }])),
   );
   const claims = Map.groupBy(
-    episodes.flatMap((episode) => episode.claims),
+    episodes.flatMap((episode) => episode.claims.map((claim) => ({ ...claim, episode }))),
     ({ person }) => person,
   );
   return [...people].flatMap(([id, { name, episode }]): AuditFinding[] => {
@@ -96,7 +96,7 @@ function auditStoredData(episodes: readonly Episode[]): AuditFinding[] {
           return checkCount(`${name}: ${description}`, sameClaims[0]!.count(tables), {
             min: sum('min'),
             max: sum('max'),
-          });
+          }).map((finding) => ({ ...finding, episode: sameClaims[0]!.episode }));
         },
       ),
       ...checkCount(`${name}: repetitions on cards`, sumColumn(cards, 'reps'), exactly(reviews.length)),

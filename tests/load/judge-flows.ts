@@ -174,7 +174,9 @@ export const judgedInterview: UserFlow = async (episode, rng) => {
     createMatcher('the design', /table sales/),
   ])
     episode.expect(part, 0, 1);
-  expectSubmission(episode, user, 'designs of the interview', design);
+  // An abandoned request may have stopped before the judge, and the interviewer then asks for the design again.
+  if (episode.listMessages().some(verdict.matches))
+    expectSubmission(episode, user, 'designs of the interview', design);
   await endInterview(episode, findLatestTurn());
 };
 
