@@ -207,13 +207,33 @@ export const INTERVIEW_TURN = createMatcher(
 /** Returns the first message in the interview's thread. */
 export async function startInterview(episode: Episode, problem: string): Promise<PostedBotMessage> {
   const [user] = episode.people;
-  await episode.actAndAwaitReply(
-    user,
-    typeCommand(`/mock start problem=${problem}`),
-    createMatcher('an interview', /started a mock interview:/),
-    createMatcher('one at a time', /already have an interview in progress/, user),
-  );
-  episode.expectStored(user, 'interviews', ({ interviews = [] }) => interviews.length);
+  const started = createMatcher('an interview', /started a mock interview:/);
+  const refusal = createMatcher('one at a time', /already have an interview in progress/, user);
+  const hasStarted = () => episode.listMessages().some(started.matches);
+  do {
+    const since = Date.now();
+    const isRecent = ({ at }: PostedBotMessage) => at >= since;
+    // A command that the bot gave up on after several crashes may have started an interview that has no thread.
+    const wasAbandoned = () =>
+      episode.listRetryRequests().some(isRecent) &&
+      episode.listMessages().filter(isRecent).some(refusal.matches);
+    const start = typeCommand(`/mock start problem=${problem}`);
+    const { tries } = await episode.actUntilAnswered(
+      started.name,
+      user,
+      start,
+      () => hasStarted() || wasAbandoned(),
+    );
+    episode.expect(refusal, 0, tries - 1);
+    episode.expectStored(user, 'interviews', ({ interviews = [] }) => interviews.length);
+    if (!hasStarted())
+      await episode.actAndAwaitReply(
+        user,
+        typeCommand('/mock end'),
+        createMatcher('an early end', /ended their mock/),
+      );
+  } while (!hasStarted());
+  episode.expect(started, 1);
   return episode.awaitBotPost(createMatcher('its problem', /eight sections/));
 }
 
