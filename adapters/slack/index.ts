@@ -98,7 +98,7 @@ export async function startSlackAdapter(options: SlackAdapterOptions): Promise<P
     if (ackMode.type !== 'form') return processDelivery(delivery, ackMode, workspace);
     const failureMessage = await (opening ?? tryOpenForm(delivery, ackMode.form));
     if (failureMessage) await workspace.responder.notifyUser(delivery, failureMessage);
-    // The bot has no reply to add, but handling the event lets it recognize duplicates.
+    // The form stands in for the bot's reply, but handling the event lets the bot recognize duplicates.
     await bot.handle(delivery.event);
   };
 

@@ -21,7 +21,7 @@ export interface AuditFinding {
  */
 export type UncertainWindow = readonly [from: number, to: number, why: string];
 
-export const KILLED_REASON = 'killed between sending and noting';
+export const KILLED_REASON = 'killed before the reply was recorded';
 
 export const auditEpisodes = (
   episodes: readonly Episode[],

@@ -123,6 +123,17 @@ export class Episode {
     );
   }
 
+  /**
+   * Checks whether, from the time `since` on, the bot both asked for a retry and refused one. A request that it gave up
+   * on after several crashes has then taken effect without a reply.
+   */
+  wasAbandoned(refusal: MessageMatcher, since: number): boolean {
+    const isRecent = ({ at }: PostedBotMessage) => at >= since;
+    return (
+      this.listRetryRequests().some(isRecent) && this.listMessages().filter(isRecent).some(refusal.matches)
+    );
+  }
+
   expect(matcher: MessageMatcher, min: number, max = min): void {
     const before = this.expected.get(matcher.name) ?? { min: 0, max: 0 };
     this.expected.set(matcher.name, { ...matcher, min: before.min + min, max: before.max + max });

@@ -212,20 +212,16 @@ export async function startInterview(episode: Episode, problem: string): Promise
   const hasStarted = () => episode.listMessages().some(started.matches);
   do {
     const since = Date.now();
-    const isRecent = ({ at }: PostedBotMessage) => at >= since;
-    // A command that the bot gave up on after several crashes may have started an interview that has no thread.
-    const wasAbandoned = () =>
-      episode.listRetryRequests().some(isRecent) &&
-      episode.listMessages().filter(isRecent).some(refusal.matches);
     const start = typeCommand(`/mock start problem=${problem}`);
     const { tries } = await episode.actUntilAnswered(
       started.name,
       user,
       start,
-      () => hasStarted() || wasAbandoned(),
+      () => hasStarted() || episode.wasAbandoned(refusal, since),
     );
     episode.expect(refusal, 0, tries - 1);
     episode.expectStored(user, 'interviews', ({ interviews = [] }) => interviews.length);
+    // An abandoned command may have started an interview that has no thread.
     if (!hasStarted())
       await episode.actAndAwaitReply(
         user,

@@ -150,16 +150,11 @@ export const judgedInterview: UserFlow = async (episode, rng) => {
   while (!episode.listMessages().some(verdict.matches)) {
     const question = findLatestTurn();
     const closed = createMatcher('a closed question', /That question is closed/, user);
-    const isRecent = ({ at }: PostedBotMessage) => at > question.at;
-    // A request that the bot gave up on after several crashes may have taken effect, and then it has no reply.
-    const wasAbandoned = () =>
-      episode.listRetryRequests().some(isRecent) &&
-      episode.listMessages().filter(isRecent).some(closed.matches);
     const answer = await episode.actUntilAnswered(
       'the reply to a prediction',
       user,
       pressButton(question, 'Not sure'),
-      () => findLatestTurn().id !== question.id || wasAbandoned(),
+      () => findLatestTurn().id !== question.id || episode.wasAbandoned(closed, question.at + 1),
     );
     const isAnswered = findLatestTurn().id !== question.id;
     episode.expect(INTERVIEW_TURN, Number(isAnswered), 1);

@@ -6,6 +6,7 @@
 import type { RemovedChannelPredicate } from '../../bot/command.ts';
 import { runIfLeaseAvailable } from '../../bot/exclusive-attempt.ts';
 import type { Outbox } from '../../chat/adapter.ts';
+import { postOnce } from '../../chat/post-once.ts';
 import { type Requester, runAsRequester } from '../../chat/request-context.ts';
 import { MINUTE_MS } from '../../lib/durations.ts';
 import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
@@ -160,11 +161,9 @@ async function postResult(round: GroupRoundRecord, outbox: Outbox, services: Rou
   // Rendering may fail before the text is posted. The promise is awaited below.
   rendering.catch(() => {});
   for (const reply of textReplies.slice(messages.length)) {
-    const existing =
-      round.attemptCount > 1
-        ? await outbox.findByDedupeKey(channelRef, requireDefined(reply.dedupeKey, 'the deduplication key'))
-        : undefined;
-    messages.push((existing ?? (await outbox.post(channelRef, reply))).messageId);
+    const dedupeKey = requireDefined(reply.dedupeKey, 'the deduplication key');
+    const posted = await postOnce(outbox, channelRef, { ...reply, dedupeKey }, round.attemptCount > 1);
+    messages.push(posted.messageId);
     await services.store.rounds.update(id, () => ({ resultMessageIds: messages }));
   }
   const renderedReplies = await rendering;
