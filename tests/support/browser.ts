@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, w
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { type Browser, chromium, firefox } from 'playwright-core';
+import { type Browser, chromium, firefox, type Page, type Route } from 'playwright-core';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..');
 
@@ -111,6 +111,24 @@ const createBrowserEnv = (home: string) => ({
   LD_LIBRARY_PATH: path.join(home, 'al2023/lib'),
   FONTCONFIG_FILE: path.join(home, 'fonts.conf'),
 });
+
+/**
+ * Hands the page's matching requests to `handle` until the returned function is called, or for the first `times` of
+ * them. The route then stays installed and lets requests through. Removing it, as Playwright's `unroute` and `times` do,
+ * can strand any request that the page starts at that moment.
+ */
+export async function interceptRequests(
+  page: Page,
+  urlPattern: string,
+  handle: (route: Route) => unknown,
+  { times = Infinity } = {},
+): Promise<() => void> {
+  let remaining = times;
+  await page.route(urlPattern, (route) => (remaining-- > 0 ? handle(route) : route.fallback()));
+  return () => {
+    remaining = 0;
+  };
+}
 
 /** The web app's bundled client, which is brought up to date before every test run. */
 export const WEB_CLIENT_FOLDER = path.join(root, 'dist/page');

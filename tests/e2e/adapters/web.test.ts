@@ -7,6 +7,7 @@ import type { Bot } from '../../../src/chat/adapter.ts';
 import { buttons, privateReply, type Reply, text } from '../../../src/chat/index.ts';
 import { createEchoBot, describeAdapterContract } from '../../contracts/adapter.ts';
 import { describeThreadContract } from '../../contracts/threads.ts';
+import { interceptRequests } from '../../support/browser.ts';
 import {
   type BrowserFixture,
   createBrowserFixture,
@@ -139,7 +140,8 @@ describe('the web app', () => {
     const server = await browserSession.serve(echo);
     const ana = await openUserPage(browserSession.browser, server.url, 'Ana');
     // The event reaches the server, but its acknowledgment is lost.
-    await ana.route(
+    await interceptRequests(
+      ana,
       '**/api/event',
       async (route) => {
         await route.fetch();
@@ -165,11 +167,11 @@ describe('the web app', () => {
     await getComposer(ana).waitFor();
     expect(await getComposer(ana).inputValue()).toBe('a draft');
 
-    await ana.route('**/api/event', (route) => route.abort());
+    const stopBlocking = await interceptRequests(ana, '**/api/event', (route) => route.abort());
     await sendComposerMessage(ana, '/echo after a reload');
     await ana.reload();
     await ana.locator('.pending').waitFor();
-    await ana.unrouteAll();
+    stopBlocking();
     await locateMessage(ana, 'you said after a reload').waitFor();
 
     await getComposer(ana).fill('/');

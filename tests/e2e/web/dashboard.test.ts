@@ -5,6 +5,7 @@ import type { Store } from '../../../src/app/store/index.ts';
 import { openStore } from '../../../src/app/store/index.ts';
 import { getQuestionKindHandler, loadQuestionBank } from '../../../src/content/questions/index.ts';
 import { createLearningService } from '../../../src/features/practice/index.ts';
+import { interceptRequests } from '../../support/browser.ts';
 import { createChatUser, DAY_MS } from '../../support/store.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 import {
@@ -99,7 +100,7 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
 
     const scripts: Promise<Buffer>[] = [];
     page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.body()));
-    await page.route('**/draw-chart-*.js', (route) => route.abort());
+    const stopBlocking = await interceptRequests(page, '**/draw-chart-*.js', (route) => route.abort());
     await page.goto('/');
     await page.getByRole('button', { name: 'Create my plan' }).click();
     await page.getByText('28 days to go').waitFor();
@@ -112,7 +113,7 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
     );
     expect(gzippedBytes).toBeLessThan(200_000);
 
-    await page.unrouteAll();
+    stopBlocking();
     await page.reload();
     await recall.scrollIntoViewIfNeeded();
     const topic = page.locator('.chart svg text', { hasText: bank.topics[0]!.title });

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { interceptRequests } from '../../support/browser.ts';
 import { BOOKING_DRAWING, createExcalidrawBox, createExcalidrawFile } from '../../support/drawings.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import {
@@ -192,7 +193,7 @@ it('shows markup as text and explains an unknown id, on a phone', async () => {
     `# <script>alert(1)</script>\nu: client, 5/s\n${name}: service\nu -> ${name}: <b>x</b>\np99 < 1 s`,
   );
   // The first request never gets an answer, so it is still running when it is canceled.
-  await page.route('**/design/run', () => {}, { times: 1 });
+  await interceptRequests(page, '**/design/run', () => {}, { times: 1 });
   await click(page, 'Run');
   await click(page, 'Cancel');
   await click(page, 'Run');

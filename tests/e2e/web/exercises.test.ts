@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { WEB_CLIENT_FOLDER } from '../../support/browser.ts';
+import { interceptRequests, WEB_CLIENT_FOLDER } from '../../support/browser.ts';
 import {
   createGradingTestApp,
   createUnpublishedSolution,
@@ -146,7 +146,7 @@ it('explains each interruption of grading, and shares a pass with a second tab',
   await page.getByText('You canceled grading').waitFor();
 
   setSeedCount(FEW_SEEDS);
-  await page.route('**/exercise/submit', (route) => route.abort(), { times: 1 });
+  await interceptRequests(page, '**/exercise/submit', (route) => route.abort(), { times: 1 });
   await press('Submit');
   await page.getByText('The connection was lost').waitFor();
 

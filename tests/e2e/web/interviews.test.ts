@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { interceptRequests } from '../../support/browser.ts';
 import { getRequirement } from '../../support/interviews.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { auditView, auditViewState, startWorkspace, type Workspace } from '../../support/workspace.ts';
@@ -294,13 +295,13 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   const otherBrowser = await workspace.browser.newContext({
     storageState: await candidate.context().storageState(),
   });
-  await candidate.route('**/settings/save-draft', (route) => route.abort());
+  const stopBlocking = await interceptRequests(candidate, '**/settings/save-draft', (route) => route.abort());
   const elsewhere = await otherBrowser.newPage();
   await elsewhere.goto(candidate.url());
   await appendToDesign(candidate, 'mine: s3');
   await appendToDesign(elsewhere, 'theirs: s3');
   await getEditor(interviewer).getByText('theirs').waitFor();
-  await candidate.unrouteAll();
+  stopBlocking();
   await candidate.evaluate(`dispatchEvent(new Event('online'))`);
   await getEditor(interviewer).getByText('mine').waitFor();
   await getButton(candidate, 'Switch to it').click();
