@@ -1,5 +1,7 @@
 import type { RequestContext } from '../../bot/command.ts';
+import type { Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
+import type { Platform } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { GradingService } from '../../grader/index.ts';
 import type { DraftRepository, LearnerRepository, RatingRepository } from '../../infra/db/index.ts';
@@ -30,6 +32,7 @@ export interface ExerciseServices {
   readonly workers: WorkerPool;
   readonly grading: GradingService;
   readonly learning: { readonly bank: QuestionBank };
+  outbox(platform: Platform): Outbox | undefined;
   /** Returns the current time in epoch milliseconds. */
   now(): number;
 }

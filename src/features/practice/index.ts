@@ -15,7 +15,7 @@
 
 export { formatAnkiExport } from './anki.ts';
 export type { ReadinessArea } from './api.ts';
-export { dropFormerMembers, takeCurrentMembers } from './current-members.ts';
+export { dropFormerMembers, MAX_FORMER_MEMBERS, takeCurrentMembers } from './current-members.ts';
 export { buildDraftAnswerBlocks } from './draft.ts';
 export { buildAnswerFormById, buildAnswerSelectOptions, parseAnswerForm } from './forms.ts';
 export { countDaysUntil } from './fsrs/learner-models.ts';

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { replayBreakItAnswer } from '../../../../bench/par.ts';
 import type { ChatEvent } from '../../../../src/chat/index.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
@@ -23,6 +23,7 @@ import {
 import { listInjectableFaults } from '../../../../src/sim/fault-options.ts';
 import { createRunConfig } from '../../../../src/sim/run-config.ts';
 import { summarizeRun } from '../../../../src/sim/summary.ts';
+import { FakePlatform } from '../../../support/daily.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 import { PIXEL_PICTURE } from '../../../support/workers.ts';
@@ -149,12 +150,15 @@ describe('/exercise break', () => {
     );
   });
 
+  const addNeedlessMove = (answer: string) => `${answer.replace('l1', 'storage')} ${answer}`;
+
   it('the best solution is ranked, survives account linking, and can be hidden, exported and erased', async () => {
     const [ana, ben] = [new TestUser(() => site, 'Ana'), new TestUser(() => site, 'Ben')];
-    const longer = (answer: string) => `${answer.replace('l1', 'storage')} ${answer}`;
-    expect(await playSolution(ana, 'same-token', longer)).toContain('trigger the bug with 1 fewer move');
+    expect(await playSolution(ana, 'same-token', addNeedlessMove)).toContain(
+      'trigger the bug with 1 fewer move',
+    );
     await playSolution(ben, 'same-token');
-    expect(await playSolution(ben, 'same-token', longer)).toMatch(
+    expect(await playSolution(ben, 'same-token', addNeedlessMove)).toMatch(
       /\*\*1\*\* · Ben \(you\): 1 move.*\n\*\*2\*\* · Ana: 2 moves.*\nPar/,
     );
     expect(await ben.press('Run without the bug')).toMatch(/✓ (All \d+|\d+ other) checks passed/);
@@ -175,6 +179,23 @@ describe('/exercise break', () => {
     await ben.runCommand('/privacy erase');
     await ben.press('Erase everything');
     expect(await showLeaderboard()).toContain('No one has solved');
+  });
+
+  it('leaves former members off the leaderboard', async () => {
+    const [ned, max] = [
+      new TestUser(() => site, 'Ned', 'discord'),
+      new TestUser(() => site, 'Max', 'discord'),
+    ];
+    await playSolution(ned, 'same-token');
+    const outbox = vi.spyOn(site.services, 'outbox').mockReturnValue(
+      Object.assign(new FakePlatform(site.services.now, 'discord'), {
+        isWorkspaceMember: async ({ id }: { id: string }) => id !== 'Ned',
+      }),
+    );
+    onTestFinished(() => outbox.mockRestore());
+    const solved = await playSolution(max, 'same-token', addNeedlessMove);
+    expect(solved).not.toContain('Ned');
+    expect(solved).toContain('**1** · Max (you): 2 moves');
   });
 });
 

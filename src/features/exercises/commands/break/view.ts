@@ -8,6 +8,7 @@ import { getElementOrThrow, requireDefined } from '../../../../lib/invariants.ts
 import { truncateAtWord } from '../../../../lib/text.ts';
 import type { RunMoment } from '../../../../sim/explorer/faults.ts';
 import { formatVirtualTime, TraceNarrator } from '../../../../sim/summary.ts';
+import { MAX_FORMER_MEMBERS, takeCurrentMembers } from '../../../practice/index.ts';
 import { buildFaultPicker, runTimelineImageJob, SELECT_MENU_LIMITS } from '../../../run-view/index.ts';
 import { exerciseActions } from '../../actions.ts';
 import { type BreakItGame, listAvailableFaultMoves, MAX_BREAK_IT_MOVES } from '../../break-game.ts';
@@ -188,14 +189,25 @@ export async function renderSolvedBreakItGame(
 
 export async function renderBreakItLeaderboard(
   task: BreakItTask,
-  { store, channelRef, learner }: ExerciseContext,
+  context: ExerciseContext,
 ): Promise<MessageBlock> {
-  const rows = await store.bugHuntSolutions.getLeaderboard(
+  const { store, channelRef, learner } = context;
+  const candidates = await store.bugHuntSolutions.getLeaderboard(
     getWorkspaceScope(channelRef),
     task.id,
-    LEADERBOARD_SIZE,
+    LEADERBOARD_SIZE + MAX_FORMER_MEMBERS,
     learner.id,
   );
+  const { members, formerMembers } = await takeCurrentMembers(
+    candidates,
+    LEADERBOARD_SIZE,
+    channelRef,
+    context,
+    learner.id,
+  );
+  const rows = candidates
+    .filter((row) => members.includes(row) || row.learner === learner.id)
+    .map((row) => ({ ...row, rank: row.rank - formerMembers.filter(({ rank }) => rank < row.rank).length }));
   const lines = disambiguateNames(rows).map(
     (row) =>
       `**${row.rank}** · ${escapeDisplayName(row.name)}${row.learner === learner.id ? ' (you)' : ''}: ${formatStoredScore(task, row)}`,
