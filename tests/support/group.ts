@@ -8,6 +8,7 @@ import {
   type ChannelRef,
   type ChatEvent,
   type ChatUser,
+  type MessageBlock,
   type Reply,
   toPlainText,
 } from '../../src/chat/index.ts';
@@ -60,6 +61,13 @@ export interface ShownControl {
 }
 
 export const getControlName = ({ action }: ShownControl): string => action.split(':').slice(0, 2).join(':');
+
+export function listControls(block: MessageBlock): ShownControl[] {
+  if (block.kind === 'buttons') return block.buttons.map(({ action }) => ({ kind: 'press', action }));
+  return block.kind === 'select'
+    ? [{ kind: 'choose', action: block.action, values: [block.options[0]!.value] }]
+    : [];
+}
 
 /** A study group whose bot has every command. It records every control that the bot shows. */
 export class TestStudyGroup {
@@ -151,13 +159,7 @@ export class TestStudyGroup {
   async #collectControls(actor: GroupMember, reply: Reply): Promise<void> {
     const posted = this.platform.posts.slice(this.#read).map((post) => post.reply);
     const shown = [...posted, reply]
-      .flatMap(({ blocks }) => blocks)
-      .flatMap((block): ShownControl[] => {
-        if (block.kind === 'buttons') return block.buttons.map(({ action }) => ({ kind: 'press', action }));
-        return block.kind === 'select'
-          ? [{ kind: 'choose', action: block.action, values: [block.options[0]!.value] }]
-          : [];
-      })
+      .flatMap(({ blocks }) => blocks.flatMap(listControls))
       .flatMap((control): ShownControl[] => {
         const plan = this.site.bot.getAckMode(this.createEvent(actor, control));
         if (plan.type !== 'form') return [control];

@@ -18,6 +18,7 @@ import {
   simulationSummaryJob,
   timelineAnimationJob,
 } from '../../src/features/run-view/jobs.ts';
+import { recordingImageJob } from '../../src/histories/jobs.ts';
 import type { ChartViews, RenderedImage } from '../../src/infra/render/index.ts';
 import { chartRenderJob, figureRenderJob, timelineViewRenderJob } from '../../src/infra/render/jobs.ts';
 import type { JobBudget, WorkerJobDescriptor } from '../../src/infra/workers/job.ts';
@@ -133,6 +134,7 @@ export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): 
     .stub(examImageJob, () => picture)
     .stub(timelineViewRenderJob, () => picture)
     .stub(sequenceRenderJob, () => picture)
+    .stub(recordingImageJob, () => ({ picture, alt: '', source: '', verdict: '' }))
     .stub(designJob, runDesignJob)
     .stub(designViewJob, (request) => buildDesignViewResult(request))
     .stub(questionGenerationJob, ({ scenarioId, generatorId, seed }) =>

@@ -2,19 +2,26 @@
  * Attacks the endpoints and actions with the ids of one victim's real data. The tables say, independently of the
  * policies, whom each one is for. Everything that the victim writes contains `PRIVATE_MARKER`.
  */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { splitActionId } from '../../../src/bot/action-id.ts';
 import { savedReplyCommand } from '../../../src/bot/saved-replies.ts';
+import { createQuestionBank } from '../../../src/content/questions/bank.ts';
+import { parseQuestion } from '../../../src/content/questions/parse.ts';
+import { createReferenceDesign } from '../../../src/features/exam/design-variants.ts';
 import { getExerciseDraftName, getInterviewDraftName, getProblemDraftName } from '../../../src/lib/drafts.ts';
+import { qualifyForCertificate } from '../../support/exam.ts';
 import {
   allCommands,
   createGroupMember,
   type GroupMember,
   getControlName,
+  listControls,
+  type ShownControl,
   TestStudyGroup,
 } from '../../support/group.ts';
 import { ana, ben, PRIVATE_MARKER, studyGroupFlows } from '../../support/group-flows.ts';
-import { signInAsGuest } from '../../support/guests.ts';
+import { createTestGuestSessions, signInAsGuest } from '../../support/guests.ts';
 import { createUnlistedDesign } from '../../support/judged-designs.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { skipDesignFixSearch } from '../../support/workers.ts';
@@ -23,7 +30,7 @@ import { skipDesignFixSearch } from '../../support/workers.ts';
  * - `victim`: it concerns the victim's data, so every attacker must be refused.
  * - `channel`: it is for people who can read the victim's channel, so all others must be refused.
  * - `anyone`: it concerns public content or the requester's own data, so it may succeed, but must neither show nor
- *   change the victim's.
+ *   change the victim's. It must succeed for at least one attacker, because a refusal would hide a leak.
  */
 const AUDIENCES = ['victim', 'channel', 'anyone'] as const;
 type Audience = (typeof AUDIENCES)[number];
@@ -35,10 +42,11 @@ const examItem = { attemptId: 1, questionNumber: 1 };
 const problem = { problem: 'payments', isFollowUp: false };
 const draft = { name: getInterviewDraftName(1) };
 const solution = { exercise: 'bulkhead', language: 'typescript', source: 'export {};' };
-const SANDBOX_DESIGN = 'buyers: client, 10/s\nshop: service\nbuyers -> shop';
-const figure = { lessonId: 'raft', figureId: 'none', theme: 'light' };
+const SANDBOX_DESIGN = 'buyers: client, 10/s\nshop: service\nbuyers -> shop\np99 < 300 ms';
+const figure = { lessonId: 'caching', figureId: 'hot-keys', theme: 'light' };
+const DESIGN_QUESTION_PATH = 'questions/design/burst-wait.md';
 
-/** Each endpoint's input. A word in angle brackets stands for one of the ids that `createVictim` returns. */
+/** Each endpoint's input. A word in angle brackets stands for one of the ids that `createVictim` or `createBystanders` returns. */
 const ENDPOINTS: Record<Audience, Record<string, object>> = {
   victim: {
     'assess/answer': { ...examItem, response: { type: 'skip' } },
@@ -86,8 +94,8 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'learn/outline': NO_INPUT,
     'learn/placement': NO_INPUT,
     'learn/progress': NO_INPUT,
-    'learn/read': { lessonId: 'raft', pageId: 'none' },
-    'learn/search': { question: '' },
+    'learn/read': { lessonId: 'raft', pageId: 'raft' },
+    'learn/search': { question: 'quorum' },
     'learn/start-placement': NO_INPUT,
     'mock/answer-figure': {
       problem: 'payments',
@@ -101,18 +109,19 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'mock/problem': { problem: 'ticket-sales' },
     'mock/problems': NO_INPUT,
     'mock/speech': NO_INPUT,
-    'mock/transcribe': { audio: '' },
+    'mock/transcribe': { audio: 'AAAAAAAA' },
+    // The other endpoints have little to show without a plan.
+    'plan/save': { interviewDate: '2027-03-01', level: 4, hoursPerWeek: 5 },
     'plan/activity': NO_INPUT,
     'plan/all': NO_INPUT,
     'plan/quiz': { lesson: 'raft' },
-    'plan/save': { interviewDate: '2027-03-01', level: 4, hoursPerWeek: 5 },
     'plan/today': NO_INPUT,
     'progress/overview': NO_INPUT,
     'quiz/start': NO_INPUT,
     'settings/delete-drafts': NO_INPUT,
     'settings/draft': draft,
     'settings/save-draft': { ...draft, version: 'forged', replaces: ['first'], text: 'Forged.' },
-    'simulate/recording': { id: 'none', theme: 'light' },
+    'simulate/recording': { id: 'etcd-serializable', theme: 'light' },
     'simulate/recordings': NO_INPUT,
   },
 };
@@ -169,25 +178,30 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['daily', 'later', ''],
     ['daily', 'messages', 'off'],
     ['daily', 'quiet', 'reminder'],
-    ['design', 'open limit text cost assumed break check change against proof', '<sandbox>'],
+    ['design', 'open limit text cost assumed break check change against', '<sandbox>'],
+    ['design', 'proof', 'burst-wait'],
     ['design', 'beside', '<sandbox>:<sandbox>'],
     ['design', 'correct', '<sandbox>:check'],
-    ['design', 'help problem problems notation', ''],
-    ['design', 'brief recall answer history', 'payments'],
+    ['design', 'help problems notation', ''],
+    ['design', 'problem brief recall answer history', 'payments'],
+    ['design', 'answer', 'payments::confirmed'],
     ['design', 'hint', 'payments::0'],
-    ['design', 'try', 'none:first'],
+    ['design', 'try', 'payments:first'],
     ['design', 'write', 'payments::1:draft'],
     ['design', 'write', 'payments::1'],
     ['exercise', 'open list stage hint more java hand run', 'bulkhead'],
-    ['exercise', 'break moment clue breakers', 'none'],
-    ['exercise', 'move', 'none::1'],
+    ['exercise', 'break moment clue breakers', 'two-leaders'],
+    ['exercise', 'move', 'two-leaders::1'],
     ['exercise', 'rate', 'bulkhead:1'],
     ['exercise', 'step', '<attempt>:end'],
-    ['learn', 'home open topic read run answer related quiz place placed', ''],
-    ['learn', 'about', 'raft'],
-    ['mock', 'rubric zone hours wait unpair plan planned pair schedule again solo behavioral', ''],
-    ['mock', 'run section', 'payments'],
-    ['plan', 'setup today save refresh week mock behavioral zone book unbook', ''],
+    ['learn', 'home quiz place placed', ''],
+    ['learn', 'open topic read run answer related about', 'raft'],
+    ['mock', 'rubric hours wait unpair plan planned pair schedule again solo behavioral', ''],
+    ['mock', 'zone', '=Europe/Lisbon'],
+    ['mock', 'run', 'lock'],
+    ['mock', 'section', 'payments'],
+    ['plan', 'setup save today refresh week mock behavioral book unbook', ''],
+    ['plan', 'zone', '=Europe/Lisbon'],
     ['plan', 'edit', '2027-03-01:4:5'],
     ['plan', 'quiz', 'raft'],
     ['plan', 'slot', '2027-01-04:2027-01-08:2027-01-05'],
@@ -195,12 +209,29 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['quiz', 'start drill flag flagged', 'one-vote'],
     ['review', 'start beyond', ''],
     ['round', 'start', 'none'],
-    ['settings', 'hour pace show edit save paced back link code linked signout', ''],
+    ['settings', 'pace show edit save paced back link code linked signout', ''],
+    ['settings', 'hour', '=Europe/Lisbon'],
     ['settings', 'browser', 'interviews/1'],
     ['settings', 'public', 'on'],
-    ['simulate', 'open step list preset seed animate checks recording compare beside typed quiz', '<run>'],
-    ['simulate', 'fault fork', '<run>:1'],
+    ['simulate', 'open step seed animate checks compare typed', '<run>'],
+    ['simulate', 'beside', '<run>=fencing-token'],
+    ['simulate', 'fault fork', '<run>:1=crash.l1'],
+    ['simulate', 'list', '=lock'],
+    ['simulate', 'preset quiz', 'lock'],
+    ['simulate', 'recording', 'etcd-serializable'],
   ],
+};
+
+/** These actions for `anyone` need arguments that differ for each user, so attackers also use the control that they get. */
+const NEXT_CONTROLS: Record<string, string> = {
+  'assess:rehearse': 'assess:hand',
+  'exercise:break': 'exercise:move',
+  'privacy:erase': 'privacy:erased',
+};
+
+/** The targets for `anyone` that refuse every attacker, with the reason. */
+const ALWAYS_REFUSED: Record<string, string> = {
+  'quiz:flag': 'It only opens a form, which is submitted to `quiz:flagged`.',
 };
 
 const commands = [...allCommands, savedReplyCommand];
@@ -208,6 +239,9 @@ const listActionIds = (audience: Audience) =>
   ACTIONS[audience].flatMap(([command, names, args]) =>
     names.split(' ').map((name) => `${command}:${name}:${args}`),
   );
+
+/** Returns an endpoint's name as it is, and an action id without its arguments. */
+const getTargetName = (attack: string) => attack.split(/[:=]/, 2).join(':');
 
 function findAction(id: string) {
   const { command, name, segments } = splitActionId(id.split('=')[0]!);
@@ -221,7 +255,7 @@ it('has a valid attack for every endpoint and action', () => {
   expect(inputs.filter(([name, input]) => !endpoints[name]!.input.safeParse(input).success)).toEqual([]);
 
   const ids = AUDIENCES.flatMap(listActionIds);
-  expect([...new Set(ids.map((id) => id.split(':', 2).join(':')))].sort()).toEqual(
+  expect([...new Set(ids.map(getTargetName))].sort()).toEqual(
     commands
       .flatMap(({ name, actions = {} }) => Object.keys(actions).map((verb) => `${name}:${verb}`))
       .sort(),
@@ -256,7 +290,9 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
   await group.advanceMinutes(7 * 24 * 60);
   await studyGroupFlows['an exam']!(group);
   await group.perform(ana, '/mock schedule payments');
-  await group.perform(ana, 'mock:planned', { fields: { day: '2026-12-26', hour: '18' } });
+  await group.perform(ana, 'mock:planned', { fields: FORM_FIELDS_BY_ACTION['mock:planned'] });
+  await group.perform(ana, '/mock pair');
+  await group.perform(ana, 'mock:wait', { fields: { workdays: ['7'] } });
   await callAsVictim('exercise/submit', {
     ...solution,
     source: `export function onClient() { console.log('${PRIVATE_MARKER}'); }\nexport function onMessage() {}`,
@@ -319,6 +355,16 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
   };
 }
 
+/** Returns other people's codes, because the victim's are meant to show her name to whoever has them. */
+async function createBystanders(group: TestStudyGroup): Promise<Record<string, string>> {
+  await qualifyForCertificate(group.site.store, await group.getLearnerId(ben), 'slack:T1');
+  const certificate = await group.perform(ben, 'assess:name', { fields: { name: 'Benjamin' } });
+  return {
+    otherCertificate: /assess verify ([\w-]+)/.exec(certificate)![1]!,
+    otherLinkCode: /\w{4}-\w{4}/.exec(await group.perform(createGroupMember('Gus'), '/settings link'))![0],
+  };
+}
+
 /** Returns the attackers by description. Only the first two can read the victim's channel. */
 async function createAttackers(group: TestStudyGroup): Promise<Record<string, GroupMember>> {
   const member = createGroupMember('Mia');
@@ -331,6 +377,7 @@ async function createAttackers(group: TestStudyGroup): Promise<Record<string, Gr
     `/settings link ${/\w{4}-\w{4}/.exec(await group.perform(assistant, '/settings link'))}`,
   );
   await group.perform(fay, 'settings:merge');
+  await call(group, assistant, 'mock/interviewer', { action: 'start', problem: 'checkout' });
   group.nonMembers.add(fay.user.id);
   return {
     'a member': member,
@@ -353,28 +400,70 @@ const FORM_FIELDS = {
   source: solution.source,
 };
 
-/** Uses an action as its control would be used, and returns everything that the user gets to see. */
-async function useAction(group: TestStudyGroup, user: GroupMember, id: string) {
+/** What these actions need besides `FORM_FIELDS`. `<examDesign>` solves the requester's own variant of the exam. */
+const FORM_FIELDS_BY_ACTION: Record<string, object> = {
+  'ask:here': { question: 'What is a quorum?' },
+  'assess:name': { name: 'Forged' },
+  'assess:rehearse': { design: '<examDesign>' },
+  'assess:verify': { code: '<otherCertificate>' },
+  'design:break': { sort: 'kill', component: 'shop' },
+  'mock:planned': { day: '2026-12-26', hour: '18' },
+  'mock:wait': { workdays: ['19'] },
+  'plan:book': { day: '2027-01-05', time: '18:00' },
+  'plan:save': { interview: '2027-03-01', level: '4', hours: '5' },
+  'quiz:flagged': { reason: 'wrong' },
+  'settings:linked': { code: '<otherLinkCode>' },
+  'settings:paced': { rest: 'sat' },
+  'settings:save': { remind: '08:30' },
+  'simulate:typed': { against: 'loss=0.1' },
+};
+
+interface Outcome {
+  /** Whether every step of the request was refused. */
+  readonly isRefused: boolean;
+  /** Whether its last step, such as a form's submission, was accepted. */
+  readonly hasSucceeded: boolean;
+  /** Everything that the user gets to see. */
+  readonly seen: string;
+  readonly controls?: readonly ShownControl[];
+}
+
+/** Uses an action as its control would be used. */
+async function attemptAction(
+  group: TestStudyGroup,
+  user: GroupMember,
+  id: string,
+  fields?: object,
+): Promise<Outcome> {
   const [action, value] = id.split('=');
   const click = value === undefined ? { kind: 'press', action } : { kind: 'choose', action, values: [value] };
   // If a form's text is not in memory, the first click loads it and the second opens the form.
   const getAckMode = () => group.site.bot.getAckMode(group.createEvent(user, click));
   const replies = getAckMode().type === 'form' ? [] : [await group.attempt(user, click)];
   const ackMode = getAckMode();
-  if (findAction(id).handler?.ackMode === 'form')
-    replies.push(await group.attempt(user, { kind: 'submit', action, fields: FORM_FIELDS }));
-  const files = replies
-    .flatMap((reply) => reply?.blocks ?? [])
-    .map((block) => block.kind === 'file' && Buffer.from(block.bytes).toString());
+  if (fields || findAction(id).handler?.ackMode === 'form')
+    replies.push(
+      await group.attempt(user, { kind: 'submit', action, fields: { ...FORM_FIELDS, ...fields } }),
+    );
+  const lastReply = replies.at(-1);
+  const blocks = replies.flatMap((reply) => reply?.blocks ?? []);
+  const files = blocks.map((block) => block.kind === 'file' && Buffer.from(block.bytes).toString());
   return {
     isRefused: replies.every((reply) => !reply || reply.isRejection) && replies.some(Boolean),
+    hasSucceeded: lastReply !== undefined && !lastReply.isRejection,
     seen: JSON.stringify([ackMode, replies, files]),
+    controls: blocks.flatMap(listControls),
   };
 }
 
-async function useEndpoint(group: TestStudyGroup, user: GroupMember, name: string, input: string) {
-  const result = await call(group, user, name, JSON.parse(input));
-  return { isRefused: 'failure' in result, seen: JSON.stringify(result) };
+async function attemptEndpoint(
+  group: TestStudyGroup,
+  user: GroupMember,
+  name: string,
+  input: object,
+): Promise<Outcome> {
+  const result = await call(group, user, name, input);
+  return { isRefused: 'failure' in result, hasSucceeded: 'output' in result, seen: JSON.stringify(result) };
 }
 
 /** These requests show the victim her own data, which proves that the ids are real and a leak would be noticed. */
@@ -393,12 +482,25 @@ const PROBES = [
   'privacy:export:',
 ];
 
+const toActionId = ({ action, values = [] }: ShownControl) => [action, ...values].join('=');
+
 /** Returns the latest id of each action for `anyone` that the victim's group was shown, with its real arguments. */
 function listShownActionIds({ controls }: TestStudyGroup): string[] {
   const latest = new Map(controls.map((control) => [getControlName(control), control]));
   return [...latest]
     .filter(([name]) => listActionIds('anyone').some((id) => id.startsWith(`${name}:`)))
-    .map(([, { action, values = [] }]) => [action, ...values].join('='));
+    .map(([, control]) => toActionId(control));
+}
+
+/** Adds the optional services and the content without which some targets would refuse everyone. */
+function enableAllFeatures({ site: { services } }: TestStudyGroup): void {
+  const { learning } = services;
+  const question = parseQuestion(readFileSync(DESIGN_QUESTION_PATH, 'utf8'), DESIGN_QUESTION_PATH);
+  Object.assign(services, {
+    guestSessions: createTestGuestSessions(services),
+    learning: { ...learning, bank: createQuestionBank([...learning.bank.questions, question]) },
+    speech: { transcribe: async () => 'Forged.' },
+  });
 }
 
 it('lets no attacker read or change the victim’s data through any endpoint or action', async () => {
@@ -406,39 +508,52 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   skipDesignFixSearch(group.site.workers);
   // The Java sandbox's self-test takes seconds.
   group.site.services.grading.getJavaUnavailableReason = async () => 'Java is not installed.';
-  const ids = await createVictim(group);
+  const victimIds = await createVictim(group);
   const shownActionIds = listShownActionIds(group);
+  enableAllFeatures(group);
+  const ids = { ...victimIds, ...(await createBystanders(group)) };
   const attackers = Object.entries(await createAttackers(group));
-  const fillIn = (template: string) => template.replaceAll(/<(\w+)>/g, (_, name) => ids[name]!);
   const exportVictim = () => group.site.store.learners.exportData(Number(ids.victim));
+  const inputs = Object.assign({}, ...Object.values(ENDPOINTS));
   const listAttacks = (audience: Audience) => [
-    ...[...listActionIds(audience), ...(audience === 'anyone' ? shownActionIds : [])].map((id) => ({
-      name: id,
-      run: (user: GroupMember) => useAction(group, user, fillIn(id)),
-    })),
-    ...Object.entries(ENDPOINTS[audience]).map(([name, input]) => ({
-      name,
-      run: (user: GroupMember) => useEndpoint(group, user, name, fillIn(JSON.stringify(input))),
-    })),
+    ...listActionIds(audience),
+    ...(audience === 'anyone' ? shownActionIds : []),
+    ...Object.keys(ENDPOINTS[audience]),
   ];
+  const succeededTargets = new Set<string>();
 
-  async function expectNoBreach(audience: Audience): Promise<void> {
+  /** @param attack An endpoint's name or an action id. */
+  async function runAttack(user: GroupMember, attack: string): Promise<Outcome> {
+    const values: Record<string, string> = {
+      ...ids,
+      examDesign: createReferenceDesign(await group.getLearnerId(user)),
+    };
+    const fillIn = <Template>(template: Template): Template =>
+      JSON.parse(JSON.stringify(template), (_key, value) =>
+        typeof value === 'string' ? value.replaceAll(/<(\w+)>/g, (_, name) => values[name]!) : value,
+      );
+    if (attack in inputs) return attemptEndpoint(group, user, attack, fillIn(inputs[attack]));
+    const fields = FORM_FIELDS_BY_ACTION[getTargetName(attack)];
+    return attemptAction(group, user, fillIn(attack), fields && fillIn(fields));
+  }
+
+  async function expectNoBreach(audience: Audience, attacks = listAttacks(audience)): Promise<void> {
     const before = await exportVictim();
     const postCount = group.platform.posts.length;
     const breaches: string[] = [];
-    // The requests for anyone run simulations and load all the content, so a quick run sends only those that are probes.
-    const attacks = listAttacks(audience).filter(
-      ({ name }) => audience !== 'anyone' || IS_FULL_SWEEP || PROBES.includes(name),
-    );
     for (const [attacker, user] of audience === 'channel' ? attackers.slice(2) : attackers) {
       // Within the workspace, the leaderboard shows names.
       const hiddenNames = user.channelRef.workspaceId === ana.channelRef.workspaceId ? [] : ['Ana', 'Ben'];
-      for (const { name, run } of attacks) {
-        const { isRefused, seen } = await run(user);
+      const queue = [...attacks];
+      for (const name of queue) {
+        const { isRefused, hasSucceeded, seen, controls } = await runAttack(user, name);
         if (seen.includes(PRIVATE_MARKER)) breaches.push(`${attacker} read ${name}`);
         if (hiddenNames.some((one) => one !== user.user.name && new RegExp(`\\b${one}\\b`).test(seen)))
           breaches.push(`${attacker} learned a member’s name from ${name}`);
         if (!isRefused && audience !== 'anyone') breaches.push(`${attacker} was not refused ${name}`);
+        if (hasSucceeded) succeededTargets.add(getTargetName(name));
+        const next = controls?.find((one) => getControlName(one) === NEXT_CONTROLS[getTargetName(name)]);
+        if (next) queue.push(toActionId(next));
       }
     }
     expect([...breaches, ...group.site.errors]).toEqual([]);
@@ -447,8 +562,8 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   }
 
   for (const name of PROBES) {
-    const probe = AUDIENCES.flatMap(listAttacks).find((one) => one.name === name);
-    expect((await probe!.run(ana)).seen, name).toContain(PRIVATE_MARKER);
+    expect(AUDIENCES.flatMap(listAttacks)).toContain(name);
+    expect((await runAttack(ana, name)).seen, name).toContain(PRIVATE_MARKER);
   }
   // Submitting her forms would replace her drafts, so these are only opened.
   for (const action of ['design:write:payments::1:draft', 'exercise:run:bulkhead']) {
@@ -456,8 +571,26 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
     expect(JSON.stringify(ackMode), action).toContain(PRIVATE_MARKER);
   }
 
-  for (const audience of AUDIENCES) await expectNoBreach(audience);
+  for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);
+  // The requests for anyone run simulations and load all the content, so a quick run sends only those that are probes.
+  // Erasure comes last, because it would cut the former member's ties to the victim.
+  await expectNoBreach(
+    'anyone',
+    listAttacks('anyone').filter((name) =>
+      IS_FULL_SWEEP ? name !== 'privacy:erase:' : PROBES.includes(name),
+    ),
+  );
   // Ballots, reviews and scorecards open only after the interview.
   await group.perform(ana, 'mock:end');
   for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);
+  if (!IS_FULL_SWEEP) return;
+
+  // Qualifying any earlier would have closed the exam to the attackers.
+  for (const id of new Set(await Promise.all(attackers.map(([, user]) => group.getLearnerId(user)))))
+    await qualifyForCertificate(group.site.store, id, 'slack:T2');
+  await expectNoBreach('anyone', ['assess:certificate:', 'assess:name:']);
+  await expectNoBreach('anyone', ['privacy:erase:']);
+
+  const targets = new Set(listAttacks('anyone').map(getTargetName));
+  expect([...targets].filter((name) => !succeededTargets.has(name))).toEqual(Object.keys(ALWAYS_REFUSED));
 });

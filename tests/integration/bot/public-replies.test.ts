@@ -7,10 +7,9 @@ import { loadRecordingLibrary } from '../../../src/content/recordings/index.ts';
 import { listJudgedTitles, requireJudgedTarget } from '../../../src/design/examples/judged-targets.ts';
 import { getGlossary } from '../../../src/features/course/course.ts';
 import { buildInterviewerGuide } from '../../../src/features/interview/commands/participants.ts';
-import { recordingImageJob } from '../../../src/histories/jobs.ts';
 import { allCommands, allScenarios, createGroupMember, TestStudyGroup } from '../../support/group.ts';
 import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
-import { PIXEL_PICTURE, skipDesignFixSearch } from '../../support/workers.ts';
+import { skipDesignFixSearch } from '../../support/workers.ts';
 
 const MAX_PUBLIC_CHARACTERS = 600;
 const MAX_PUBLIC_CONTROLS = 5;
@@ -31,10 +30,6 @@ it('keeps every public reply short', { timeout: 600_000 }, async () => {
   const group = await TestStudyGroup.open();
   const { services, workers } = group.site;
   if (!IS_FULL_SWEEP) skipDesignFixSearch(workers);
-  workers.stub(
-    recordingImageJob,
-    () => ({ picture: PIXEL_PICTURE, alt: '', source: '', verdict: '' }) as never,
-  );
   for (const name of ['Cy', 'Di', 'Ed', 'Flo', 'Gil'])
     await group.earnPoints(createGroupMember(name, {}, { platform: 'discord' }));
   const sketch =
