@@ -129,6 +129,12 @@ export function createSlackTestUser(
     ...(e.style !== undefined && { style: e.style }),
   });
   const findOpenView = () => [...world.views.values()].reverse().find((v) => v.user === user.id && v.open);
+  /** The adapter acknowledges a click without its form if that is slow to open, which it can until the trigger expires. */
+  const waitForOpenView = async () => {
+    for (let waitedMs = 0; waitedMs < world.triggerLifetimeMs && !findOpenView(); waitedMs += 20)
+      await sleep(20);
+    return findOpenView();
+  };
   /**
    * Escapes text as the client does with `should_escape`: HTML entities are encoded, and channels are
    * replaced by their ids.
@@ -199,8 +205,7 @@ export function createSlackTestUser(
       await sendAction(message, buildButtonAction((send.elements as SlackJson[])[0]!, send));
     },
     async getOpenForm() {
-      for (let tries = 0; tries < 100 && !findOpenView(); tries++) await sleep(20);
-      const view = findOpenView();
+      const view = await waitForOpenView();
       if (!view) return undefined;
       const blocks = view.content.blocks as SlackJson[];
       return {
@@ -212,7 +217,7 @@ export function createSlackTestUser(
       };
     },
     async submit(fields, files = {}) {
-      const view = findOpenView();
+      const view = await waitForOpenView();
       if (!view) throw new Error('no form is open');
       const values = buildModalState(
         view.content.blocks as SlackJson[],
