@@ -77,6 +77,16 @@ export async function startWorkspaceBrowser(url: string, browserArgs?: readonly 
   };
 }
 
+/**
+ * Clicks a suggestion in the code editor. A list that opened during a pause in typing stays on screen but ignores clicks
+ * until it has caught up with the text, so this waits for that.
+ */
+export const chooseCompletion = (page: Page, name: string | RegExp): Promise<void> =>
+  page
+    .locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)')
+    .getByRole('option', { name })
+    .click();
+
 const AXE_SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** Lists the page's violations of WCAG 2.2 A and AA that axe-core can detect. */
@@ -120,6 +130,10 @@ export const auditViewOn = (device: keyof typeof VIEWPORTS, page: Page, name: st
     AUDITED_SCREENS.filter(([audited]) => audited === device),
   );
 
+/** Views measure themselves in one frame and redraw in the next. */
+const waitForRedraw = (page: Page) =>
+  page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+
 async function auditScreens(
   page: Page,
   name: string,
@@ -130,8 +144,7 @@ async function auditScreens(
   for (const [device, colorScheme] of screens) {
     await page.setViewportSize(VIEWPORTS[device]);
     await page.emulateMedia({ colorScheme });
-    // Views measure themselves in one frame and redraw in the next.
-    await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+    await waitForRedraw(page);
     const found = await findAccessibilityViolations(page);
     if (
       await page.evaluate(
@@ -148,5 +161,7 @@ async function auditScreens(
   }
   if (original) await page.setViewportSize(original);
   await page.emulateMedia({ colorScheme: 'light' });
+  // Otherwise, the test could go on in the phone's layout, which is about to be replaced.
+  await waitForRedraw(page);
   return problems;
 }

@@ -8,6 +8,7 @@ import { buttons, privateReply, type Reply, text } from '../../../src/chat/index
 import { createEchoBot, describeAdapterContract } from '../../contracts/adapter.ts';
 import { describeThreadContract } from '../../contracts/threads.ts';
 import { interceptRequests } from '../../support/browser.ts';
+import { findFreePort } from '../../support/process.ts';
 import {
   type BrowserFixture,
   createBrowserFixture,
@@ -34,7 +35,7 @@ const webPlatform = {
 describeAdapterContract(webPlatform);
 describeThreadContract(webPlatform);
 
-/** Creates an echo bot that can also send a private image and a slow reply. */
+/** Creates an echo bot that can also send a private image. */
 function createExtendedEchoBot() {
   const echo = createEchoBot();
   const handleEcho = echo.handle;
@@ -42,10 +43,6 @@ function createExtendedEchoBot() {
     if (event.kind === 'message' && event.text === 'private picture') {
       const reply = await handleEcho({ ...event, kind: 'command', name: 'show' });
       return privateReply(...reply!.blocks.filter((b) => b.kind === 'image'));
-    }
-    if (event.kind === 'message' && event.text === 'slow') {
-      await new Promise((r) => setTimeout(r, 600));
-      return { blocks: [text('took my time')] };
     }
     return handleEcho(event);
   };
@@ -60,8 +57,8 @@ describe('the web app', () => {
   it('shares messages between two users in any channel and preserves them across a reload and a restart', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'quorum-kept-'));
     const database = `file:${path.join(folder, 'q.db')}`;
-    const first = await browserSession.serve(createExtendedEchoBot(), { database });
-    const port = Number(new URL(first.url).port);
+    const port = await findFreePort();
+    const first = await browserSession.serve(createExtendedEchoBot(), { database, port });
     const ana = await openUserPage(browserSession.browser, first.url, 'Ana');
     const ben = await openUserPage(browserSession.browser, first.url, 'Ben');
     await sendComposerMessage(ana, 'hello Ben');
@@ -242,7 +239,7 @@ describe('the web app', () => {
     const ana = await openUserPage(browserSession.browser, server.url, 'Ana');
     const expectAtTop = (title: string) =>
       expect
-        .poll(async () => (await locateMessage(ana, title).boundingBox())?.y, { timeout: 10_000 })
+        .poll(async () => (await locateMessage(ana, title).boundingBox())?.y)
         .toSatisfy((y) => y > 100 && y < 200);
     await sendComposerMessage(ana, '/echo tall');
     await locateMessage(ana, 'A long run').waitFor();
@@ -317,7 +314,8 @@ describe('the web app', () => {
     await dialog.waitFor();
     await ana.keyboard.type('by keys');
     await pressKeys('Escape');
-    await dialog.waitFor({ state: 'detached' });
+    // The browser hides the dialog at once, but tells the app later. Until then, the form can't be opened again.
+    await ana.locator('dialog').waitFor({ state: 'detached' });
     expect(await getFocusedLabel()).toBe('Write');
     await pressKeys('Enter');
     // The form still contains the text that was typed earlier.
@@ -339,12 +337,18 @@ describe('the web app', () => {
   });
 
   it('shows a progress indicator and labels its controls for screen readers', async () => {
-    const server = await browserSession.serve(createExtendedEchoBot());
+    const indicatorIsShown = Promise.withResolvers<void>();
+    const server = await browserSession.serve({
+      ...createEchoBot(),
+      handle: () => indicatorIsShown.promise.then(() => ({ blocks: [text('took my time')] })),
+    });
     const ana = await openUserPage(browserSession.browser, server.url, 'Ana');
     await sendComposerMessage(ana, '@quorum slow');
     await ana.getByText('Quorum is working on it').waitFor();
+    indicatorIsShown.resolve();
     await locateMessage(ana, 'took my time').waitFor();
-    expect(await ana.getByText('Quorum is working on it').count()).toBe(0);
+    // The server removes the indicator in a separate event, after the reply.
+    await ana.getByText('Quorum is working on it').waitFor({ state: 'detached' });
     for (const role of ['log', 'navigation', 'main', 'combobox', 'status'] as const)
       expect(await ana.getByRole(role).count(), role).toBeGreaterThan(0);
     const unlabeledElements = await ana

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import type { Page } from 'playwright-core';
+import type { Page, Response } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Store } from '../../../src/app/store/index.ts';
 import { openStore } from '../../../src/app/store/index.ts';
@@ -99,7 +99,9 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
     });
 
     const scripts: Promise<Buffer>[] = [];
-    page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.body()));
+    const collectScript = (response: Response) =>
+      response.url().endsWith('.js') && scripts.push(response.body());
+    page.on('response', collectScript);
     const stopBlocking = await interceptRequests(page, '**/draw-chart-*.js', (route) => route.abort());
     await page.goto('/');
     await page.getByRole('button', { name: 'Create my plan' }).click();
@@ -112,6 +114,8 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
       0,
     );
     expect(gzippedBytes).toBeLessThan(200_000);
+    // Nothing awaits the bodies of later scripts, so one that is cut off by a navigation would be an unhandled rejection.
+    page.off('response', collectScript);
 
     stopBlocking();
     await page.reload();

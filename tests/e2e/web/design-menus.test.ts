@@ -64,7 +64,7 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
   async function openProblem(name: string, problem: string) {
     // On a phone, this address shows the design instead of the problem's statement.
     const page = await workspace.openPage(name, `/problems/${problem}?tab=design`);
-    page.setDefaultTimeout(20_000);
+    await page.getByRole('region', { name: 'Design menus' }).waitFor();
     return { page, user: new MouseUser(page) };
   }
 

@@ -7,6 +7,7 @@ import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import {
   auditView,
   auditViewState,
+  chooseCompletion,
   startWorkspace,
   VIEWPORTS,
   type Workspace,
@@ -23,8 +24,11 @@ const findEditor = (page: Page) => page.getByRole('textbox', { name: 'Design tex
 const findNode = (page: Page, name: string) => page.getByRole('group', { name: new RegExp(`^${name},`) });
 const click = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true }).first().click();
-const readText = async (page: Page) =>
-  (await findEditor(page).locator('.cm-line').allTextContents()).join('\n');
+async function readText(page: Page): Promise<string> {
+  // A change of layout replaces the editor, and a missing editor must not be read as an empty one.
+  await findEditor(page).waitFor();
+  return (await findEditor(page).locator('.cm-line').allTextContents()).join('\n');
+}
 const pollText = (page: Page) => expect.poll(() => readText(page), { timeout: 20_000 });
 
 const readPosition = (page: Page, name: string) =>
@@ -116,7 +120,7 @@ it('keeps the diagram and the text in sync', async () => {
   await page.getByRole('group', { name: /^files,/ }).waitFor();
   await findEditor(page).press('Control+End');
   await page.keyboard.type('\napi -> fi');
-  await page.getByRole('option', { name: /^files/ }).click();
+  await chooseCompletion(page, /^files/);
   await page.getByRole('group', { name: 'Call from api to files' }).waitFor({ state: 'attached' });
 
   await findEditor(page).fill('flowchart LR\nUsers --> API --> Redis');
@@ -193,8 +197,10 @@ it('shows markup as text and explains an unknown id, on a phone', async () => {
     `# <script>alert(1)</script>\nu: client, 5/s\n${name}: service\nu -> ${name}: <b>x</b>\np99 < 1 s`,
   );
   // The first request never gets an answer, so it is still running when it is canceled.
-  await interceptRequests(page, '**/design/run', () => {}, { times: 1 });
+  const firstRequest = Promise.withResolvers();
+  await interceptRequests(page, '**/design/run', firstRequest.resolve, { times: 1 });
   await click(page, 'Run');
+  await firstRequest.promise;
   await click(page, 'Cancel');
   await click(page, 'Run');
   await page.getByRole('link', { name: 'Shareable link' }).waitFor();

@@ -5,7 +5,13 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { interceptRequests } from '../../support/browser.ts';
 import { getRequirement } from '../../support/interviews.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
-import { auditView, auditViewState, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import {
+  auditView,
+  auditViewState,
+  chooseCompletion,
+  startWorkspace,
+  type Workspace,
+} from '../../support/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {
@@ -79,7 +85,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   // The editor indents, completes and marks mistakes, and a design with mistakes is kept but not submitted.
   await replaceDesign(page, 'table payments in postgres, key (purchase_id)\n');
   await page.keyboard.type('on buy:\ninsert into pay');
-  await page.getByRole('option', { name: 'payments' }).click();
+  await chooseCompletion(page, 'payments');
   await page.keyboard.insertText(' (:purchase_id)\n  upsert payments');
   await page.keyboard.press('ControlOrMeta+Enter');
   await waitForText(page, 'Nothing was submitted');
@@ -283,6 +289,8 @@ it('shows the design live in a pair interview, and the guide only to the intervi
     await interviewer.locator('[aria-current=step]', { hasText: stage }).waitFor();
     await interviewer.getByRole('log').getByText(stage, { exact: true }).first().waitFor();
   }
+  // The candidate's page learns of the brief at its next poll, and then replaces the whiteboard along with its focus.
+  await candidate.locator('[aria-current=step]', { hasText: 'High-level design' }).waitFor();
   await getButton(candidate, 'Add a note').click();
   await candidate.keyboard.insertText('Ask about refunds');
   await getButton(candidate, 'Text').click();

@@ -17,7 +17,6 @@ describe.runIf(IS_FULL_SWEEP)('a newcomer', () => {
       await workspace.close();
     });
     const page = await workspace.openPage('Ana', '/');
-    page.setDefaultTimeout(20_000);
     const getButton = (name: string | RegExp) => page.getByRole('button', { name });
     const openSection = (name: string) =>
       page.getByRole('navigation', { name: 'Sections' }).getByRole('link', { name }).click();
