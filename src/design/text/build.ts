@@ -20,7 +20,7 @@ import {
   type DesignCallSettingValues,
   parseCallSettingPhrase,
 } from './call.ts';
-import { parseDesignComponent } from './component.ts';
+import { type LaterComponentLine, parseDesignComponent } from './component.ts';
 import { findUnknownComponentType, isSettingOfAnyKind, resolveComponentType } from './component-type.ts';
 import { type DesignDiagnostic, formatTruncatedInlineCode } from './diagnostic.ts';
 import {
@@ -71,6 +71,7 @@ interface ComponentDraft {
   readonly line: number;
   /** Whether it has a line of its own, as opposed to only appearing on an arrow. */
   readonly isDefined: boolean;
+  readonly laterLines: LaterComponentLine[];
 }
 
 /** Separates a name from the count or the type that follows it, as in `web server (x4)` or `shop (service)`. */
@@ -119,7 +120,7 @@ class DesignDraft {
     // Phone keyboards add a period at the end of a line.
     const known = this.components.get(key) ?? this.components.get(key.replace(/\.$/, ''));
     if (known !== undefined) return known.name;
-    this.components.set(key, { name, phrases, line, isDefined: false });
+    this.components.set(key, { name, phrases, line, isDefined: false, laterLines: [] });
     return name;
   }
 }
@@ -177,7 +178,10 @@ function defineComponent(
     const message = `\`${known.name}\` is already defined on line ${known.line}, so this line is ignored.`;
     if (hasType)
       draft.ignore(statement, message, parseDesignComponent(`${name} 2`, phrases, line, true).correctedLine);
-    else known.phrases.push(...phrases);
+    else {
+      known.phrases.push(...phrases);
+      known.laterLines.push({ line, phrases });
+    }
     return;
   }
   const isUnconnected = !isBareName && connectedKeys.size > 0 && !connectedKeys.has(key) && !hasType;
@@ -204,6 +208,7 @@ function defineComponent(
     phrases: [...(unknownType?.correctedPhrases ?? phrases)],
     line,
     isDefined: true,
+    laterLines: [],
   });
 }
 
@@ -426,12 +431,13 @@ function assembleDesign(
       );
   }
   for (const { name } of drafts) moveBatchSize(draft, name, calls);
-  const components = drafts.map(({ name, phrases, line, isDefined }): DesignComponent => {
+  const components = drafts.map(({ name, phrases, line, isDefined, laterLines }): DesignComponent => {
     const { component, diagnostics, doubts } = parseDesignComponent(
       name,
       phrases,
       line,
       calledNames.has(name),
+      laterLines,
     );
     draft.diagnostics.push(...diagnostics);
     draft.doubts.push(...doubts);

@@ -50,16 +50,28 @@ export interface ParsedComponentWithDiagnostics {
 /** A phrase that sets nothing although it was probably meant to. */
 interface InvalidPhrase {
   readonly phrase: string;
+  /** The phrase as the user wrote it, before it was rewritten. */
+  readonly written: string;
   readonly message: string;
   readonly correction?: string;
 }
 
-/** @param isCalled Whether an arrow points to the component, in which case it is not a client by default. */
+/** A line without a type that adds phrases to a component that is already defined, such as `api: 3 instances`. */
+export interface LaterComponentLine {
+  readonly line: number;
+  readonly phrases: readonly string[];
+}
+
+/**
+ * @param isCalled Whether an arrow points to the component, in which case it is not a client by default.
+ * @param laterLines Where some of `phrases` were written, so that a mistake is reported on its own line.
+ */
 export function parseDesignComponent(
   name: string,
   phrases: readonly string[],
   line: number,
   isCalled: boolean,
+  laterLines: readonly LaterComponentLine[] = [],
 ): ParsedComponentWithDiagnostics {
   const { kind, remainingPhrases, assumption } = resolveComponentType(name, phrases, isCalled);
   const definitions: ComponentSettingDefinitions = componentKinds[kind].settings;
@@ -75,7 +87,7 @@ export function parseDesignComponent(
   const fitted =
     'processingTime' in definitions ? fitProcessingTimeToPercentiles(name, remainingPhrases) : undefined;
   if (fitted !== undefined) assumptions.push(fitted.assumption);
-  const expandedPhrases = (fitted?.phrases ?? remainingPhrases).flatMap((phrase) => {
+  const expandPhrase = (phrase: string): readonly string[] => {
     const scoped = scopeCapacity(kind, phrase, remainingPhrases);
     const rewritten = rewriteSettingPhrase(componentKinds[kind], scoped);
     if (rewritten === undefined) return [scoped];
@@ -85,8 +97,11 @@ export function parseDesignComponent(
       validPhrases.push(phrase);
     }
     return rewritten.phrases;
-  });
-  for (const phrase of expandedPhrases) {
+  };
+  const expandedPhrases = (fitted?.phrases ?? remainingPhrases).flatMap((written) =>
+    expandPhrase(written).map((phrase) => ({ phrase, written })),
+  );
+  for (const { phrase, written } of expandedPhrases) {
     const statedZone = parseLocation(phrase);
     const statedZoneCount = parseZoneCount(kind, phrase);
     const statedGroup = GROUP.exec(phrase)?.[1];
@@ -105,7 +120,7 @@ export function parseDesignComponent(
         notes.push(phrase);
         if ('setting' in parsed) {
           const message = `${formatTruncatedInlineCode(phrase)} is ignored because that setting already has a value.`;
-          invalidPhrases.push({ phrase, message });
+          invalidPhrases.push({ phrase, message, written });
           continue;
         }
         if (BILLING_DETAIL.test(phrase)) {
@@ -116,14 +131,28 @@ export function parseDesignComponent(
         } else if (PARENTHESIZED.test(phrase))
           assumptions.push(`${formatTruncatedInlineCode(phrase)} is treated as a remark.`);
         else if (!isNote(phrase)) {
-          invalidPhrases.push(explainInvalidPhrase(phrase, kind, parsed, values));
+          invalidPhrases.push({ ...explainInvalidPhrase(phrase, kind, parsed, values), written });
           continue;
         }
       }
     }
     validPhrases.push(phrase);
   }
+  if (findComponentKindByAlias(validPhrases[0] ?? '') !== kind)
+    validPhrases.unshift(formatComponentKind(kind));
   const correctedLine = correctComponentLine(name, kind, validPhrases, invalidPhrases, values);
+  const lineByPhrase = new Map(
+    laterLines.flatMap((later) => later.phrases.map((one) => [one, later] as const)),
+  );
+  const invalidByLine = Map.groupBy(invalidPhrases, ({ written }) => lineByPhrase.get(written));
+  const laterCorrections = new Map(
+    laterLines.flatMap((later) => {
+      const invalid = invalidByLine.get(later) ?? [];
+      const valid = later.phrases.filter((phrase) => !invalid.some(({ written }) => written === phrase));
+      const suggestion = correctComponentLine(name, kind, valid, invalid, values);
+      return invalid.map((one) => [one, { line: later.line, suggestion }] as const);
+    }),
+  );
   assumptions.push(
     ...applyImpliedSettings(name, definitions, values),
     ...applyDerivedSettings(name, kind, values),
@@ -150,11 +179,12 @@ export function parseDesignComponent(
     diagnostics: [
       ...assumptions.map((message): DesignDiagnostic => ({ line, kind: 'assumed', message })),
       ...invalidPhrases.map(
-        ({ message }): DesignDiagnostic => ({
+        (invalid): DesignDiagnostic => ({
           line,
           kind: 'unrecognized',
-          message,
+          message: invalid.message,
           suggestion: correctedLine,
+          ...laterCorrections.get(invalid),
         }),
       ),
     ],
@@ -233,7 +263,7 @@ function explainInvalidPhrase(
   kind: ComponentKindId,
   { reason, suggestion }: SettingPhraseParseFailure,
   values: Readonly<SettingValues>,
-): InvalidPhrase {
+): Omit<InvalidPhrase, 'written'> {
   const quoted = formatTruncatedInlineCode(phrase);
   const { settings } = componentKinds[kind];
   const rate = parseCapacity(kind, phrase);
@@ -270,8 +300,7 @@ function correctComponentLine(
   invalidPhrases: readonly InvalidPhrase[],
   values: Readonly<SettingValues>,
 ): string {
-  const hasType = findComponentKindByAlias(validPhrases[0] ?? '') === kind;
-  const phrases = [...(hasType ? [] : [formatComponentKind(kind)]), ...validPhrases];
+  const phrases = [...validPhrases];
   const comments: string[] = [];
   const usedSettings = new Set(Object.keys(values));
   for (const { phrase, correction } of invalidPhrases) {

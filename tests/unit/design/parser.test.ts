@@ -279,6 +279,20 @@ describe('formatting and parsing', () => {
 });
 
 describe('diagnostics', () => {
+  it.each([
+    ['api: service', 'api 2: service'],
+    ['api: 3 instances', 'api # 3 instances'],
+    ['api: 50/s per instance, 400/s in total', 'api: 50/s per instance # 200/s per instance'],
+    ['api: 5 ms, timeout 2 s, 3 bananas', 'api: 5 ms, timeout 2 s # 3 bananas'],
+  ])('mark and correct the second line of a component when it is `%s`', (second, suggestion) => {
+    const listErrors = (last: string) =>
+      parseDesign(`users: client\napi: service, 2 instances\nusers -> api\n${last}`).diagnostics.filter(
+        ({ kind }) => kind === 'unrecognized',
+      );
+    expect(listErrors(second)).toMatchObject([{ line: 4, suggestion }]);
+    expect(listErrors(suggestion)).toEqual([]);
+  });
+
   it('show a whole corrected line that parses for every line that was not understood', () => {
     fc.assert(
       fc.property(fc.array(line, { maxLength: 4 }), (lines) => {
