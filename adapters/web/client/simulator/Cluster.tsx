@@ -279,8 +279,7 @@ const MAX_CAPTION_LENGTH = 22;
 function layoutCaption(lane: NodeLane, bar: NodeStateBar | undefined, layout: ClusterLayout) {
   const description = describeStatus(bar) || lane.role;
   const isRunning = bar?.status === 'running';
-  const isShortened =
-    description.length > MAX_CAPTION_LENGTH || (layout.isCrowded && isRunning && bar.tone === 'quiet');
+  const isShortened = description.length > MAX_CAPTION_LENGTH || layout.isCrowded;
   const text = (isShortened && (isRunning ? bar.state : bar?.status)) || description;
   const { x, y } = layout.locate(lane.id);
   const margin = text.length * HALF_CHARACTER_WIDTH + 2;
