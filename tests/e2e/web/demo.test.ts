@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { getMimeType } from 'hono/utils/mime';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { launchBrowser } from '../../support/browser.ts';
+import { interceptRequests, launchBrowser } from '../../support/browser.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { auditView, VIEWPORTS } from '../../support/workspace.ts';
 
@@ -116,6 +116,28 @@ describe('the static demo', () => {
     await page.getByRole('button', { name: 'On real etcd' }).click();
     await page.getByRole('dialog').getByText('stale read').first().waitFor();
     expect(problems).toEqual([]);
+  });
+
+  it.runIf(IS_FULL_SWEEP).each([
+    ['its worker', /judge-worker-\w+\.js$/],
+    ['the problem', /judge-\w+\.js$/],
+  ])('gives no verdict if the judge’s download of %s hangs', async (_, urlPattern) => {
+    const { page } = await openBrowserPage();
+    await page.clock.install();
+    await page.goto('problems/tutorial-2-conditions');
+    await page.getByRole('button', { name: 'Text', exact: true }).click();
+    const request = Promise.withResolvers<void>();
+    await interceptRequests(page, '**/assets/*', (route) =>
+      urlPattern.test(route.request().url()) ? request.resolve() : route.fallback(),
+    );
+    await submitTutorialDesign(page, 'accepted/1-insert-decides');
+    await request.promise;
+    await page.clock.fastForward('01:00');
+    await page.getByText('The judge didn’t load').filter({ visible: true }).first().waitFor();
+    expect(
+      await page.evaluate(`localStorage.getItem('progress/submissions/tutorial-2-conditions')`),
+    ).toBeNull();
+    await page.context().close();
   });
 
   it.runIf(IS_FULL_SWEEP)(

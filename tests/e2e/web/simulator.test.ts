@@ -213,7 +213,9 @@ describe('the built Web Worker', () => {
       const results = [];
       for (const request of ${JSON.stringify(requests)}) {
         worker.postMessage(request);
-        const { data: { run, error } } = await new Promise((resolve) => (worker.onmessage = resolve));
+        const { data: { run, error } } = await new Promise((resolve) => {
+          worker.onmessage = (event) => event.data !== 'loaded' && resolve(event);
+        });
         const bytes = new TextEncoder().encode(JSON.stringify([run?.playback.events, run?.playback.verdicts]));
         results.push(error ?? btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.digest('SHA-256', bytes)))));
       }

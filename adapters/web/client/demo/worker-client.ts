@@ -3,7 +3,7 @@ import workerFileName from 'virtual:judge-worker';
 import { createWorkerClient } from '../lib/workers.ts';
 import type { WorkerJobs, WorkerRequest, WorkerResponse } from './worker-messages.ts';
 
-/** It allows for a slow phone, and for downloading the worker. */
+/** It allows for a slow phone or a slow connection. */
 const TIME_LIMIT_MS = 30_000;
 
 const worker = createWorkerClient<WorkerRequest, WorkerResponse>(workerFileName, TIME_LIMIT_MS);

@@ -82,11 +82,15 @@ export function DesignWorkspace(props: DesignWorkspaceProps) {
 }
 
 function ScreenedWorkspace({ text, onChange, ...props }: DesignWorkspaceProps) {
-  const { safeText, isHeldBack, accept } = useScreenedText(text);
-  if (isHeldBack)
+  const { safeText, holdReason, accept } = useScreenedText(text);
+  if (holdReason)
     return (
       <div className="held-back-design stack">
-        <p>This design is large or slow to read, so opening it could freeze this page for a while.</p>
+        <p>
+          {holdReason === 'not-loaded'
+            ? 'The check for designs that could freeze this page didn’t load. Check your connection, then reload the page.'
+            : 'This design is large or slow to read, so opening it could freeze this page for a while.'}
+        </p>
         <div className="toolbar">
           <button type="button" onClick={() => accept(text)}>
             Open anyway
@@ -385,7 +389,7 @@ function Workspace({
             Replay saved fault
           </button>
         )}
-        <div className="edit-tools">
+        <div className="toolbar edit-tools">
           {addButton}
           <ImportButton notation="sandbox" text={text} onChange={onChange} whiteboard={whiteboard} />
           <IconButton icon={Undo2} label="Undo" disabled={!canUndo} onClick={() => runHistoryCommand(undo)} />

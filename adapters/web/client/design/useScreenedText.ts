@@ -11,43 +11,47 @@ const WORKER_TIMEOUT_MS = 15_000;
 
 const worker = createWorkerClient<string, boolean>(workerFileName, WORKER_TIMEOUT_MS);
 
-async function tryOutText(text: string): Promise<boolean> {
-  const isAffordable = (await worker.send(text)) === true;
-  if (!isAffordable) worker.stop();
-  return isAffordable;
+/** Why a text isn't shown unasked: it is too large or too slow, or the worker that would tell didn't load. */
+type HoldReason = 'too-costly' | 'not-loaded';
+
+async function tryOutText(text: string): Promise<HoldReason | undefined> {
+  const response = await worker.send(text).catch(() => 'error' as const);
+  if (response === true) return undefined;
+  worker.stop();
+  return response === 'error' ? 'not-loaded' : 'too-costly';
 }
 
 /** A busy machine can make any text look slow once. The second try is in a new worker, which has cached nothing. */
-const isTextAffordable = async (text: string): Promise<boolean> =>
-  (await tryOutText(text)) || tryOutText(text);
+const findHoldReason = async (text: string): Promise<HoldReason | undefined> =>
+  (await tryOutText(text)) && tryOutText(text);
 
 interface ScreenedText {
   /** The latest text that passed. It lags behind while a newer one is tried out, and is absent until one has passed. */
   readonly safeText: string | undefined;
-  /** Whether the latest text that was tried out is too large or too slow to show unasked. */
-  readonly isHeldBack: boolean;
+  /** It is present if the latest text that was tried out didn't pass. */
+  readonly holdReason: HoldReason | undefined;
   /** Lets a text pass at once, because the user wrote it or asked for it. */
   accept(text: string): void;
 }
 
 export function useScreenedText(text: string): ScreenedText {
   const [safeText, setSafeText] = useState(text === '' ? text : undefined);
-  const [isHeldBack, setIsHeldBack] = useState(false);
+  const [holdReason, setHoldReason] = useState<HoldReason>();
   const isSafe = text === safeText;
 
   useEffect(() => {
-    if (isSafe) return setIsHeldBack(false);
+    if (isSafe) return setHoldReason(undefined);
     let isLatest = true;
     void worker.enqueue(async () => {
-      const isAffordable = isLatest && (await isTextAffordable(text).catch(() => false));
+      const reason = isLatest ? await findHoldReason(text) : undefined;
       if (!isLatest) return;
-      setIsHeldBack(!isAffordable);
-      if (isAffordable) setSafeText(text);
+      setHoldReason(reason);
+      if (!reason) setSafeText(text);
     });
     return () => {
       isLatest = false;
     };
   }, [text, isSafe]);
 
-  return { safeText, isHeldBack: isHeldBack && !isSafe, accept: setSafeText };
+  return { safeText, holdReason: isSafe ? undefined : holdReason, accept: setSafeText };
 }

@@ -1,5 +1,6 @@
 /** The Web Worker that tries out a design text. It answers each text with whether the page can afford to show it. */
 import { applySuggestedCorrections, STARTER_DESIGN_TEXT } from '../../../../src/design/browser.ts';
+import { reportLoaded } from '../lib/workers.ts';
 import { analyzeDesign } from './analysis.ts';
 import { MAX_DIAGRAM_SIZE } from './diagram-size.ts';
 
@@ -20,4 +21,7 @@ function isAffordable(text: string): boolean {
 
 // Compiling the parser must not count against the first text.
 isAffordable(STARTER_DESIGN_TEXT);
-addEventListener('message', ({ data }: MessageEvent<string>) => postMessage(isAffordable(data)));
+addEventListener('message', ({ data }: MessageEvent<string>) => {
+  reportLoaded();
+  postMessage(isAffordable(data));
+});

@@ -8,14 +8,20 @@ declare const trustedTypes:
     }
   | undefined;
 
-/** Why a worker gave no response: it took too long, or it couldn't be downloaded or crashed. */
+/** Why a worker gave no response: its work took too long, or it couldn't be downloaded in time or crashed. */
 type WorkerFailure = 'timeout' | 'error';
+
+const LOADED_MESSAGE = 'loaded';
+
+/** A worker calls this for each message, once it has downloaded all that it needs to answer. */
+export const reportLoaded = (): void => postMessage(LOADED_MESSAGE);
 
 /**
  * Creates the page's side of a Web Worker that answers each message with one of its own. The worker starts on first use,
  * in a way that the content security policy allows.
  *
  * @param fileName The default export of the worker's `virtual:` module.
+ * @param timeoutMs How long the worker may take to call `reportLoaded`, and then how long it may take to answer.
  */
 export function createWorkerClient<Input, Output>(fileName: string, timeoutMs: number) {
   const url = new URL(fileName, import.meta.url).href;
@@ -42,11 +48,12 @@ export function createWorkerClient<Input, Output>(fileName: string, timeoutMs: n
         stop();
         resolve(failure);
       };
-      const timeout = setTimeout(() => giveUp('timeout'), timeoutMs);
+      let timeout = setTimeout(() => giveUp('error'), timeoutMs);
       worker.onerror = () => giveUp('error');
-      worker.onmessage = ({ data }: MessageEvent<Output>) => {
+      worker.onmessage = ({ data }: MessageEvent<Output | typeof LOADED_MESSAGE>) => {
         clearTimeout(timeout);
-        resolve(data);
+        if (data === LOADED_MESSAGE) timeout = setTimeout(() => giveUp('timeout'), timeoutMs);
+        else resolve(data);
       };
       worker.postMessage(input);
     });

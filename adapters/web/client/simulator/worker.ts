@@ -11,6 +11,7 @@ import {
 import { extendRunPastReaction } from '../../../../src/sim/run-extension.ts';
 import type { Scenario } from '../../../../src/sim/scenario.ts';
 import { describeScenario } from '../../../../src/sim/scenario-description.ts';
+import { reportLoaded } from '../lib/workers.ts';
 import {
   type CompletedRun,
   RUN_TIME_LIMIT_MS,
@@ -29,6 +30,7 @@ async function respond(request: RunRequest): Promise<RunResponse> {
     `../../../../scenarios/${request.scenario}/scenario.ts`
   ).catch(() => undefined);
   if (!module) return {};
+  reportLoaded();
   const scenario = describeScenario(module.default);
   try {
     return { scenario, run: runScenario(module.default, request) };
