@@ -1,4 +1,5 @@
 /** Computes a learner's plan from their goal and their records. */
+import { setImmediate } from 'node:timers/promises';
 import { partition } from 'es-toolkit/array';
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
@@ -94,6 +95,8 @@ export async function loadStudyPlan(
       .map((booking) => ({ ...booking, day: toDay(booking.bookedAt) }))
       .filter(({ day }) => !completedTasks.some((task) => task.kind === 'mock' && task.day === day)),
   };
+  // Collecting the tasks and scheduling them can each take tens of milliseconds, so other requests run in between.
+  await setImmediate();
   const schedule = buildSchedule(input);
   const scheduledToday = schedule.days[0]?.tasks ?? [];
   // A booking is left out, because it is saved by itself and can be canceled.
