@@ -13,14 +13,26 @@ function repeat(name: string, unit: Unit, prefix = '', suffix = ''): CostlyInput
   return {
     name,
     build(length) {
-      let text = prefix;
-      for (let i = 0; ; i++) {
-        const next = typeof unit === 'string' ? unit : unit(i);
-        if (text.length + next.length + suffix.length > length) return (text + suffix).slice(0, length);
-        text += next;
-      }
+      const body = repeatUnit(unit, Math.max(0, length - prefix.length - suffix.length));
+      return [prefix, body, suffix].join('').slice(0, length);
     },
   };
+}
+
+/**
+ * With `+=`, V8 would keep an object for each unit, which is 16 MB for a 500 kB file. No adapter delivers such a string,
+ * but the time to flatten and collect it would count against the bot.
+ */
+function repeatUnit(unit: Unit, maxLength: number): string {
+  if (typeof unit === 'string') return unit.repeat(Math.floor(maxLength / unit.length));
+  const parts: string[] = [];
+  let length = 0;
+  for (let i = 0; ; i++) {
+    const next = unit(i);
+    length += next.length;
+    if (length > maxLength) return parts.join('');
+    parts.push(next);
+  }
 }
 
 /** The design parser refuses a line of over 2,000 characters unread, so these lines stay just under that. */
