@@ -2,21 +2,19 @@
  * Checks that no input stalls anyone. `fuzzer.ts` sends the texts in `inputs.ts` to the places that `targets.ts` finds,
  * and the bodies in `requests.ts` to the web app. `discord.ts` measures what a bystander notices.
  */
+import { fork } from 'node:child_process';
+import { join } from 'node:path';
+import { getMemoryFlags, MALLOC_SETTINGS } from '../../bin/memory-settings.mjs';
 import type { BenchmarkResult } from '../result.ts';
 import { measureAcksBesideAttack } from './discord.ts';
-import { fuzzBot } from './fuzzer.ts';
+import type { FuzzMessage, FuzzReport } from './fuzz-process.ts';
 
 const MAX_BLOCK_MS = 50;
 const MAX_ACK_MS = 1000;
 const LISTED_TARGETS = 10;
 
 export async function benchmarkMainThreadBlocks(): Promise<BenchmarkResult[]> {
-  const { blocks, targetCount, unreachedForms, errors } = await fuzzBot(
-    new RegExp(process.env.FUZZ_TARGETS ?? '.'),
-    ({ target, input, blockMs }) => {
-      if (blockMs > MAX_BLOCK_MS) process.stderr.write(`${target} (${input}): ${Math.round(blockMs)} ms\n`);
-    },
-  );
+  const { blocks, targetCount, unreachedForms, errors } = await fuzzWithServerSettings();
   for (const error of new Set(errors)) process.stderr.write(`${error}\n`);
   const worstByTarget = blocks
     .toSorted((a, b) => b.blockMs - a.blockMs)
@@ -39,6 +37,25 @@ export async function benchmarkMainThreadBlocks(): Promise<BenchmarkResult[]> {
         ok: blockMs <= MAX_BLOCK_MS,
       })),
   ];
+}
+
+/**
+ * Garbage collection counts as blocking, and its pauses depend on settings that only a new process can have. With Node's
+ * defaults, V8 grows the heap to twice the server's, and then pauses for about 50 ms to shrink it during any request.
+ */
+function fuzzWithServerSettings(): Promise<FuzzReport> {
+  const child = fork(join(import.meta.dirname, 'fuzz-process.ts'), {
+    execArgv: getMemoryFlags('start'),
+    env: { ...MALLOC_SETTINGS, ...process.env },
+  });
+  return new Promise((resolve, reject) => {
+    child.on('message', (message: FuzzMessage) => {
+      if ('blocks' in message) resolve(message);
+      else if (message.blockMs > MAX_BLOCK_MS)
+        process.stderr.write(`${message.target} (${message.input}): ${Math.round(message.blockMs)} ms\n`);
+    });
+    child.on('close', () => reject(new Error('The fuzzer exited without a report.')));
+  });
 }
 
 export async function benchmarkAcksBesideAttack(): Promise<BenchmarkResult[]> {
