@@ -43,9 +43,12 @@ export function allowDirectMessageReply(episode: Episode, user: LoadTestUser, tr
 
 export const QUESTION_PATTERN = /· level \d/;
 export const VERDICT_PATTERN = /\*(?:Correct|Partially correct|Incorrect)\.\*/;
-/** Matches the end of a verdict that Discord needs two messages for: a footnote, or a part of the quiz's summary. */
+/**
+ * Matches the end of a verdict that Discord needs two messages for: a footnote, the notice that a repeated answer gets,
+ * or a part of the quiz's summary.
+ */
 const RESULT_ENDING_PATTERN =
-  /^-# (?!.*· level \d)|started a streak|You’re on a|Upcoming reviews|send you a daily reminder/;
+  /^-# (?!.*· level \d)|^\*\*You already answered|started a streak|You’re on a|Upcoming reviews|send you a daily reminder/;
 const keepLetters = (content: string) => content.replace(/[^a-z]/gi, '');
 
 /** Returns the label of the button to press, which is the correct choice if the question has one. */
@@ -337,7 +340,8 @@ export const round: UserFlow = async (episode) => {
       pressButton(hostVote, 'Reveal now'),
       () => isClosed() || isRefused(),
     );
-    episode.expect(matchVote(host), 0, isClosed() ? tries - 1 : tries);
+    // The button edits its message, so a refusal is a follow-up.
+    episode.expect({ ...matchVote(host), isFollowUp: isRefused() }, 0, isClosed() ? tries - 1 : tries);
   }
   await episode.awaitBotPost({
     name: 'its result',
