@@ -27,7 +27,10 @@ const IMAGE_COMMANDS = ['raft', 'paxos', 'kafka', 'dynamodb', 'saga animate=true
   (run) => `/simulate ${run}`,
 );
 
-const CHECKOUT = readFileSync(join(projectRoot, 'problems/checkout/accepted/2-state-machine.design'), 'utf8');
+const CHECKOUT = readFileSync(
+  join(projectRoot, 'content/problems/checkout/accepted/2-state-machine.design'),
+  'utf8',
+);
 /** Three copies of each timer have too many orders to search. */
 const EXHAUSTING_DESIGN = CHECKOUT + CHECKOUT.slice(CHECKOUT.indexOf('\nevery ')).repeat(2);
 

@@ -16,8 +16,10 @@ const commits = process.argv.slice(2);
 if (commits.length === 0) throw new Error('Name the commits to archive, such as 1566209.');
 for (const id of listExerciseIds()) {
   const namesByTokens = new Map<string, string>();
+  // Version 1.0 and those before it keep the exercises at the top level.
+  const folders = [`content/exercises/${id}`, `exercises/${id}`];
   for (const commit of commits)
-    for (const path of runGit('ls-tree', '-r', '--name-only', commit, `exercises/${id}`).split('\n')) {
+    for (const path of runGit('ls-tree', '-r', '--name-only', commit, ...folders).split('\n')) {
       const [, name, extension] =
         /\/(reference|starter|right\/[\w-]+|java\/\w+)\.(ts|java)$/.exec(path) ?? [];
       if (!name) continue;

@@ -18,8 +18,8 @@ const ENTRY_POINTS = [
   /^src\/.*\bworker\.ts$/,
   /^src\/features\/[^/]+\/commands(\/[^/]+)?\/index\.ts$/,
   /^scenarios\/[^/]+\/scenario\.ts$/,
-  /^(problems|tutorials)\/[^/]+\/judge\.ts$/,
-  /^exercises\/[^/]+\/grader\.ts$/,
+  /^content\/(problems|tutorials)\/[^/]+\/judge\.ts$/,
+  /^content\/exercises\/[^/]+\/grader\.ts$/,
 ];
 
 const EXTERNAL_PACKAGES = [

@@ -10,7 +10,12 @@ import { createRandomStream, shuffleList } from '../src/sim/random.ts';
 
 const SENTENCE_COUNT = 600;
 const MIN_LENGTH = 60;
-const FILES = ['lessons/*.md', 'scenarios/*/lesson.md', 'questions/*/README.md', 'problems/*/answer.md'];
+const FILES = [
+  'content/lessons/*.md',
+  'scenarios/*/lesson.md',
+  'questions/*/README.md',
+  'content/problems/*/answer.md',
+];
 
 const segmenter = new Intl.Segmenter('en-US', { granularity: 'sentence' });
 const sentences = globSync(FILES)

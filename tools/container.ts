@@ -192,7 +192,7 @@ async function testImage(image: BuildStage): Promise<void> {
     for (const script of [
       'doctor',
       'backup /tmp/backup',
-      'grade leader-election exercises/leader-election/reference.ts --seeds 3',
+      'grade leader-election content/exercises/leader-election/reference.ts --seeds 3',
     ])
       runProgram('unshare', ...buildUnshareArgs(image, `quorum ${script}`.split(' ')));
   } finally {

@@ -21,7 +21,7 @@ const CHECK_THEN_WRITE = `  select 1 from seats where seat = :seat
     where seat = :seat`;
 
 /** This is a listed design without its comments, and with the steps of `hold` wrapped to fit the picture. */
-const design = readFileSync('problems/ticket-sales/rejected/1-check-then-write.design', 'utf8')
+const design = readFileSync('content/problems/ticket-sales/rejected/1-check-then-write.design', 'utf8')
   .replace(/^#.*\n/gm, '')
   .replace(/(?<=on hold:\n).*\n.*/, CHECK_THEN_WRITE);
 

@@ -31,9 +31,12 @@ const PORT = 31_998;
 const TIMEOUT_MS = 900_000;
 const NOBODY = 65_534;
 const NEWER_VERSION = '999.0.0';
-const DESIGN = fs.readFileSync(join(PROJECT_ROOT, 'problems/payments/accepted/1-outbox.design'), 'utf8');
+const DESIGN = fs.readFileSync(
+  join(PROJECT_ROOT, 'content/problems/payments/accepted/1-outbox.design'),
+  'utf8',
+);
 const EXERCISE = 'leader-election';
-const SOLUTION = fs.readFileSync(join(PROJECT_ROOT, 'exercises', EXERCISE, 'reference.ts'), 'utf8');
+const SOLUTION = fs.readFileSync(join(PROJECT_ROOT, 'content/exercises', EXERCISE, 'reference.ts'), 'utf8');
 
 const folder = fs.mkdtempSync(join(tmpdir(), 'quorum-package-'));
 const home = join(folder, 'home');
@@ -236,7 +239,7 @@ function tryLearnerCommands(): void {
   assert.match(run(quorum, 'design', 'judge', 'payments', 'payments.txt'), /Accepted/);
   assert.match(run(quorum, 'simulate', 'raft'), /To reproduce: quorum simulate raft/);
   run(quorum, 'simulate', 'raft', '--format', 'png', '--out', 'raft.png');
-  run(quorum, 'check-history', join(packageFolder, 'recordings/etcd-linearizable.jsonl'));
+  run(quorum, 'check-history', join(packageFolder, 'content/recordings/etcd-linearizable.jsonl'));
   run(quorum, 'lab');
   assert.match(run(quorum, 'exercise', 'init', EXERCISE, 'mine'), /run: quorum grade /);
   fs.writeFileSync(join(home, 'mine/src/solution.ts'), SOLUTION);

@@ -9,7 +9,7 @@ import type { SubmissionStates } from './submission-adapter.ts';
 /**
  * Defines how an exercise is graded. It is an ordinary scenario in which the submission plays one role, plus
  * stages that select which presets and properties count. It is the default export of
- * `exercises/<id>/grader.ts`.
+ * `content/exercises/<id>/grader.ts`.
  */
 export interface ExerciseGraderDefinition {
   /** The scenario without a protocol for the submission's role. Its presets are the test cases. */

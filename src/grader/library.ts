@@ -42,7 +42,7 @@ interface StageBrief {
   readonly hints: readonly string[];
 }
 
-const EXERCISES_DIRECTORY = 'exercises';
+const EXERCISES_DIRECTORY = 'content/exercises';
 const headerSchema = z.strictObject({
   title: z.string('a title'),
   topic: z.string('a topic, such as consensus'),

@@ -39,7 +39,7 @@ const getThreshold = (tokenCount: number): number =>
  * `tools/archive-solutions.ts` writes it.
  */
 export const getEarlierSolutionsPath = (exerciseId: string): string =>
-  join(projectRoot, 'exercises', exerciseId, 'earlier-solutions.txt');
+  join(projectRoot, 'content/exercises', exerciseId, 'earlier-solutions.txt');
 
 /** Returns the correct solutions that come with the exercise today, by name. */
 export function listPublishedSolutions({

@@ -30,7 +30,7 @@ import { qualifyForCertificate } from '../support/exam.ts';
 import { findFreePort } from '../support/process.ts';
 
 const WORKSPACE = { platform: 'slack', workspaceId: 'T1' } as const;
-const STARTER = readFileSync('exercises/leader-election/starter.ts');
+const STARTER = readFileSync('content/exercises/leader-election/starter.ts');
 
 const root = resolve('.');
 const folder = mkdtempSync(join(tmpdir(), 'quorum-docs-'));
@@ -124,7 +124,7 @@ const PREREQUISITES: readonly (readonly [command: RegExp, prerequisite: string])
   [/^\/week (next|show|stop)\b/, '/week start'],
   [
     /^\/design submit payments:follow-up$/,
-    `/design submit payments\n${readFileSync('problems/payments/accepted/1-outbox.design')}`,
+    `/design submit payments\n${readFileSync('content/problems/payments/accepted/1-outbox.design')}`,
   ],
 ];
 
@@ -181,7 +181,7 @@ const INPUT_FILES: Readonly<Record<string, string | Uint8Array>> = {
   'my-node.ts': STARTER,
   'questions.tsv': 'problem\tquestion\texpect\npayments\tWho charges the cards?\tprocessor\n',
   'quorum-certificate.png': certificate.image,
-  'Raft.java': readFileSync('exercises/raft/java/Raft.java'),
+  'Raft.java': readFileSync('content/exercises/raft/java/Raft.java'),
   'rubric.jsonl': JSON.stringify({
     problem: 'payments',
     stage: 'clarify',
@@ -194,7 +194,7 @@ const INPUT_FILES: Readonly<Record<string, string | Uint8Array>> = {
 /** Creates a home folder with the input files, and a database in which Ada has joined the web app. */
 async function createHome(home: string): Promise<void> {
   mkdirSync(join(home, 'drawings'), { recursive: true, mode: 0o700 });
-  for (const name of ['docs', 'problems']) symlinkSync(join(root, name), join(home, name));
+  for (const name of ['docs', 'content']) symlinkSync(join(root, name), join(home, name));
   for (const [name, content] of Object.entries(INPUT_FILES))
     writeFileSync(join(home, name), content, { mode: 0o700 });
   const store = await openStore(`file:${home}/quorum.db`);

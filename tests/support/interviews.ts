@@ -20,7 +20,7 @@ export const getProblem = (id: string): Problem =>
 /** Returns the text of the last design in one of a problem's folders. */
 export async function getListedDesign(problemId: string, folder: ListedDesign['folder']): Promise<string> {
   const design = (await loadJudgedProblem(problemId))?.designs.findLast((one) => one.folder === folder);
-  return requireDefined(design, `a design in problems/${problemId}/${folder}`).text;
+  return requireDefined(design, `a design in content/problems/${problemId}/${folder}`).text;
 }
 
 /** Returns a requirement that a candidate should ask about, with a question that asks for it and the answer. */

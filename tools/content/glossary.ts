@@ -20,5 +20,5 @@ export function findGlossaryProblems(
     problems.push(`the definition must have two sentences, but it has ${sentenceCount}`);
   if (!curriculum.get(lessonId)) problems.push(`there is no lesson with the id ${lessonId}`);
   else if (!location) problems.push('the lesson never uses this term');
-  return problems.map((problem) => `glossary/${lessonId}.yaml, "${term}": ${problem}`);
+  return problems.map((problem) => `content/glossary/${lessonId}.yaml, "${term}": ${problem}`);
 }

@@ -101,7 +101,7 @@ export function findUnknownTopics(
     ...scenarios.ids.map((id) => [`scenarios/${id}/scenario.ts`, scenarios.get(id).topic] as const),
     ...curriculum.lessons
       .filter(({ isFundamental }) => isFundamental)
-      .map(({ id, topic }) => [`lessons/${id}.md`, topic.id] as const),
+      .map(({ id, topic }) => [`content/lessons/${id}.md`, topic.id] as const),
   ];
   return topicsByFile
     .filter(([, topic]) => !validTopics.includes(topic))

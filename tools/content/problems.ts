@@ -1,4 +1,4 @@
-/** Checks the rules in `problems/README.md` that the schemas cannot express. */
+/** Checks the rules in `content/problems/README.md` that the schemas cannot express. */
 import { UsageError } from '../../src/cli/command-line.ts';
 import { ContentFileError } from '../../src/content/body.ts';
 import { type Curriculum, loadCurriculum } from '../../src/content/lessons/curriculum.ts';

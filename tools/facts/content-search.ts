@@ -11,7 +11,7 @@ export type MarkdownByPath = ReadonlyMap<string, string>;
 
 export const readCourseMarkdown = (): MarkdownByPath =>
   new Map(
-    ['scenarios', 'questions', 'lessons', 'problems', 'exercises']
+    ['scenarios', 'questions', 'content/lessons', 'content/problems', 'content/exercises']
       .flatMap((folder) =>
         readdirSync(folder, { recursive: true })
           .map((name) => `${folder}/${name}`)

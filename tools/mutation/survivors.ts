@@ -21,11 +21,11 @@ const survivorsSchema = z.strictObject({
   missed: groupsSchema,
 });
 
-/** Reads the ids in `exercises/<id>/survivors.yaml`, which explains the mutants that pass the grader. */
+/** Reads the ids in `content/exercises/<id>/survivors.yaml`, which explains the mutants that pass the grader. */
 export function readExplainedSurvivors(
   exercise: string,
 ): Record<'equivalent' | 'missed', ReadonlySet<string>> {
-  const file = join(projectRoot, 'exercises', exercise, 'survivors.yaml');
+  const file = join(projectRoot, 'content/exercises', exercise, 'survivors.yaml');
   const { equivalent, missed } = survivorsSchema.parse(
     existsSync(file) ? parse(readFileSync(file, 'utf8')) : {},
   );

@@ -12,14 +12,14 @@ import { parseFrontMatter } from '../front-matter.ts';
 import type { Question, QuestionBank, QuestionTopic } from '../questions/index.ts';
 import { type LessonPage, parseLessonPages } from './pages.ts';
 
-/** `lessons/<id>.md`, `scenarios/<id>/lesson.md`, or a topic's overview: `questions/<topic>/README.md`. */
+/** `content/lessons/<id>.md`, `scenarios/<id>/lesson.md`, or a topic's overview: `questions/<topic>/README.md`. */
 export interface Lesson {
   /** The file's name, the scenario's id, or `<topic>-overview`. */
   readonly id: string;
   readonly title: string;
   readonly topic: QuestionTopic;
   readonly scenario?: Scenario;
-  /** True for the interview fundamentals in `lessons/`, which most candidates should read first. */
+  /** True for the interview fundamentals in `content/lessons/`, which most candidates should read first. */
   readonly isFundamental?: true;
   readonly frequency: Frequency;
   /** A design that is rejected for one of these adds the lesson to the study plan. */
@@ -145,12 +145,12 @@ const fundamentalsHeaderSchema = lessonHeaderSchema.extend({
 
 /** @throws ContentFileError if a lesson's front matter is invalid. */
 function loadFundamentals(scenarios: ScenarioRegistry) {
-  const folder = join(projectRoot, 'lessons');
+  const folder = join(projectRoot, 'content/lessons');
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.md')) : [];
   return names
     .sort()
     .map((name) => {
-      const file = `lessons/${name}`;
+      const file = `content/lessons/${name}`;
       const { data, lines, endLineIndex } = parseFrontMatter(
         readFileSync(join(folder, name), 'utf8'),
         file,
@@ -171,7 +171,7 @@ function loadFundamentals(scenarios: ScenarioRegistry) {
     .sort((a, b) => a.order - b.order);
 }
 
-/** Front matter is optional outside `lessons/`. */
+/** Front matter is optional outside `content/lessons/`. */
 function readLesson(path: string, metadata: Omit<Lesson, 'pages' | 'frequency' | 'explains'>): Lesson[] {
   const file = join(projectRoot, path);
   if (!existsSync(file)) return [];

@@ -1,4 +1,4 @@
-/** The glossary. `glossary/<lesson>.yaml` defines the terms that the lesson with that id teaches. */
+/** The glossary. `content/glossary/<lesson>.yaml` defines the terms that the lesson with that id teaches. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
@@ -52,10 +52,10 @@ const normalizeTerm = (text: string): string =>
 
 /** @throws Error if a file is invalid. */
 export function loadGlossary(curriculum: Curriculum): Glossary {
-  const entries = readdirSync(join(projectRoot, 'glossary'))
+  const entries = readdirSync(join(projectRoot, 'content/glossary'))
     .filter((name) => name.endsWith('.yaml'))
     .flatMap((name) => {
-      const file = `glossary/${name}`;
+      const file = `content/glossary/${name}`;
       const { terms } = parseYamlContent(
         readFileSync(join(projectRoot, file), 'utf8'),
         glossaryFileSchema,

@@ -1,4 +1,4 @@
-/** Discovers and loads the problems in `problems/`. */
+/** Discovers and loads the problems in `content/problems/`. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -32,25 +32,25 @@ const toSlug = (name: string): string => splitIntoLowercaseWords(name).join('-')
 const listNames = ({ id, aliases, title }: Problem): string[] =>
   [id, ...aliases, title, title.replace(/\(.*/, '')].map(toSlug);
 
-export function loadProblemCatalog(folder = join(projectRoot, 'problems')): ProblemCatalog {
+export function loadProblemCatalog(folder = join(projectRoot, 'content/problems')): ProblemCatalog {
   const problems: Problem[] = [];
   const errors: string[] = [];
   const readFile = (path: string) => {
     if (existsSync(join(folder, path))) return readFileSync(join(folder, path), 'utf8');
-    throw new ContentFileError(`problems/${path}`, 1, 'this file is missing');
+    throw new ContentFileError(`content/problems/${path}`, 1, 'this file is missing');
   };
   const getCommonQuestions = memoize(() =>
     parseYamlContent(
       readFile('common-questions.yaml'),
       commonQuestionsSchema,
-      'problems/common-questions.yaml',
+      'content/problems/common-questions.yaml',
     ),
   );
 
   function loadProblem(id: string): Problem {
-    const open = (name: string) => [readFile(`${id}/${name}`), `problems/${id}/${name}`] as const;
+    const open = (name: string) => [readFile(`${id}/${name}`), `content/problems/${id}/${name}`] as const;
     const readYaml = <Schema extends z.ZodType>(name: string, schema: Schema) =>
-      parseYamlContent(readFile(`${id}/${name}`), schema, `problems/${id}/${name}`);
+      parseYamlContent(readFile(`${id}/${name}`), schema, `content/problems/${id}/${name}`);
     const { data, lines, endLineIndex } = parseFrontMatter(
       ...open('problem.md'),
       problemHeaderSchema,

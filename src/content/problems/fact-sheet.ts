@@ -3,7 +3,7 @@ import { z } from 'zod';
 
 /**
  * The topics that candidates ask about in any problem, so every fact sheet must cover all of them.
- * `problems/common-questions.yaml` shows how people ask about each.
+ * `content/problems/common-questions.yaml` shows how people ask about each.
  */
 const COMMON_FACT_IDS = [
   'features',

@@ -1,5 +1,5 @@
 /**
- * The catalog of system design problems in `problems/`, which mock interviews and the design lab share.
+ * The catalog of system design problems in `content/problems/`, which mock interviews and the design lab share.
  *
  * Reading order:
  * 1. `problem.ts` defines a problem, and `catalog.ts` discovers them.

@@ -36,7 +36,7 @@ const DESIGN_LINK_LINE = /^\[.*\]\((\S+)\.design\)$/m;
 const EMBED = new RegExp(`${FIGURE_LINE.source}|${DESIGN_LINK_LINE.source}`, 'm');
 
 /**
- * Parses `answer.md`, whose format `problems/README.md` describes.
+ * Parses `answer.md`, whose format `content/problems/README.md` describes.
  *
  * @param file The path relative to the project root.
  * @throws ContentFileError if a section is missing or out of order, or a page has several figures or designs.

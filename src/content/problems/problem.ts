@@ -28,7 +28,7 @@ export const problemHeaderSchema = z.strictObject({
 });
 
 /**
- * A system design problem, loaded from `problems/<id>/`. The fact sheet, rubric and model answer are parsed on
+ * A system design problem, loaded from `content/problems/<id>/`. The fact sheet, rubric and model answer are parsed on
  * first access to keep startup fast, and accessing them throws ContentFileError if their file is invalid.
  */
 export interface Problem extends Readonly<z.output<typeof problemHeaderSchema>> {

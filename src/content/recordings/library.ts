@@ -1,4 +1,4 @@
-/** Discovers the recordings in `recordings/`, whose README describes the format. */
+/** Discovers the recordings in `content/recordings/`, whose README describes the format. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -37,7 +37,7 @@ export interface ShippedRecording extends z.output<typeof variantSchema> {
   readonly product: string;
 }
 
-const FOLDER = 'recordings';
+const FOLDER = 'content/recordings';
 const readContentFile = (name: string) => readFileSync(join(projectRoot, FOLDER, name), 'utf8');
 
 interface RecordingLibrary {

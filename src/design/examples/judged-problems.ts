@@ -36,10 +36,10 @@ const listIds = memoize((root: string): readonly string[] =>
   listFiles(join(projectRoot, root)).filter((id) => existsSync(join(projectRoot, root, id, 'judge.ts'))),
 );
 
-export const listJudgedProblemIds = (): readonly string[] => listIds('problems');
+export const listJudgedProblemIds = (): readonly string[] => listIds('content/problems');
 
 /** The ids start with `tutorial-` and a number, so this is the order in which they teach. */
-export const listTutorialIds = (): readonly string[] => listIds('tutorials');
+export const listTutorialIds = (): readonly string[] => listIds('content/tutorials');
 
 const readDesigns = memoize((problemFolder: string): readonly ListedDesign[] =>
   DESIGN_FOLDERS.flatMap((folder) =>
@@ -53,7 +53,7 @@ const readDesigns = memoize((problemFolder: string): readonly ListedDesign[] =>
 /** Finds a design by a path such as `rejected/1-no-cache`. Answers to the follow-up are left out, because they are unlocked separately. */
 export const findListedDesign = (problemId: string, path: string): ListedDesign | undefined =>
   listJudgedProblemIds().includes(problemId)
-    ? readDesigns(join(projectRoot, 'problems', problemId)).find(
+    ? readDesigns(join(projectRoot, 'content/problems', problemId)).find(
         ({ folder, name }) => folder !== 'follow-up' && `${folder}/${name}` === path,
       )
     : undefined;
@@ -65,7 +65,7 @@ function readTutorial(folder: string): JudgedProblem['tutorial'] {
 
 /** Returns undefined unless `id` is exactly the id of a problem or tutorial that has a specification. */
 export async function loadJudgedProblem(id: string): Promise<JudgedProblem | undefined> {
-  const root = id.startsWith('tutorial-') ? 'tutorials' : 'problems';
+  const root = id.startsWith('tutorial-') ? 'content/tutorials' : 'content/problems';
   const specification =
     /^[a-z0-9-]+$/.test(id) && (await importContentModule<Specification>(`${root}/${id}/judge`));
   if (!specification) return undefined;
@@ -73,7 +73,7 @@ export async function loadJudgedProblem(id: string): Promise<JudgedProblem | und
   return {
     id,
     specification,
-    tutorial: root === 'tutorials' ? readTutorial(folder) : undefined,
+    tutorial: root === 'content/tutorials' ? readTutorial(folder) : undefined,
     designs: readDesigns(folder),
   };
 }

@@ -1,5 +1,5 @@
 /**
- * Loads the reference designs from `problems/<id>/designs.md`: a first design that fails under load and a
+ * Loads the reference designs from `content/problems/<id>/designs.md`: a first design that fails under load and a
  * design that meets its targets. Tests verify that both behave as the file says.
  */
 
@@ -102,7 +102,7 @@ const HEADINGS = ['First design', 'Working design'] as const;
 
 function parseReferenceDesigns(problem: Problem): ReferenceDesignCaseStudy {
   const { id, aliases, title, level, peakRate, designsMarkdown } = problem;
-  const file = `problems/${id}/designs.md`;
+  const file = `content/problems/${id}/designs.md`;
   const sections = splitSections(designsMarkdown, HEADINGS, file);
   const parseSection = (heading: (typeof HEADINGS)[number]) =>
     parseVariant(sections[heading], file, designsMarkdown.split('\n').indexOf(`## ${heading}`) + 1);

@@ -1,4 +1,4 @@
-/** Loads incidents from `incidents/<id>.md`. `docs/contributing/content.md` describes the format. */
+/** Loads incidents from `content/incidents/<id>.md`. `docs/contributing/content.md` describes the format. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -49,7 +49,7 @@ let cache: ReadonlyMap<string, IncidentDefinition> | undefined;
  */
 export function getIncidents(): ReadonlyMap<string, IncidentDefinition> {
   cache ??= new Map(
-    readdirSync(join(projectRoot, 'incidents'))
+    readdirSync(join(projectRoot, 'content/incidents'))
       .filter((name) => name.endsWith('.md'))
       .map((name) => readIncident(name.slice(0, -3)))
       .map((one) => [one.id, one]),
@@ -70,7 +70,7 @@ export function getIncident(id: string): IncidentDefinition {
 }
 
 function readIncident(id: string): IncidentDefinition {
-  const file = `incidents/${id}.md`;
+  const file = `content/incidents/${id}.md`;
   const { data, lines, endLineIndex, getFieldLine } = parseFrontMatter(
     readFileSync(join(projectRoot, file), 'utf8'),
     file,

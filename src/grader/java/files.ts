@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ContentFileError } from '../../content/body.ts';
 import { projectRoot } from '../../infra/content-loader.ts';
 
-/** The contents of `exercises/<id>/java/`, which holds Reference.java and one other file, the starter. */
+/** The contents of `content/exercises/<id>/java/`, which holds Reference.java and one other file, the starter. */
 export interface JavaExerciseFiles {
   /** The starter's file name, such as Raft.java. */
   readonly name: string;
@@ -15,12 +15,12 @@ const REFERENCE_FILE = 'Reference.java';
 
 /** @throws ContentFileError if the exercise has no Java starter. */
 export function loadJavaExerciseFiles(id: string): JavaExerciseFiles {
-  const directory = join(projectRoot, 'exercises', id, 'java');
+  const directory = join(projectRoot, 'content/exercises', id, 'java');
   const name = (existsSync(directory) ? readdirSync(directory) : []).find(
     (file) => file.endsWith('.java') && file !== REFERENCE_FILE,
   );
   if (name === undefined)
-    throw new ContentFileError(`exercises/${id}/java`, 1, 'the Java starter is missing');
+    throw new ContentFileError(`content/exercises/${id}/java`, 1, 'the Java starter is missing');
   const read = (file: string) => readFileSync(join(directory, file), 'utf8');
   return { name, starter: read(name), reference: read(REFERENCE_FILE) };
 }

@@ -69,7 +69,9 @@ async function submitTutorialDesign(page: Page, name: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
   // Chrome adds inline styles when it types over several lines, which the content security policy would report.
   await page.keyboard.press('Backspace');
-  await page.keyboard.insertText(readFileSync(`tutorials/tutorial-2-conditions/${name}.design`, 'utf8'));
+  await page.keyboard.insertText(
+    readFileSync(`content/tutorials/tutorial-2-conditions/${name}.design`, 'utf8'),
+  );
   await page.getByRole('button', { name: 'Submit' }).click();
 }
 

@@ -183,7 +183,9 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
     await user.click('Text');
     await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
     await page.keyboard.press('Backspace');
-    await page.keyboard.insertText(readFileSync('problems/url-shortener/rejected/3-long-ttl.design', 'utf8'));
+    await page.keyboard.insertText(
+      readFileSync('content/problems/url-shortener/rejected/3-long-ttl.design', 'utf8'),
+    );
     await user.click('Menus');
     await page.getByRole('group', { name: /^api,/ }).waitFor();
     expect(await auditViewOn('phone', page, 'menus')).toEqual([]);

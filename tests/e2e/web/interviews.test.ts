@@ -52,7 +52,7 @@ async function replaceDesign(page: Page, text: string): Promise<void> {
 
 /** Returns a listed design without its comments, which give away the verdict. */
 const readListedDesign = (name: string) =>
-  readFileSync(`problems/${PROBLEM_ID}/${name}.design`, 'utf8').replace(/^#.*\n/gm, '');
+  readFileSync(`content/problems/${PROBLEM_ID}/${name}.design`, 'utf8').replace(/^#.*\n/gm, '');
 
 it('solves a problem from its starter through two rejections, and keeps the text after bad input', async () => {
   const page = await workspace.openPage('Eva', '/problems');
@@ -211,7 +211,10 @@ it.runIf(IS_FULL_SWEEP)(
 
 it('says that a problem whose sizes fit is not judged, and links to other practice', async () => {
   const page = await openWithTextEditor('Ida', '/problems/recommendations');
-  await replaceDesign(page, readFileSync('problems/recommendations/sized/1-two-stages.design', 'utf8'));
+  await replaceDesign(
+    page,
+    readFileSync('content/problems/recommendations/sized/1-two-stages.design', 'utf8'),
+  );
   await getButton(page, 'Submit').click();
   await waitForText(page, 'The sizes fit.');
   await getPanel(page, 'Verdict').locator('a[href*="/learn/"], a[href*="/exercises/"]').waitFor();

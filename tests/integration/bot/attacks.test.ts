@@ -99,7 +99,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'learn/start-placement': NO_INPUT,
     'mock/answer-figure': {
       problem: 'payments',
-      path: 'problems/payments/figures/states.svg',
+      path: 'content/problems/payments/figures/states.svg',
       theme: 'light',
     },
     'mock/find-room': NO_INPUT,

@@ -5,7 +5,7 @@ import { prepareFigureSvg } from '../../../src/infra/render/figure.ts';
 import { findFigureProblems, findSvgProblems } from '../../../tools/content/figures.ts';
 
 const figure = {
-  path: 'problems/rate-limiter/figures/architecture.svg',
+  path: 'content/problems/rate-limiter/figures/architecture.svg',
   description: 'A gateway checks a bucket in Redis, and forwards the request.',
 };
 const svg = readFigureSvg(figure);
@@ -13,12 +13,12 @@ const svg = readFigureSvg(figure);
 it('reads a figure relative to its lesson, and leaves it out of the text', () => {
   const [page] = parseLessonPages(
     '# Trees\nAbove.\n\n![A tree [sorted].](figures/a.svg)\n\nBelow.',
-    'lessons/trees.md',
+    'content/lessons/trees.md',
   );
   expect(page).toMatchObject({
     markdown: 'Above.\n\nBelow.',
     pictureOffset: 'Above.'.length,
-    figure: { path: 'lessons/figures/a.svg', description: 'A tree [sorted].' },
+    figure: { path: 'content/lessons/figures/a.svg', description: 'A tree [sorted].' },
   });
 });
 
@@ -28,9 +28,9 @@ it('leaves no light color in the dark theme', () => {
 });
 
 it('names the file of a figure that is missing or has no description', async () => {
-  expect(await findFigureProblems([figure, { ...figure, path: 'lessons/figures/gone.svg' }])).toEqual([
-    'lessons/figures/gone.svg: this file is missing',
-  ]);
+  expect(await findFigureProblems([figure, { ...figure, path: 'content/lessons/figures/gone.svg' }])).toEqual(
+    ['content/lessons/figures/gone.svg: this file is missing'],
+  );
   expect(await findFigureProblems([{ ...figure, description: '' }])).toEqual([
     expect.stringContaining(`${figure.path}: its description`),
   ]);

@@ -16,7 +16,7 @@ function copyProblem(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-problems-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const name of ['common-questions.yaml', 'url-shortener'])
-    cpSync(join(projectRoot, 'problems', name), join(folder, name), { recursive: true });
+    cpSync(join(projectRoot, 'content/problems', name), join(folder, name), { recursive: true });
   return folder;
 }
 
@@ -50,7 +50,7 @@ describe('an invalid problem', () => {
     ['designs.md', /p99 < .*/, 'what is this?', /what is this/],
   ])('is reported with the line in %s where %s became `%s`', (file, from, to, message) => {
     const { error, line } = editProblem(file, from, to);
-    expect(error).toContain(`problems/url-shortener/${file}:${line}: `);
+    expect(error).toContain(`content/problems/url-shortener/${file}:${line}: `);
     expect(error).toMatch(message);
   });
 
@@ -61,7 +61,7 @@ describe('an invalid problem', () => {
     ['rubric.yaml', /formerId: design\.2/, 'formerId: design.1', 'points with different former ids'],
   ])('is reported when in %s %s became `%s`', (file, from, to, message) => {
     const { error } = editProblem(file, from, to);
-    expect(error).toContain(`problems/url-shortener/${file}:`);
+    expect(error).toContain(`content/problems/url-shortener/${file}:`);
     expect(error).toContain(message);
   });
 
@@ -70,7 +70,7 @@ describe('an invalid problem', () => {
     cpSync(join(folder, 'url-shortener/problem.md'), join(folder, 'unfinished/problem.md'));
     expect(loadProblemCatalog(folder)).toMatchObject({
       problems: [{ id: 'url-shortener' }],
-      errors: ['problems/unfinished/designs.md:1: this file is missing'],
+      errors: ['content/problems/unfinished/designs.md:1: this file is missing'],
     });
   });
 });

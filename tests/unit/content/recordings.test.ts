@@ -13,7 +13,9 @@ const scenarios = await loadScenarios();
 
 it('lists every recording in the folder', () => {
   expect(problems).toEqual([]);
-  const files = readdirSync(join(projectRoot, 'recordings')).filter((name) => name.endsWith('.jsonl'));
+  const files = readdirSync(join(projectRoot, 'content/recordings')).filter((name) =>
+    name.endsWith('.jsonl'),
+  );
   expect(recordings.map(({ id }) => `${id}.jsonl`).sort()).toEqual(files.sort());
 });
 

@@ -117,7 +117,7 @@ it('withholds the model answer during an interview on that problem, and then rep
   await expect(call(ana, 'mock/model-answer', { problem: 'ticket-sale' })).rejects.toThrow(
     'being interviewed',
   );
-  const figure = { path: 'problems/ticket-sales/figures/architecture.svg', theme: 'dark' } as const;
+  const figure = { path: 'content/problems/ticket-sales/figures/architecture.svg', theme: 'dark' } as const;
   await expect(call(ana, 'mock/answer-figure', { problem: 'ticket-sales', ...figure })).rejects.toThrow(
     'being interviewed',
   );

@@ -88,7 +88,7 @@ it('drops a transcript that is only a filler sound', () => {
 });
 
 it('corrects nothing in the project’s own writing', () => {
-  const files = globSync('{lessons,glossary,problems,questions}/**/*.{md,yaml}');
+  const files = globSync('{content/{lessons,glossary,problems},questions}/**/*.{md,yaml}');
   expect(files.length).toBeGreaterThan(100);
   const isAltered = (text: string) => cleanTranscript(text) !== text;
   expect(files.filter((file) => isAltered(readFileSync(file, 'utf8')))).toEqual([]);

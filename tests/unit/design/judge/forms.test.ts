@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import payments from '../../../../problems/payments/judge.ts';
+import payments from '../../../../content/problems/payments/judge.ts';
 import { draftPatterns, draftSteps } from '../../../../src/design/judge/forms/drafts.ts';
 import {
   addDeclaration,
@@ -49,11 +49,11 @@ const createForm = (line: string) => new LineForm(createContext(6), line);
 
 describe('forms', () => {
   it('can show every line of every accepted design', () => {
-    const files = readdirSync('problems', { recursive: true, encoding: 'utf8' }).filter((file) =>
+    const files = readdirSync('content/problems', { recursive: true, encoding: 'utf8' }).filter((file) =>
       /accepted.*\.design$/.test(file),
     );
     const entries = files.flatMap((file) =>
-      flattenEntries(listEntries(readFileSync(`problems/${file}`, 'utf8'))),
+      flattenEntries(listEntries(readFileSync(`content/problems/${file}`, 'utf8'))),
     );
     const lines = new Set(entries.flatMap(({ kind, text }) => (kind === 'transaction' ? [] : text)));
     expect(lines.size).toBeGreaterThan(300);
@@ -197,7 +197,7 @@ it('adds one flow to receive from a new queue', () => {
 });
 
 it('records a row at the step that writes it, and only there', () => {
-  const text = readFileSync('problems/payments/rejected/3-save-then-send.design', 'utf8');
+  const text = readFileSync('content/problems/payments/rejected/3-save-then-send.design', 'utf8');
   const changing = judgeDesign(payments, text).counterexample.filter(({ changes }) => changes);
   expect(changing).toMatchObject([
     { event: { label: 'insert payments' }, changes: [{ table: 'payments', row: { status: 'pending' } }] },

@@ -1,0 +1,218 @@
+import type { History } from '../../../src/design/judge/problem/history.ts';
+import { findForAnyClient, succeeds } from '../../../src/design/judge/problem/rules.ts';
+import {
+  type Client,
+  type Rule,
+  type Scenario,
+  type Specification,
+  START_TIME,
+} from '../../../src/design/judge/problem/specification.ts';
+
+const HOUR_SECONDS = 3600;
+const RECOVERY_SECONDS = 1800;
+const ORDINALS = ['first', 'second', 'third'];
+
+/** Counts the starts of one run of a client's job. The first run has the index 0. */
+function countStarts(history: History, client: Client, index: number): number {
+  const { job_id, first_run } = history.getFields(client);
+  return history
+    .listCalls('launch', job_id)
+    .filter(({ fields }) => fields.run_at === Number(first_run) + index * HOUR_SECONDS)
+    .reduce((total, { count }) => total + count, 0);
+}
+
+/** Checks the first `runs` runs of each job that was acknowledged and not canceled. */
+const findRun = (history: History, runs: number, isWrong: (starts: number) => boolean, problem: string) =>
+  findForAnyClient((client) => {
+    if (!history.isOk(client, 'create') || history.getStatus(client, 'cancel')) return undefined;
+    const ordinal = ORDINALS.slice(0, runs).find((_, index) => isWrong(countStarts(history, client, index)));
+    return ordinal && `The ${ordinal} run of ${client}'s job ${problem}.`;
+  });
+
+const noRunIsSkipped = (runs: number): Rule => ({
+  requirement: 'Every run of an acknowledged job starts, at most half an hour late.',
+  holds: 'always',
+  checked: 'at the end',
+  findViolation: (history) => findRun(history, runs, (starts) => starts === 0, 'did not start'),
+});
+
+const startsInTime = (runs: number): Rule => ({
+  requirement: 'A run starts within a minute of its time.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    findRun(history, runs, (starts) => starts === 0, 'has not started a minute after its time'),
+});
+
+const startsOnce = (holds: Rule['holds']): Rule => ({
+  requirement: 'A run starts only once.',
+  holds,
+  checked: 'at every step',
+  findViolation: (history) => findRun(history, ORDINALS.length, (starts) => starts > 1, 'started twice'),
+});
+
+const followsSchedule: Rule = {
+  requirement: 'Only scheduled runs start, and never before their time.',
+  holds: 'always',
+  checked: 'at every step',
+  findViolation(history) {
+    for (const { fields, at = Infinity } of history.listCalls('launch')) {
+      const seconds = Number(fields.run_at) - Number(history.getFields('A').first_run);
+      if (!(seconds >= 0 && seconds % HOUR_SECONDS === 0))
+        return "A run started with a `:run_at` that is not on its job's schedule.";
+      if (at < Number(fields.run_at)) return 'A run started before its time.';
+    }
+    return undefined;
+  },
+};
+
+const cancellationIsFinal: Rule = {
+  requirement: 'Once `cancel` has replied, no run that is scheduled for a later time starts.',
+  holds: 'always',
+  checked: 'at the end',
+  findViolation: (history) =>
+    history.isOk('A', 'cancel') &&
+    history
+      .listCalls('launch', history.getFields('A').job_id)
+      .some(({ fields }) => Number(fields.run_at) > START_TIME) &&
+    'The job was canceled, and a later run still started.',
+};
+
+const SUCCEEDS = '`create` and `cancel` succeed.';
+
+function listScenarios(once: Rule): Scenario[] {
+  const safety = [followsSchedule, once];
+  const dueAtOnce = { first_run: START_TIME };
+  return [
+    {
+      title: 'A team creates a job that is due at once.',
+      fields: dueAtOnce,
+      clients: [['A', 'create']],
+      withinSeconds: 60,
+      rules: [succeeds(['A'], ['create'], SUCCEEDS), startsInTime(1)],
+    },
+    {
+      title: 'A team creates a job that is due at once.',
+      fields: dueAtOnce,
+      clients: [['A', 'create']],
+      withinSeconds: RECOVERY_SECONDS,
+      rules: [...safety, noRunIsSkipped(1)],
+    },
+    {
+      title: 'A team creates a job that is due in ten minutes.',
+      clients: [['A', 'create']],
+      withinSeconds: 600 + HOUR_SECONDS + 60,
+      rules: [startsInTime(2)],
+    },
+    {
+      title: 'A team creates a job that is due in ten minutes.',
+      clients: [['A', 'create']],
+      withinSeconds: 600 + 2 * HOUR_SECONDS + RECOVERY_SECONDS,
+      rules: [...safety, noRunIsSkipped(3)],
+    },
+    {
+      title: 'A team creates a job, and cancels it before its first run.',
+      clients: [['A', 'create', 'cancel']],
+      withinSeconds: 600 + HOUR_SECONDS + RECOVERY_SECONDS,
+      rules: [cancellationIsFinal],
+    },
+    {
+      title: 'A team creates a job that is due at once, and cancels it.',
+      fields: dueAtOnce,
+      clients: [['A', 'create', 'cancel']],
+      withinSeconds: HOUR_SECONDS + RECOVERY_SECONDS,
+      rules: [cancellationIsFinal, succeeds(['A'], ['cancel'], SUCCEEDS)],
+    },
+    {
+      title: 'Two jobs are due at the same time.',
+      clients: [
+        ['A', 'create'],
+        ['B', 'create'],
+      ],
+      withinSeconds: 600 + 60,
+      rules: [startsInTime(1)],
+    },
+    {
+      title: 'Two jobs are due at the same time, and one is canceled.',
+      before: [['B', 'create']],
+      clients: [['A', 'create', 'cancel']],
+      withinSeconds: 600 + 60,
+      rules: [startsInTime(1)],
+    },
+  ];
+}
+
+const launch = {
+  party: 'executors',
+  description: 'Starts one run of a job. From then on, the executors supervise it, and retry it if it fails.',
+  fields: ['job_id', 'run_at'],
+  deduplicates: 'never',
+  isRequired: true,
+  isTimed: true,
+  medianMs: 200,
+  p99Ms: 1000,
+} as const;
+
+export default {
+  simplifications: [
+    'Every job runs once an hour, forever, which stands for a cron expression.',
+    'The executors exist already, and find the container of a job by its ID.',
+    'At midnight, 300,000 runs come due and must start within a minute, so the peak is 5,000 per second. The judge counts one `create` for each of them.',
+  ],
+  fields: {
+    job_id: { description: 'The team creates it, and sends the same one when it retries.', distinct: 2e6 },
+    first_run: {
+      description: 'The time of the first run, which is now or later.',
+      distinct: HOUR_SECONDS,
+      bytes: 8,
+      value: START_TIME + 600,
+    },
+    run_at: {
+      description:
+        'The time for which a run is scheduled: `:first_run` plus a whole number of hours. No request has it, so read it from a column of that name.',
+      distinct: HOUR_SECONDS,
+      bytes: 8,
+    },
+  },
+  operations: {
+    create: {
+      description: 'A team creates a job. The reply `ok` promises every one of its runs.',
+      fields: ['job_id', 'first_run'],
+    },
+    cancel: { description: 'The team cancels a job that was acknowledged.', fields: ['job_id'] },
+  },
+  calls: { launch },
+  scenarios: listScenarios(startsOnce('normally')),
+  traffic: [
+    {
+      name: 'runs',
+      perSecond: 5000,
+      fields: { first_run: START_TIME },
+      clients: [['A', 'create']],
+      withinSeconds: 60,
+      deadlineSeconds: 60,
+    },
+  ],
+  peakToAverage: 9,
+  faults: [{ kind: 'lose a server' }],
+  monthlyBudget: 60_000,
+  notJudged: [
+    'cron expressions and time zones',
+    'fairness between teams',
+    'long jobs and retries',
+    'merging missed runs',
+    'the history of runs',
+  ],
+  hints: [
+    'Store when each job is next due, and poll for the ones whose time has come.',
+    'The poller must start a run and move the job to its next time, and it can crash between the two. Which order repeats a run, and which skips one?',
+    'A cancellation can arrive while the next run is being scheduled, and a duplicate `create` can arrive after it. What is left to say that the job was canceled?',
+  ],
+  followUp: {
+    change:
+      'Some jobs move money, so a run must never start twice, even after a crash. The executors now accept an idempotency key.',
+    calls: { launch: { ...launch, deduplicates: 'by key' } },
+    scenarios: listScenarios(startsOnce('always')),
+    hints: ['The key must be the same for every attempt at one run, and different for any two runs.'],
+  },
+} satisfies Specification;

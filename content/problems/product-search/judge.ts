@@ -1,0 +1,224 @@
+import { isEqual } from 'es-toolkit';
+import type { History } from '../../../src/design/judge/problem/history.ts';
+import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import type {
+  Client,
+  Rule,
+  Scenario,
+  Specification,
+} from '../../../src/design/judge/problem/specification.ts';
+
+const LAG_SECONDS = 60;
+
+const listResults = (history: History, client: Client) =>
+  history.listValues(client, 'search').filter((value) => String(value).startsWith('listing-'));
+
+const describeResults = (listings: readonly (string | number)[]) => listings.join(' and ') || 'nothing';
+
+/** Once these clients' changes have been acknowledged, a search finds exactly these listings. */
+const finds = (
+  rule: Pick<Rule, 'requirement' | 'holds'>,
+  changes: Partial<Record<Client, string>>,
+  searcher: Client,
+  expected: readonly string[],
+): Rule => ({
+  ...rule,
+  checked: 'at the end',
+  findViolation(history) {
+    const actual = listResults(history, searcher).toSorted();
+    return (
+      Object.entries(changes).every(([client, request]) => history.isOk(client as Client, request)) &&
+      !isEqual(actual, expected) &&
+      `The search for ${history.getFields(searcher).keyword} should find ${describeResults(expected)}, but it finds ${describeResults(actual)}.`
+    );
+  },
+});
+
+const FRESH = { requirement: 'A change shows in searches within a minute.', holds: 'normally' } as const;
+const LATEST = {
+  requirement:
+    'Searches end up showing the highest acknowledged version of each product, or nothing if that delists it.',
+  holds: 'always',
+} as const;
+const SUCCEEDS = 'Every change is acknowledged, even one that is out of date.';
+
+/** C made version 1 of the product, and A and B carry the next two. */
+const versions = {
+  shared: ['product', 'keyword'],
+  clientFields: { C: { version: 1 }, A: { version: 2 }, B: { version: 3 } },
+  before: [['C', 'update']] as const,
+} satisfies Partial<Scenario>;
+
+const firstSearch = { operation: 'search', as: 'first search' };
+
+const productSearch = {
+  simplifications: [
+    'There are 200 million products. Each has one keyword, which stands for all the words and filters that match it, and a search matches 10,000 products on average.',
+    'The 10,000 most common searches make up 63% of the traffic, so about 60% repeat one from the last half minute.',
+    'The catalog sends each change until you acknowledge it. Changes can arrive out of order.',
+  ],
+  fields: {
+    product: { distinct: 200e6 },
+    keyword: { description: 'A change can give a product another one.', distinct: 50e6 },
+    listing: {
+      description: "The product's title, price and stock status. It takes 2 KB.",
+      distinct: 200e6,
+      bytes: 2000,
+    },
+    version: {
+      description: 'A number that rises with every change to the product.',
+      distinct: 10,
+      bytes: 8,
+      value: 1,
+    },
+  },
+  operations: {
+    update: {
+      description: 'The catalog reports a new or changed product.',
+      fields: ['product', 'version', 'keyword', 'listing'],
+    },
+    delist: {
+      description: 'The catalog reports that a product is no longer sold.',
+      fields: ['product', 'version'],
+    },
+    search: {
+      description:
+        'Returns the `:listing` of the products that have the keyword. If there are more than 24, any 24 will do.',
+      fields: ['keyword'],
+      returns: ['listing'],
+      pageSize: 24,
+      p99Ms: 300,
+    },
+  },
+  scenarios: [
+    {
+      title: 'A and B list products with the same keyword, and C has listed one with another.',
+      clientFields: { B: { keyword: 'keyword-A' } },
+      before: [['C', 'update']],
+      clients: [
+        ['A', 'update'],
+        ['B', 'update'],
+      ],
+      withinSeconds: LAG_SECONDS,
+      later: [['A', 'search']],
+      rules: [succeeds(['A', 'B'], ['update'], SUCCEEDS), finds(FRESH, {}, 'A', ['listing-A', 'listing-B'])],
+    },
+    ...(['update', 'delist'] as const).flatMap((change): Scenario[] => {
+      const isUpdate = change === 'update';
+      return [
+        {
+          title: `A ${change}s a product while C is searching for it.`,
+          ...versions,
+          clients: [
+            ['A', change],
+            ['C', firstSearch],
+          ],
+          withinSeconds: LAG_SECONDS,
+          later: [['C', 'search']],
+          rules: [succeeds(['A'], [change], SUCCEEDS), finds(FRESH, {}, 'C', isUpdate ? ['listing-A'] : [])],
+        },
+        {
+          title: `A carries version 2 of a product, and B carries version 3${isUpdate ? '' : ', which delists it'}.`,
+          ...versions,
+          clients: [
+            ['A', 'update'],
+            ['B', change],
+          ],
+          later: [['C', 'search']],
+          rules: [
+            succeeds(['A'], ['update'], SUCCEEDS),
+            finds(LATEST, { B: change }, 'C', isUpdate ? ['listing-B'] : []),
+          ],
+        },
+      ];
+    }),
+    {
+      title:
+        'A carries version 2 of a product, which delists it. B carries version 3, which lists it under a new keyword.',
+      ...versions,
+      clientFields: { ...versions.clientFields, B: { version: 3, keyword: 'keyword-2' } },
+      clients: [
+        ['A', 'delist'],
+        ['B', 'update'],
+      ],
+      later: [
+        ['B', 'search'],
+        ['C', 'search'],
+      ],
+      rules: [
+        succeeds(['A'], ['delist'], SUCCEEDS),
+        finds(LATEST, { B: 'update' }, 'B', ['listing-B']),
+        finds(LATEST, { B: 'update' }, 'C', []),
+      ],
+    },
+  ],
+  traffic: [
+    {
+      name: 'searches',
+      perSecond: 10_000,
+      before: [['A', 'update']],
+      clients: [['A', 'search']],
+      popularity: { keyword: [[10_000, 0.63]] },
+      has: { keyword: { product: 10_000 } },
+    },
+    {
+      name: 'updates',
+      perSecond: 2000,
+      before: [['A', { operation: 'update', as: 'first update' }]],
+      clients: [['A', { operation: 'update', fields: { version: 2 } }]],
+      deadlineSeconds: LAG_SECONDS,
+    },
+    {
+      name: 'delistings',
+      perSecond: 20,
+      before: [['A', 'update']],
+      clients: [['A', { operation: 'delist', fields: { version: 2 } }]],
+      deadlineSeconds: LAG_SECONDS,
+    },
+  ],
+  peakToAverage: 3.4,
+  faults: [{ kind: 'lose a server' }],
+  monthlyBudget: 190_000,
+  notJudged: ['matching text', 'relevance', 'facets', 'paging', 'slow shards', 'rebuilding the index'],
+  hints: [
+    'Version 2 can arrive after version 3. What does your write do then?',
+    'If a delisting removes the document, what is left to tell a late update that it is out of date?',
+    'Many searches repeat, and results may be a minute old. Work out the cores that you need with and without a cache.',
+  ],
+} satisfies Specification;
+
+export default {
+  ...productSearch,
+  followUp: {
+    change:
+      'Shoppers complain that prices differ at checkout. Results must never show a listing that has been replaced.',
+    scenarios: [
+      ...productSearch.scenarios,
+      {
+        title: 'A changes a price while C is searching, and then searches too.',
+        ...versions,
+        // This search finds version 1, so a lagging index has at least that.
+        before: [...versions.before, ['B', firstSearch]],
+        clients: [
+          ['A', 'update', 'search'],
+          ['C', firstSearch],
+        ],
+        rules: [
+          finds(
+            {
+              requirement:
+                'Once an update that keeps the keyword is acknowledged, searches show the new listing.',
+              holds: 'normally',
+            },
+            {},
+            'A',
+            ['listing-A'],
+          ),
+        ],
+      },
+    ],
+    hints: [
+      'Which products match may be a minute old, but what you show for each may not. Must both come from one store?',
+    ],
+  },
+} satisfies Specification;

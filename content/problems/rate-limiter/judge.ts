@@ -1,0 +1,182 @@
+import { CLIENTS, type History } from '../../../src/design/judge/problem/history.ts';
+import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import type { Rule, Specification, Traffic } from '../../../src/design/judge/problem/specification.ts';
+
+/** The clock stops just before the first second is over. */
+const SAME_SECOND = 0.99;
+const CHANGE_SECONDS = 60;
+
+const secondRequest = { operation: 'request', as: 'second request' };
+const thirdRequest = { operation: 'request', as: 'third request' };
+
+const countAllowed = (history: History, requests = ['request', 'second request']) =>
+  CLIENTS.flatMap((client) => requests.filter((request) => history.isOk(client, request))).length;
+
+const AT_MOST = 'In one second, no more requests are allowed for a key than its quota.';
+const AT_LEAST = 'A request is allowed if its key has quota left in that second.';
+
+const allowsExactly = (quota: number): Rule[] => [
+  {
+    requirement: AT_MOST,
+    holds: 'normally',
+    checked: 'at every step',
+    findViolation: (history) =>
+      countAllowed(history) > quota &&
+      `The quota is ${quota}, but ${countAllowed(history)} requests were allowed.`,
+  },
+  {
+    requirement: AT_LEAST,
+    holds: 'normally',
+    checked: 'at the end',
+    findViolation: (history) =>
+      countAllowed(history) < quota &&
+      `The quota is ${quota}, but the limiter allowed ${countAllowed(history)}.`,
+  },
+];
+
+const newQuotaApplies = (requirement: string, holds: Rule['holds']): Rule => ({
+  requirement,
+  holds,
+  checked: 'at the end',
+  findViolation(history) {
+    const allowed = countAllowed(history, ['second request', 'third request']);
+    return (
+      history.isOk('A', 'set_quota') &&
+      allowed < 2 &&
+      'The quota was raised to 2, but a request within it was throttled.'
+    );
+  },
+});
+
+const nextSecondIsAllowed: Rule = {
+  requirement: AT_LEAST,
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    countAllowed(history) < 2 && 'A request was throttled, although it was the first in its second.',
+};
+
+const raiseQuota = ['A', { operation: 'set_quota', fields: { quota: 2 } }] as const;
+const twoLaterRequests = [
+  'C',
+  { ...secondRequest, fields: { second: 61 } },
+  { ...thirdRequest, fields: { second: 61 } },
+] as const;
+
+const requests = {
+  name: 'requests',
+  perSecond: 200_000,
+  fields: { quota: 100 },
+  // Most requests are not their key's first in that second.
+  before: [['A', 'request']],
+  clients: [['A', secondRequest]],
+  withinSeconds: SAME_SECOND,
+  hottest: { second: 1 },
+  popularity: { api_key: [[10_000, 0.99]] },
+} satisfies Traffic;
+
+const quotaChanges = {
+  name: 'quota changes',
+  perSecond: 0.01,
+  clients: [['A', 'set_quota']],
+} satisfies Traffic;
+
+export default {
+  simplifications: [
+    'There are a million API keys. Apart from any very large customer that the load lists, 10,000 of them send 99% of the requests.',
+    'A quota is per second, with no bursts. The judge tries small quotas, for which one request too many is far more than a few percent.',
+  ],
+  fields: {
+    api_key: { distinct: 1e6, has: { second: 26_000 } },
+    second: {
+      description: 'The number of the current second, which is the same on all gateways.',
+      distinct: 2.6e6,
+      bytes: 8,
+      has: { api_key: 10_000 },
+      value: 1,
+    },
+    quota: {
+      description: 'The requests that a key may make per second. It is at least 1.',
+      distinct: 100,
+      bytes: 8,
+      value: 1,
+    },
+  },
+  operations: {
+    request: {
+      description: 'A request reaches any of the gateways. The reply `ok` lets it through to the API.',
+      fields: ['api_key', 'second'],
+      refusals: ['throttled'],
+      p99Ms: 100,
+    },
+    set_quota: { description: "An operator changes a key's quota.", fields: ['api_key', 'quota'] },
+  },
+  data: { quotas: { description: 'The quota of every key.', fields: ['api_key', 'quota'] } },
+  scenarios: [
+    ...[1, 2].map((quota) => ({
+      title: `A key with a quota of ${quota} sends two requests to different gateways at once, and more in the same second.`,
+      shared: ['api_key'],
+      fields: { quota },
+      clients: [
+        ['A', 'request'],
+        ['B', 'request'],
+      ] as const,
+      withinSeconds: SAME_SECOND,
+      later: [['C', 'request', secondRequest]] as const,
+      rules: allowsExactly(quota),
+    })),
+    {
+      title: 'Two keys with a quota of 1 each send a request.',
+      clients: [
+        ['A', 'request'],
+        ['B', 'request'],
+      ],
+      rules: [succeeds(['A', 'B'], ['request'], AT_LEAST)],
+    },
+    {
+      title: 'A key with a quota of 1 sends a request, and another in the next second.',
+      clients: [['A', 'request']],
+      withinSeconds: 1,
+      later: [['A', { ...secondRequest, fields: { second: 2 } }]],
+      rules: [nextSecondIsAllowed],
+    },
+    {
+      title: "A raises a key's quota from 1 to 2 while it is in use. A minute later, it sends two requests.",
+      shared: ['api_key'],
+      clients: [raiseQuota, ['B', 'request']],
+      withinSeconds: CHANGE_SECONDS,
+      later: [twoLaterRequests],
+      rules: [
+        succeeds(['A'], ['set_quota'], 'Changing a quota succeeds.'),
+        newQuotaApplies('A new quota applies within a minute.', 'normally'),
+      ],
+    },
+    {
+      title: "A raises a key's quota from 1 to 2. Days later, it sends two requests.",
+      shared: ['api_key'],
+      clients: [raiseQuota],
+      later: [twoLaterRequests],
+      rules: [newQuotaApplies('A new quota that is acknowledged is never lost.', 'always')],
+    },
+  ],
+  traffic: [requests, quotaChanges],
+  peakToAverage: 2,
+  faults: [{ kind: 'lose a server' }],
+  monthlyBudget: 80_000,
+  notJudged: [
+    'bursts and window boundaries',
+    'leasing tokens to gateways',
+    'failing open',
+    "the limiter's 2 ms share of the latency",
+  ],
+  hints: [
+    'Two gateways can look at the same count at the same moment. Can checking and counting be one step?',
+    'Every request is a write. How many can one Redis node take, and when can a count be thrown away?',
+    'Counts may be lost, but quotas may not, and they rarely change. They need not live in the same store.',
+  ],
+  followUp: {
+    change: 'Traffic has doubled, and the largest customer sends half of it.',
+    traffic: [{ ...requests, perSecond: 400_000, hottest: { second: 1, api_key: 0.5 } }, quotaChanges],
+    hints: ['One key lives on one shard. Does its count have to be in one place?'],
+  },
+} satisfies Specification;

@@ -1,0 +1,269 @@
+import type { History } from '../../../src/design/judge/problem/history.ts';
+import { findForAnyClient, succeeds } from '../../../src/design/judge/problem/rules.ts';
+import {
+  type Client,
+  type Request,
+  type Rule,
+  type Specification,
+  START_TIME,
+} from '../../../src/design/judge/problem/specification.ts';
+
+/** Asks for the segment that `transcode` makes for a client's title. */
+const watchTitle = (client: Client) =>
+  ({
+    operation: 'watch',
+    fields: { title: `title-${client}`, segment: `segment of title-${client}` },
+  }) satisfies Request;
+
+const listVideos = (history: History, client: Client, request = 'watch') =>
+  history.listValues(client, request).filter((value) => String(value).startsWith('video of '));
+
+const canWatch = (history: History, viewer: Client, studio: Client) =>
+  listVideos(history, viewer).join() === `video of title-${studio}`;
+
+const isPublished: Rule = {
+  requirement: 'An acknowledged title is published, and can still be watched a year later.',
+  holds: 'always',
+  checked: 'at the end',
+  findViolation: (history) =>
+    findForAnyClient((client) => {
+      if (!history.isOk(client, 'ingest')) return undefined;
+      if (history.countCalls('publish', `title-${client}`) === 0)
+        return `${client}'s title was acknowledged but never published.`;
+      return (
+        !canWatch(history, client, client) && `${client}'s title was published, but it cannot be watched.`
+      );
+    }),
+};
+
+const publishedWhenReady: Rule = {
+  requirement: 'A title is published within four hours, and only once it can be watched.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation(history) {
+    if (history.countCalls('publish') === 0) return 'Four hours later, the title has not been published.';
+    return !canWatch(history, 'B', 'A') && 'The title was published before it could be watched.';
+  },
+};
+
+const onlyThatSegment: Rule = {
+  requirement: '`watch` returns only the segment that was asked for.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    listVideos(history, 'C').length > 0 && 'C got the video of a different segment.',
+};
+
+const resumesAt = (positions: Partial<Record<Client, number>>): Rule => ({
+  requirement:
+    'Within 30 seconds of a report, `resume` returns that position for the profile and the title, even if the viewer went back.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    findForAnyClient((client) => {
+      const position = history.listValues(client, 'resume').join(', ');
+      return (
+        positions[client] !== undefined &&
+        position !== String(positions[client]) &&
+        `${client} should resume at ${positions[client]}, but got ${position || 'nothing'}.`
+      );
+    }),
+});
+
+const report = (position: number, secondsAgo: number): Request => ({
+  operation: 'progress',
+  as: `report of ${position}`,
+  fields: { position, reported_at: START_TIME - secondsAgo },
+});
+
+const twoViewers = {
+  clients: [
+    ['A', report(60, 0)],
+    ['B', report(900, 0)],
+  ],
+  later: [
+    ['A', 'resume'],
+    ['B', 'resume'],
+  ],
+  rules: [resumesAt({ A: 60, B: 900 })],
+} as const;
+
+const videoStreaming: Specification = {
+  simplifications: [
+    'The one `:segment` that `transcode` gives stands for all 8,000 segments of a title, in every rendition.',
+    'The stores are sized for one year, which is 730,000 titles. We assume that 300 of them get 80% of the viewing. The bandwidth of the Region is also our assumption.',
+    'Storing `:master` stands for a direct transfer from the studio to the store. Every viewer may watch every title.',
+  ],
+  fields: {
+    title: { distinct: 730_000 },
+    master: { description: "The studio's file. It takes 300 GB.", distinct: 730_000, bytes: 300e9 },
+    segment: {
+      description: 'It identifies 4 seconds of one rendition, and is unique across all titles.',
+      distinct: 5.84e9,
+    },
+    video: { description: 'The 2.5 MB of one segment.', distinct: 5.84e9, bytes: 2.5e6 },
+    profile: { description: 'One of 200 million viewers.', distinct: 200e6 },
+    position: {
+      description: 'The seconds from the start of the title.',
+      distinct: 7200,
+      bytes: 8,
+      value: 60,
+    },
+    reported_at: {
+      description: 'When the player was at that position.',
+      distinct: 1e9,
+      bytes: 8,
+      value: START_TIME,
+    },
+  },
+  operations: {
+    ingest: { description: 'A studio delivers a title.', fields: ['title', 'master'] },
+    watch: {
+      description: 'Returns the `video` of one segment.',
+      fields: ['title', 'segment'],
+      refusals: ['missing'],
+      returns: ['video'],
+      p99Ms: 500,
+    },
+    progress: {
+      description: 'A player reports its position every 30 seconds. A failure may lose it.',
+      fields: ['profile', 'title', 'position', 'reported_at'],
+      p99Ms: 500,
+    },
+    resume: {
+      description: 'Returns the latest `position` of a profile in a title, and nothing else.',
+      fields: ['profile', 'title'],
+      refusals: ['missing'],
+      returns: ['position'],
+      p99Ms: 500,
+    },
+  },
+  calls: {
+    transcode: {
+      party: 'encoders',
+      description: 'Encodes the title in parallel pieces. It is refused without the master.',
+      fields: ['title', 'master'],
+      returns: ['segment', 'video'],
+      deduplicates: 'always',
+      isRequired: true,
+      answer: (_history, { master }) => (String(master).startsWith('master-') ? 'accepted' : 'refused'),
+      medianMs: 240_000,
+      p99Ms: 900_000,
+    },
+    publish: {
+      party: 'catalog',
+      description: 'Shows the title to viewers.',
+      fields: ['title'],
+      deduplicates: 'always',
+      isRequired: true,
+      medianMs: 50,
+      p99Ms: 300,
+    },
+  },
+  retentionDays: { master: 365 },
+  scenarios: [
+    {
+      title: 'A studio delivers a title, and B watches it as soon as it is published.',
+      clients: [
+        ['A', 'ingest'],
+        ['B', { ...watchTitle('A'), afterCall: 'publish' }],
+      ],
+      withinSeconds: 4 * 3600,
+      later: [['C', { operation: 'watch', fields: { title: 'title-A' } }]],
+      rules: [
+        succeeds(['A'], ['ingest'], 'Delivering a title succeeds.'),
+        publishedWhenReady,
+        onlyThatSegment,
+      ],
+    },
+    {
+      title: 'Two studios deliver titles.',
+      clients: [
+        ['A', 'ingest'],
+        ['B', 'ingest'],
+      ],
+      withinSeconds: 365 * 86_400 - 1,
+      later: [
+        ['A', watchTitle('A')],
+        ['B', watchTitle('B')],
+      ],
+      rules: [isPublished],
+    },
+    {
+      title: 'A viewer goes back to an earlier scene, and then changes devices.',
+      before: [['A', report(900, 30), { operation: 'resume', as: 'earlier resume' }]],
+      clients: [['A', report(60, 0)]],
+      withinSeconds: 30,
+      later: [['A', 'resume']],
+      rules: [resumesAt({ A: 60 })],
+    },
+    { title: 'Two viewers watch the same title.', shared: ['title'], ...twoViewers },
+    { title: 'One viewer watches two titles, on devices A and B.', shared: ['profile'], ...twoViewers },
+  ],
+  traffic: [
+    {
+      name: 'segment requests',
+      perSecond: 1_250_000,
+      hottest: { title: 0.2, segment: 16_700 / 1_250_000 },
+      popularity: { title: [[300, 0.8]], segment: [[300 * 8000, 0.8]] },
+      maxEgressGbps: 10_000,
+      before: [['A', 'ingest']],
+      clients: [['B', watchTitle('A')]],
+    },
+    {
+      name: 'position reports',
+      perSecond: 170_000,
+      hottest: { title: 0.2 },
+      clients: [['A', 'progress']],
+      deadlineSeconds: 30,
+    },
+    {
+      name: 'resumes',
+      perSecond: 17_000,
+      hottest: { title: 0.2 },
+      before: [['A', 'progress']],
+      clients: [['A', 'resume']],
+    },
+    { name: 'new titles', perSecond: 2000 / 86_400, clients: [['A', 'ingest']], deadlineSeconds: 4 * 3600 },
+  ],
+  peakToAverage: 3,
+  faults: [{ kind: 'lose a server' }, { kind: 'cold cache' }],
+  monthlyBudget: 12_000_000,
+  notJudged: [
+    'adaptive bitrate',
+    'DRM and entitlements',
+    'the choice of encodings',
+    'the price of bandwidth',
+    'failover between CDNs',
+  ],
+  hints: [
+    'Multiply the rate of `watch` by the size of a segment. Where can that much data come from?',
+    'A fifth of the viewers watch the same title. What does that do to a table whose key starts with the title?',
+    'A request that does nothing but read from a `cdn` cache is answered at the edge. Segments never change, so the TTL can be long.',
+  ],
+};
+
+export default {
+  ...videoStreaming,
+  followUp: {
+    change:
+      'A phone that was offline now sends its last report late, perhaps after the viewer has gone on watching on the TV.',
+    scenarios: [
+      ...videoStreaming.scenarios,
+      {
+        title:
+          "A TV reports a position, and a phone's report from an hour ago arrives at about the same time.",
+        shared: ['profile', 'title'],
+        clients: [
+          ['A', report(900, 0)],
+          ['B', report(60, 3600)],
+        ],
+        later: [['C', 'resume']],
+        rules: [{ ...resumesAt({ C: 900 }), requirement: 'An older report never replaces a newer one.' }],
+      },
+    ],
+    hints: [
+      'The reports arrive out of order. Which field gives their real order, and where must it be compared?',
+    ],
+  },
+} satisfies Specification;

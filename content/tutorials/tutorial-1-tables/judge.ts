@@ -1,0 +1,45 @@
+import { findForAnyClient } from '../../../src/design/judge/problem/rules.ts';
+import type { Rule, Specification } from '../../../src/design/judge/problem/specification.ts';
+
+const noteComesBack: Rule = {
+  requirement: '`open` returns the text that was saved for that note, and nothing else.',
+  holds: 'always',
+  checked: 'at the end',
+  findViolation: (history) =>
+    findForAnyClient(
+      (client) =>
+        history.isOk(client, 'save') &&
+        history.listValues(client, 'open').join() !== history.getFields(client).text &&
+        `${client}'s note did not come back as it was saved.`,
+    ),
+};
+
+export default {
+  simplifications: [],
+  fields: { note_id: { distinct: 1e6 }, author: { distinct: 1e5 }, text: { distinct: 1e6 } },
+  operations: {
+    save: { description: 'Saves a new note.', fields: ['note_id', 'author', 'text'] },
+    open: { description: "Returns the note's text.", fields: ['note_id', 'author'], returns: ['text'] },
+  },
+  scenarios: [
+    {
+      title: 'One author saves two notes, on devices A and B.',
+      shared: ['author'],
+      clients: [
+        ['A', 'save'],
+        ['B', 'save'],
+      ],
+      later: [
+        ['A', 'open'],
+        ['B', 'open'],
+      ],
+      rules: [noteComesBack],
+    },
+  ],
+  traffic: [],
+  peakToAverage: 1,
+  faults: [],
+  monthlyBudget: 0,
+  notJudged: ['load', 'cost'],
+  hints: ['A table has one row for each value of its key. Which field is different for every note?'],
+} satisfies Specification;

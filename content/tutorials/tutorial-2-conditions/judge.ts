@@ -1,0 +1,47 @@
+import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import type { Rule, Specification } from '../../../src/design/judge/problem/specification.ts';
+
+const claimedOnce: Rule = {
+  requirement: 'At most one person gets a username.',
+  holds: 'always',
+  checked: 'at every step',
+  findViolation: (history) =>
+    history.countReplies('claim') > 1 && 'Both were told that the username is theirs.',
+};
+
+const bothClaim = [
+  ['A', 'claim'],
+  ['B', 'claim'],
+] as const;
+
+export default {
+  simplifications: [],
+  fields: { username: { distinct: 1e6 }, user: { distinct: 1e6 } },
+  operations: {
+    claim: {
+      description: 'A person asks for a username.',
+      fields: ['username', 'user'],
+      refusals: ['taken'],
+    },
+  },
+  scenarios: [
+    {
+      title: 'Two people want the same username.',
+      shared: ['username'],
+      clients: bothClaim,
+      later: [['C', 'claim']],
+      rules: [claimedOnce],
+    },
+    {
+      title: 'Two people want different usernames.',
+      clients: bothClaim,
+      rules: [succeeds(['A', 'B'], ['claim'], 'A free username can be claimed.')],
+    },
+  ],
+  traffic: [],
+  peakToAverage: 1,
+  faults: [],
+  monthlyBudget: 0,
+  notJudged: ['load', 'cost'],
+  hints: ['A table never has two rows with the same key, so only one of two inserts can succeed.'],
+} satisfies Specification;

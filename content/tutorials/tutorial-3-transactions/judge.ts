@@ -1,0 +1,56 @@
+import { NO_REPLY } from '../../../src/design/judge/problem/history.ts';
+import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import type { Rule, Specification } from '../../../src/design/judge/problem/specification.ts';
+
+const AMOUNT = 10;
+
+const countedOnce: Rule = {
+  requirement: 'The balance includes every acknowledged deposit exactly once.',
+  holds: 'always',
+  checked: 'at the end',
+  findViolation(history) {
+    const expected = AMOUNT * history.countReplies('deposit');
+    const balance = history.getTotal('C', 'balance');
+    // A deposit without a reply may or may not have been counted.
+    const isPossible =
+      balance >= expected && balance <= expected + AMOUNT * history.countReplies('deposit', NO_REPLY);
+    return !isPossible && `The balance is ${balance}, but the deposits add up to ${expected}.`;
+  },
+};
+
+const oneAccount = { shared: ['account'], later: [['C', 'balance']] } as const;
+
+export default {
+  simplifications: ['Every balance starts at 0.'],
+  fields: {
+    deposit_id: { description: 'The client sends the same one when it retries.', distinct: 1e6 },
+    account: { distinct: 1e5 },
+    amount: { distinct: 1e4, value: AMOUNT },
+  },
+  data: { accounts: { description: 'The accounts.', fields: ['account'] } },
+  operations: {
+    deposit: { description: 'Adds the amount to the account.', fields: ['deposit_id', 'account', 'amount'] },
+    balance: { description: "Returns the account's balance.", fields: ['account'] },
+  },
+  scenarios: [
+    { title: 'A makes a deposit.', ...oneAccount, clients: [['A', 'deposit']], rules: [countedOnce] },
+    {
+      title: 'A and B make deposits to one account.',
+      ...oneAccount,
+      clients: [
+        ['A', 'deposit'],
+        ['B', 'deposit'],
+      ],
+      rules: [countedOnce, succeeds(['A', 'B'], ['deposit'], 'A deposit succeeds.')],
+    },
+  ],
+  traffic: [],
+  peakToAverage: 1,
+  faults: [],
+  monthlyBudget: 0,
+  notJudged: ['load', 'cost'],
+  hints: [
+    'An insert with the key `deposit_id` fails the second time, and its `else` can simply return `ok`.',
+    'If the server crashes after remembering the deposit and before adding it, the retry skips it. The two writes belong together.',
+  ],
+} satisfies Specification;

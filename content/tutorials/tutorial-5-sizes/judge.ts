@@ -1,0 +1,54 @@
+import type { Rule, Specification } from '../../../src/design/judge/problem/specification.ts';
+
+const showsPrice = (price: number): Rule => ({
+  requirement: "`look_up` returns the product's price, and shows a new one within a minute.",
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    history.listValues('B', 'look_up').join() !== String(price) &&
+    `The price is ${price}, but the lookup says otherwise.`,
+});
+
+export default {
+  simplifications: ['There are a million products, and the 10,000 most popular get 95% of the lookups.'],
+  fields: { product: { distinct: 1e6 }, price: { distinct: 1e5, value: 20 } },
+  data: { products: { description: 'The products and their prices.', fields: ['product', 'price'] } },
+  operations: {
+    look_up: {
+      description: "Returns the product's price.",
+      fields: ['product'],
+      returns: ['price'],
+      p99Ms: 100,
+    },
+    set_price: { description: 'Changes the price.', fields: ['product', 'price'] },
+  },
+  scenarios: [
+    { title: 'B looks up a price.', clients: [['B', 'look_up']], rules: [showsPrice(20)] },
+    {
+      title: 'A changes a price that C has just looked up.',
+      shared: ['product'],
+      before: [['C', 'look_up']],
+      clients: [['A', { operation: 'set_price', fields: { price: 25 } }]],
+      withinSeconds: 60,
+      later: [['B', 'look_up']],
+      rules: [showsPrice(25)],
+    },
+  ],
+  traffic: [
+    {
+      name: 'lookups',
+      perSecond: 100_000,
+      clients: [['A', 'look_up']],
+      popularity: { product: [[10_000, 0.95]] },
+    },
+    { name: 'price changes', perSecond: 10, clients: [['A', 'set_price']] },
+  ],
+  peakToAverage: 2,
+  faults: [],
+  monthlyBudget: 15_000,
+  notJudged: ['failures'],
+  hints: [
+    'A rejection shows how many cores a store needs. You can buy them, or keep most lookups from reaching it.',
+    'The TTL bounds how long an old price can be shown.',
+  ],
+} satisfies Specification;
