@@ -5,7 +5,7 @@
  *   npm run build:demo -- --lesson raft --answer payments --out preview   Write only these lessons and model answers.
  *
  * The site's data files are the outputs of the app's own endpoints. Only those that are the same for everyone are called.
- * `adapters/web/client/demo/endpoints.ts` reads the files, and answers the other endpoints in the browser.
+ * `web/demo/endpoints.ts` reads the files, and answers the other endpoints in the browser.
  */
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';

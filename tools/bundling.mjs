@@ -4,7 +4,7 @@ import path from 'node:path';
 import { PROJECT_ROOT } from './runtime.mjs';
 import { simulatorPlugin } from './simulator-plugin.mjs';
 
-const CLIENT_FOLDER = path.join(PROJECT_ROOT, 'adapters/web/client');
+const CLIENT_FOLDER = path.join(PROJECT_ROOT, 'web');
 
 /** Replaces the chart module with the Vega specifications it produces, so that Vega-Lite is not needed at run time. */
 export const precompiledCharts = {
@@ -30,7 +30,7 @@ const createPagesPlugin = (site) => ({
   setup(build) {
     build.onResolve({ filter: /^virtual:pages$/ }, () => ({ path: site, namespace: 'pages' }));
     build.onLoad({ filter: /./, namespace: 'pages' }, () => {
-      const entries = JSON.parse(fs.readFileSync(path.join(CLIENT_FOLDER, '../pages.json'), 'utf8'))
+      const entries = JSON.parse(fs.readFileSync(path.join(PROJECT_ROOT, 'adapters/web/pages.json'), 'utf8'))
         .filter(({ sites = ['app'] }) => sites.includes(site))
         .map(({ view, ...page }) => `{ ...${JSON.stringify(page)}, load: () => import('./${view}') }`);
       return { contents: `export default [${entries.join(',')}];`, resolveDir: CLIENT_FOLDER };

@@ -8,7 +8,7 @@ import { execNode, findNode } from './runtime.mjs';
 const CODE_CHECKS = [
   'tsc -p tsconfig.json',
   'tsc -p tsconfig.sim.json',
-  'tsc -p adapters/web/client/tsconfig.json',
+  'tsc -p web/tsconfig.json',
   'biome check .',
   'knip',
   'npm run -s check:links',

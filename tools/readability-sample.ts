@@ -36,7 +36,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const seed = Number(positionals[0] ?? 1);
-const files: SourceFile[] = globSync('{src,adapters,scenarios,content/exercises}/**/*.{ts,tsx}')
+const files: SourceFile[] = globSync('{src,adapters,web,scenarios,content/exercises}/**/*.{ts,tsx}')
   .sort()
   .map((path) => ({ path, code: readFileSync(path, 'utf8') }));
 

@@ -4,9 +4,9 @@ import path from 'node:path';
 import { PROJECT_ROOT } from './runtime.mjs';
 
 const WORKER_ENTRY_POINTS = {
-  'simulator-worker': 'adapters/web/client/simulator/worker.ts',
-  'design-worker': 'adapters/web/client/design/worker.ts',
-  'judge-worker': 'adapters/web/client/demo/worker.ts',
+  'simulator-worker': 'web/simulator/worker.ts',
+  'design-worker': 'web/design/worker.ts',
+  'judge-worker': 'web/demo/worker.ts',
 };
 
 /**

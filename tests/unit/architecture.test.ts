@@ -16,7 +16,7 @@ function listSourceFiles(folder: string): string[] {
     .map((entry) => join(entry.parentPath, entry.name).slice(root.length + 1));
 }
 
-const sourceFiles = ['src', 'adapters', 'scenarios'].flatMap(listSourceFiles);
+const sourceFiles = ['src', 'adapters', 'web', 'scenarios'].flatMap(listSourceFiles);
 const importsByFile = new Map(sourceFiles.map((file) => [file, listLocalImports(root, file)]));
 const features = readdirSync(join(root, 'src/features'));
 
@@ -127,9 +127,7 @@ describe('features', () => {
     if (path === 'cli.ts') return importer.startsWith('src/cli/');
     // The browser gets the types of a feature's API, and the few pure modules that it runs itself.
     if (path === 'api.ts' || path === 'browser.ts')
-      return (
-        importer.startsWith('adapters/web/client/') || (path === 'api.ts' && importer.endsWith('/api.ts'))
-      );
+      return importer.startsWith('web/') || (path === 'api.ts' && importer.endsWith('/api.ts'));
     // Joins and transactions span the tables of several features, and tools open the database without loading the bot.
     if (isStoreFile(imported)) return isStoreFile(importer);
     return path === 'index.ts';
@@ -245,8 +243,7 @@ describe('platforms', () => {
   it('adapters import nothing from src except src/chat and src/lib', () => {
     expect(
       findImports(
-        (importer, imported) =>
-          /^adapters\/(?!web\/client)/.test(importer) && /^src\/(?!chat\/|lib\/)/.test(imported),
+        (importer, imported) => importer.startsWith('adapters/') && /^src\/(?!chat\/|lib\/)/.test(imported),
       ),
     ).toEqual([]);
   });

@@ -1,11 +1,11 @@
 /** Earlier versions guessed at free-form phrases, so saved designs may contain text that is now an error. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { analyzeDesign } from '../../../../adapters/web/client/design/analysis.ts';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getInterviewDraftName } from '../../../../src/lib/drafts.ts';
+import { analyzeDesign } from '../../../../web/design/analysis.ts';
 import { loadOwnInterview, skipToStage, startMockInterview } from '../../../support/interviews.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 

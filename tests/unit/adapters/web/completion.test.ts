@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { getCommandCompletions } from '../../../../adapters/web/client/chat/completions.ts';
 import type { CommandOptionSpec, CommandSpec } from '../../../../src/chat/adapter.ts';
+import { getCommandCompletions } from '../../../../web/chat/completions.ts';
 
 const createOption = (name: string, overrides: Partial<CommandOptionSpec> = {}): CommandOptionSpec => ({
   name,

@@ -1,7 +1,0 @@
-import type { InterviewApi } from '../../../../src/features/interview/api.ts';
-import { createApiClient } from '../lib/api.ts';
-
-export const interviewApi = createApiClient<InterviewApi>();
-
-export const FORMAT_NAMES = { solo: 'Solo', pair: 'Pair', panel: 'Panel', behavioral: 'Behavioral' } as const;
-export type InterviewFormat = keyof typeof FORMAT_NAMES;

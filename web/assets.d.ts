@@ -1,0 +1,38 @@
+/** The bundler collects imported style sheets into one file. */
+declare module '*.css';
+
+/** Every scenario's title and presets, sorted by id. `tools/simulator-plugin.mjs` generates it. */
+declare module 'virtual:scenario-catalog' {
+  const catalog: readonly import('../src/sim/scenario-description.ts').ScenarioCatalogEntry[];
+  export default catalog;
+}
+
+/** The file name of the simulator's Web Worker, which is in the same folder as every other script. */
+declare module 'virtual:simulator-worker' {
+  const fileName: string;
+  export default fileName;
+}
+
+/** The file name of the design workspace's Web Worker. */
+declare module 'virtual:design-worker' {
+  const fileName: string;
+  export default fileName;
+}
+
+/** The file name of the Web Worker in which the static demo runs the judge. */
+declare module 'virtual:judge-worker' {
+  const fileName: string;
+  export default fileName;
+}
+
+/** The entries of `adapters/web/pages.json` for the site that is being built. `tools/bundling.mjs` generates it. */
+declare module 'virtual:pages' {
+  const pages: readonly {
+    /** A route pattern, such as `/learn/:lesson`. */
+    readonly path: string;
+    /** The page's name in the navigation bar, if it appears there. */
+    readonly label?: string;
+    load(): Promise<{ default: import('react').ComponentType }>;
+  }[];
+  export default pages;
+}

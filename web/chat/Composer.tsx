@@ -1,0 +1,252 @@
+import { Paperclip, SendHorizontal } from 'lucide-react';
+import {
+  type ComponentType,
+  type KeyboardEvent,
+  type Ref,
+  useEffect,
+  useId,
+  useImperativeHandle,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
+import { flushSync } from 'react-dom';
+import type { ConversationRef } from '../../adapters/web/wire.ts';
+import { getErrorText } from '../components/ErrorMessage.tsx';
+import { showToast } from '../components/Toasts.tsx';
+import { useDraft } from '../lib/drafts.ts';
+import { useIsWideScreen } from '../lib/media-query.ts';
+import { useSession } from '../lib/session.ts';
+import { AttachedFile, readAttachment, takeChosenFiles } from './attachments.tsx';
+import {
+  type CommandUsage,
+  type CompletionSuggestion,
+  describeOption,
+  findCommandForFile,
+  getCommandCompletions,
+} from './completions.ts';
+import type { Attachments } from './outbox.ts';
+import { formatChannelTitle, getConversationKey, isPrivateChannel } from './store.ts';
+import { useSuggestions } from './useSuggestions.ts';
+
+export interface ComposerHandle {
+  /** Appends text to the draft, for the user to edit. */
+  insertText(text: string): void;
+  /** Attaches a file to the command being typed. If the draft is empty, it starts a command that accepts the file. */
+  attach(files: readonly File[]): void;
+}
+
+export interface ComposerToolProps {
+  /** Appends text to the draft, for the user to check and send. */
+  onText(text: string): void;
+}
+
+interface ComposerProps {
+  readonly ref: Ref<ComposerHandle>;
+  readonly conversation: ConversationRef;
+  readonly autoFocus?: boolean;
+  /** Another way to enter text, such as dictation. It appears beside the Send button. */
+  readonly tool?: ComponentType<ComposerToolProps>;
+  /** Replaces the default, which mentions commands. */
+  readonly placeholder?: string;
+  onSend(text: string, files?: Attachments): void;
+}
+
+/** The message box. It follows the WAI-ARIA combobox pattern to suggest commands and their options. */
+export function Composer({ ref, conversation, autoFocus, tool: Tool, placeholder, onSend }: ComposerProps) {
+  const { commands } = useSession();
+  const id = useId();
+  const isWide = useIsWideScreen();
+  const input = useRef<HTMLTextAreaElement>(null);
+  const filePicker = useRef<HTMLInputElement>(null);
+  const [text = '', setDraft] = useDraft(`chat/${getConversationKey(conversation)}`);
+  const [lastSent, setLastSent] = useDraft('chat/last-sent');
+  const [caret, setCaret] = useState(text.length);
+  const [file, setFile] = useState<File>();
+  const [isSuggesting, setSuggesting] = useState(false);
+  /** The suggestion that the user moved to with the arrow keys. Null stands for the text as typed. */
+  const [chosen, setChosen] = useState<string | null>();
+
+  const completions = getCommandCompletions(text, caret, commands);
+  const suggestions = useSuggestions(completions, conversation, isSuggesting);
+  const activeIndex = suggestions.findIndex(({ insertText, isPreselected }, i) =>
+    chosen === undefined ? i === 0 && isPreselected : insertText === chosen,
+  );
+  const findFileOption = (line: string) =>
+    getCommandCompletions(`${line.split('\n')[0]} `, Number.POSITIVE_INFINITY, commands)
+      .usage?.options.map(({ option }) => option)
+      .find(({ type }) => type === 'file');
+  const fileOption = findFileOption(text);
+
+  function updateText(value: string, newCaret: number) {
+    setDraft(value || undefined);
+    setCaret(newCaret);
+    setChosen(undefined);
+    setSuggesting(true);
+  }
+
+  function replaceText(beforeCaret: string, afterCaret = '') {
+    flushSync(() => updateText(beforeCaret + afterCaret, beforeCaret.length));
+    input.current?.focus();
+    input.current?.setSelectionRange(beforeCaret.length, beforeCaret.length);
+  }
+
+  const accept = ({ insertText }: CompletionSuggestion) =>
+    replaceText(text.slice(0, completions.replaceFromIndex) + insertText, text.slice(caret));
+
+  function attach(files: readonly File[]) {
+    const [first] = files;
+    if (!first) return;
+    const command = text.trim() === '' && findCommandForFile(first.name, commands);
+    if (command) replaceText(`${command} `);
+    const option = findFileOption(command || text);
+    if (!option) explainUnusedFile(first);
+    else if (!option.accepts) setFile(first);
+    else readAttachment(files, option.accepts).then(setFile, (error) => showToast(getErrorText(error)));
+    input.current?.focus();
+  }
+
+  function send() {
+    if (text.trim() === '') return;
+    if (file && !fileOption) return explainUnusedFile(file);
+    onSend(text.trim(), file && fileOption && { [fileOption.name]: file });
+    setLastSent(text.trim());
+    setFile(undefined);
+    replaceText('');
+  }
+
+  function handleKey(event: KeyboardEvent) {
+    const { key, shiftKey, ctrlKey, metaKey, altKey, nativeEvent } = event;
+    if (nativeEvent.isComposing || shiftKey || ctrlKey || metaKey || altKey) return;
+    const active = suggestions[activeIndex];
+    const isOpen = suggestions.length > 0;
+    if (active && (key === 'Enter' || key === 'Tab')) accept(active);
+    else if (key === 'Enter') send();
+    else if (isOpen && key === 'Escape') setSuggesting(false);
+    else if (isOpen && key === 'ArrowDown') setChosen(suggestions[activeIndex + 1]?.insertText ?? null);
+    else if (isOpen && key === 'ArrowUp')
+      setChosen((active ? suggestions[activeIndex - 1] : suggestions.at(-1))?.insertText ?? null);
+    else if (key === 'ArrowUp' && text === '' && lastSent) replaceText(lastSent);
+    else return;
+    event.preventDefault();
+  }
+
+  const extendDraft = (addition: string) => (text ? `${text} ${addition}` : addition);
+
+  /** The text may arrive while the user is typing elsewhere. If it took the focus, their next Enter would send it unread. */
+  function receiveToolText(addition: string) {
+    const focused = document.activeElement;
+    if (focused === document.body || focused?.closest('.composer')) replaceText(extendDraft(addition));
+    else setDraft(extendDraft(addition));
+  }
+
+  useImperativeHandle(ref, () => ({ attach, insertText: (addition) => replaceText(extendDraft(addition)) }));
+
+  useEffect(() => {
+    // A thread can open by itself while the user is typing elsewhere, and must not take the rest of their sentence.
+    const isTyping = document.querySelector<HTMLTextAreaElement>('textarea:focus')?.value;
+    if (autoFocus && !isTyping) input.current?.focus();
+  }, [autoFocus]);
+
+  useLayoutEffect(() => {
+    const box = input.current;
+    if (!box) return;
+    box.style.height = '';
+    if (text && box.scrollHeight > 0) box.style.height = `${box.scrollHeight}px`;
+  }, [text]);
+
+  useEffect(() => {
+    document.getElementById(`${id}-${activeIndex}`)?.scrollIntoView({ block: 'nearest' });
+  }, [id, activeIndex]);
+
+  const { channel, thread } = conversation;
+  const action = thread
+    ? 'Reply'
+    : `Message ${isPrivateChannel(channel) ? 'Quorum' : formatChannelTitle(channel)}`;
+  return (
+    <div className="composer">
+      <div id={`${id}-list`} role="listbox" aria-label="Suggestions" hidden={suggestions.length === 0}>
+        {suggestions.map((suggestion, i) => (
+          // biome-ignore lint/a11y/useKeyWithClickEvents lint/a11y/useFocusableInteractive: The message box keeps the focus and handles the keys.
+          <div
+            key={i}
+            id={`${id}-${i}`}
+            role="option"
+            aria-selected={i === activeIndex}
+            onPointerDown={(event) => event.preventDefault()}
+            onClick={() => accept(suggestion)}
+          >
+            <b>{suggestion.label}</b> <span className="hint">{suggestion.detail}</span>
+          </div>
+        ))}
+      </div>
+      <div id={`${id}-usage`}>{completions.usage && <UsageHint {...completions.usage} />}</div>
+      {file && <AttachedFile file={file} onRemove={() => setFile(undefined)} />}
+      <div className="input-row">
+        {fileOption && (
+          <button
+            type="button"
+            className="ghost"
+            aria-label="Attach a file"
+            onClick={() => filePicker.current?.click()}
+          >
+            <Paperclip />
+          </button>
+        )}
+        <textarea
+          ref={input}
+          rows={1}
+          dir="auto"
+          value={text}
+          placeholder={placeholder ?? `${action}, or type /${isWide ? ' for commands' : ''}`}
+          enterKeyHint="send"
+          autoComplete="off"
+          role="combobox"
+          aria-label={thread ? 'Reply in this thread' : action}
+          aria-autocomplete="list"
+          aria-expanded={suggestions.length > 0}
+          aria-controls={`${id}-list`}
+          aria-activedescendant={activeIndex < 0 ? undefined : `${id}-${activeIndex}`}
+          aria-describedby={`${id}-usage`}
+          onChange={({ target }) => updateText(target.value, target.selectionStart)}
+          onSelect={({ currentTarget }) => setCaret(currentTarget.selectionStart)}
+          onKeyDown={handleKey}
+          onFocus={() => setSuggesting(true)}
+          onBlur={() => setSuggesting(false)}
+        />
+        {Tool && <Tool onText={receiveToolText} />}
+        <button type="button" className="primary" aria-label="Send" onClick={send}>
+          <SendHorizontal />
+        </button>
+      </div>
+      <input
+        ref={filePicker}
+        type="file"
+        hidden
+        accept={fileOption?.accepts?.endings.join(',')}
+        onChange={({ target }) => attach(takeChosenFiles(target))}
+      />
+    </div>
+  );
+}
+
+const explainUnusedFile = ({ name }: File) =>
+  showToast(
+    `To attach ${name}, first type a command that accepts this kind of file. Your draft has been kept.`,
+  );
+
+function UsageHint({ command, options, help }: CommandUsage) {
+  return (
+    <div className="usage">
+      <code>
+        <b>{command}</b>
+        {options.map(({ option, state }) => (
+          <span key={option.name} data-state={state} title={describeOption(option)}>
+            {option.required ? option.name : `${option.name}?`}
+          </span>
+        ))}
+      </code>
+      <p>{help}</p>
+    </div>
+  );
+}

@@ -1,0 +1,171 @@
+import './conversation.css';
+import { ArrowDown, WifiOff } from 'lucide-react';
+import { type ComponentType, type ReactNode, useEffect, useRef, useState } from 'react';
+import type { ConversationRef, SignedForm, WebChatMessage } from '../../adapters/web/wire.ts';
+import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
+import { Loading } from '../components/Page.tsx';
+import { showToast } from '../components/Toasts.tsx';
+import { createRequestId } from '../lib/http.ts';
+import { useFileDrop } from './attachments.tsx';
+import { Composer, type ComposerHandle, type ComposerToolProps } from './Composer.tsx';
+import { openConversations, reconnectNow } from './event-stream.ts';
+import { FormDialog } from './FormDialog.tsx';
+import { Message } from './Message.tsx';
+import { type MessageActions, MessageActionsContext } from './MessageBlock.tsx';
+import { type Attachments, sendChatMessage, sendEvent } from './outbox.ts';
+import { PendingMessages } from './PendingMessages.tsx';
+import { getConversationKey, useChatStore } from './store.ts';
+import { useAutoScroll } from './useAutoScroll.ts';
+import { loadHistory, useMessages } from './useMessages.ts';
+
+interface ConversationProps {
+  readonly conversation: ConversationRef;
+  /** Appears below the messages. */
+  readonly footer?: ReactNode;
+  /** Moves the focus to the message box whenever this becomes true. */
+  readonly autoFocus?: boolean;
+  /** Another way to enter text, which appears in the message box. */
+  readonly composerTool?: ComponentType<ComposerToolProps>;
+  /** Shows the messages as a transcript, without avatars, times or hints about commands. */
+  readonly isTranscript?: boolean;
+  /** Appears above the message box, and can render the blocks of messages. */
+  renderControls?(messages: readonly WebChatMessage[]): ReactNode;
+  /** Chooses the messages and blocks to show. A message that it changes must keep its identity between calls. */
+  filterMessages?(messages: readonly WebChatMessage[]): readonly WebChatMessage[];
+}
+
+/** How long a browser may take to report changes to a screen reader. */
+const ANNOUNCEMENT_DELAY_MS = 200;
+
+/** A channel or a thread, with its messages, their controls and a message box. It fills its container. */
+export function Conversation(props: ConversationProps) {
+  return <ConversationView key={getConversationKey(props.conversation)} {...props} />;
+}
+
+function ConversationView({
+  conversation,
+  footer,
+  autoFocus,
+  composerTool,
+  isTranscript,
+  renderControls,
+  filterMessages,
+}: ConversationProps) {
+  const { messages, history, error } = useMessages(conversation);
+  const repliesInProgress = useChatStore((state) => state.repliesInProgress);
+  const scroll = useAutoScroll(messages, Boolean(footer));
+  const composer = useRef<ComposerHandle>(null);
+  const dropProps = useFileDrop((files) => composer.current?.attach(files));
+  const [form, setForm] = useState<SignedForm>();
+
+  const key = getConversationKey(conversation);
+  useEffect(() => {
+    openConversations.add(key);
+    return () => void openConversations.delete(key);
+  }, [key]);
+
+  // Screen readers announce new messages, but must stay silent while a page of history is added.
+  const [renderedHistory, setRenderedHistory] = useState<typeof history>();
+  useEffect(() => {
+    const timer = setTimeout(() => setRenderedHistory(history), ANNOUNCEMENT_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [history]);
+
+  const send = (text: string, files?: Attachments) => {
+    scroll.scrollToEnd();
+    sendChatMessage(conversation, text, files);
+  };
+  // The conversation never changes, and a stable value keeps every message from rendering again on each update.
+  const [actions] = useState<MessageActions>(() => ({
+    send,
+    insertText: (text) => composer.current?.insertText(text),
+    async activate(message: WebChatMessage, action, values) {
+      scroll.awaitEdit(message);
+      const target = { id: createRequestId(), message: message.id, action };
+      await sendEvent(values ? { ...target, kind: 'choose', values } : { ...target, kind: 'press' }).then(
+        (ack) => ack.form && setForm(ack.form),
+        showError,
+      );
+    },
+  }));
+  const shownMessages = filterMessages?.(messages) ?? messages;
+  const loadEarlier = () =>
+    scroll.keepPosition(() => loadHistory(conversation, history?.oldestSeq)).catch(showError);
+
+  return (
+    <div className={isTranscript ? 'conversation transcript' : 'conversation'} {...dropProps}>
+      <OfflineBanner />
+      <div className="message-list">
+        <div className="scroller" tabIndex={-1} {...scroll.scrollerProps}>
+          <div>
+            {!history && (error ? <ErrorMessage error={error} /> : <Loading />)}
+            {Boolean(history?.oldestSeq) && (
+              <button type="button" className="load-earlier" onClick={loadEarlier}>
+                Load earlier messages
+              </button>
+            )}
+            <MessageActionsContext value={actions}>
+              <div
+                role="log"
+                aria-label={conversation.thread ? 'Thread' : 'Messages'}
+                aria-live={history && history === renderedHistory ? 'polite' : 'off'}
+              >
+                {shownMessages.map((message, i) => (
+                  <Message
+                    key={message.id}
+                    message={message}
+                    previousMessage={shownMessages[i - 1]}
+                    openThreadId={conversation.thread}
+                    isBusy={repliesInProgress.some((reply) => reply.message === message.id)}
+                  />
+                ))}
+              </div>
+            </MessageActionsContext>
+            {footer}
+            <PendingMessages conversation={conversation} onEdit={actions.insertText} />
+          </div>
+        </div>
+        {scroll.hasUnseen && (
+          <button type="button" className="primary new-messages" onClick={scroll.scrollToEnd}>
+            <ArrowDown />
+            New messages
+          </button>
+        )}
+      </div>
+      <MessageActionsContext value={actions}>{renderControls?.(messages)}</MessageActionsContext>
+      <Composer
+        ref={composer}
+        conversation={conversation}
+        autoFocus={autoFocus}
+        tool={composerTool}
+        placeholder={isTranscript ? 'Type your reply' : undefined}
+        onSend={send}
+      />
+      {form && <FormDialog signedForm={form} onClose={() => setForm(undefined)} />}
+    </div>
+  );
+}
+
+const showError = (error: unknown) => showToast(getErrorText(error));
+
+/** The live region is always rendered, because screen readers announce only changes to an existing one. */
+function OfflineBanner() {
+  const isOnline = useChatStore((state) => state.isOnline);
+  const [wasOffline, setWasOffline] = useState(false);
+  if (!isOnline && !wasOffline) setWasOffline(true);
+  return (
+    <div role="status" className="connection-status">
+      {isOnline ? (
+        <span className="sr-only">{wasOffline && 'Reconnected.'}</span>
+      ) : (
+        <div className="callout warning">
+          <WifiOff />
+          <p>Connection lost. Your messages will be sent when you're back online.</p>
+          <button type="button" onClick={reconnectNow}>
+            Retry now
+          </button>
+        </div>
+      )}
+    </div>
+  );
+}

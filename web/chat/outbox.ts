@@ -1,0 +1,139 @@
+/**
+ * Sends the user's events in order, each until the server acknowledges it. A retry reuses the event's id, so the server
+ * handles it only once.
+ */
+import { create } from 'zustand';
+import { createJSONStorage, persist } from 'zustand/middleware';
+import type {
+  ClientEvent,
+  ClientEventAck,
+  ConversationRef,
+  WebChatMessage,
+} from '../../adapters/web/wire.ts';
+import { showToast } from '../components/Toasts.tsx';
+import { ApiResponseError, createRequestId, requestJson } from '../lib/http.ts';
+import { updateMessages, useChatStore } from './store.ts';
+
+/** Maps the name of a command option or a form field to its file. */
+export type Attachments = Readonly<Record<string, File>>;
+
+interface OutboxEntry {
+  readonly event: ClientEvent;
+  readonly files?: Attachments;
+  /** The reason why the server rejected a message. The entry stays until the user edits or discards it. */
+  readonly rejection?: string;
+}
+
+const MAX_RETRY_SECONDS = 15;
+
+/** Unsent text survives a reload. It is in session storage, so that each tab sends only its own. */
+export const useOutbox = create(
+  persist(() => ({ entries: [] as readonly OutboxEntry[] }), {
+    name: 'chat-outbox',
+    storage: createJSONStorage(() => sessionStorage),
+    // A damaged value would otherwise break every view that has a conversation, even after a reload.
+    merge(stored) {
+      const { entries } = (stored ?? {}) as { entries?: unknown };
+      return {
+        entries: Array.isArray(entries) ? entries.filter((entry) => entry?.event?.kind === 'write') : [],
+      };
+    },
+    partialize: ({ entries }) => ({
+      entries: entries.filter(({ event, files }) => event.kind === 'write' && !files),
+    }),
+  }),
+);
+
+const ownEventIds = new Set<string>();
+const senders = new Map<string, { resolve(ack: ClientEventAck): void; reject(error: unknown): void }>();
+let isFlushing = false;
+let retryTimer: ReturnType<typeof setTimeout> | undefined;
+let failureCount = 0;
+
+/** Whether the bot posted this message in reply to something that the user did in this tab. */
+export const isReplyToOwnEvent = ({ from, event = '' }: WebChatMessage): boolean =>
+  from.bot === true && ownEventIds.has(event);
+
+/** Sends a message or a slash command. It never fails: the conversation shows it as pending or as rejected. */
+export function sendChatMessage(
+  { channel, thread }: ConversationRef,
+  text: string,
+  files?: Attachments,
+): void {
+  sendEvent({ id: createRequestId(), kind: 'write', channel, thread, text }, files).catch(() => {});
+}
+
+/**
+ * Queues an event, and resolves when the server has stored it.
+ *
+ * @throws ApiResponseError if the server rejects the event for good.
+ */
+export function sendEvent(event: ClientEvent, files?: Attachments): Promise<ClientEventAck> {
+  ownEventIds.add(event.id);
+  return new Promise((resolve, reject) => {
+    senders.set(event.id, { resolve, reject });
+    updateEntries((entries) => [...entries, { event, files }]);
+    void flushOutbox();
+  });
+}
+
+export function removeFromOutbox(eventId: string): void {
+  updateEntries((entries) => entries.filter(({ event }) => event.id !== eventId));
+}
+
+function updateEntries(update: (entries: readonly OutboxEntry[]) => readonly OutboxEntry[]): void {
+  try {
+    useOutbox.setState(({ entries }) => ({ entries: update(entries) }));
+  } catch {
+    // Storage is full. The state has changed in memory, so sending still works.
+  }
+}
+
+/** Sends the queued events now, without waiting for a scheduled retry. */
+export async function flushOutbox(): Promise<void> {
+  if (isFlushing) return;
+  clearTimeout(retryTimer);
+  const entry = useOutbox.getState().entries.find(({ rejection }) => !rejection);
+  if (!entry) return;
+  isFlushing = true;
+  const retrySeconds = await deliver(entry);
+  isFlushing = false;
+  if (retrySeconds === undefined) void flushOutbox();
+  else retryTimer = setTimeout(flushOutbox, retrySeconds * 1000);
+}
+
+/** Makes one attempt. If another is needed, it returns the number of seconds to wait. */
+async function deliver(entry: OutboxEntry): Promise<number | undefined> {
+  const { id, kind } = entry.event;
+  try {
+    const ack = await requestJson<ClientEventAck>('api/event', encodeBody(entry));
+    if (ack.message) updateMessages([ack.message]);
+    removeFromOutbox(id);
+    senders.get(id)?.resolve(ack);
+  } catch (error) {
+    if (error instanceof ApiResponseError && error.retryAfterSeconds !== undefined) {
+      showToast(error.message);
+      return error.retryAfterSeconds;
+    }
+    if (!(error instanceof ApiResponseError) || error.status >= 500) {
+      if (failureCount > 0) useChatStore.setState({ isOnline: false });
+      return Math.min(MAX_RETRY_SECONDS, 2 ** failureCount++);
+    }
+    if (kind === 'write')
+      updateEntries((entries) => entries.map((e) => (e === entry ? { ...e, rejection: error.message } : e)));
+    else removeFromOutbox(id);
+    senders.get(id)?.reject(error);
+  }
+  senders.delete(id);
+  if (failureCount > 0) useChatStore.setState({ isOnline: true });
+  failureCount = 0;
+  return undefined;
+}
+
+function encodeBody({ event, files = {} }: OutboxEntry): object {
+  if (Object.keys(files).length === 0) return event;
+  const form = new FormData();
+  form.set('event', JSON.stringify(event));
+  for (const [name, file] of Object.entries(files)) form.set(`file:${name}`, file);
+  return form;
+}

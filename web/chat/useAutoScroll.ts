@@ -1,0 +1,108 @@
+import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import type { WebChatMessage } from '../../adapters/web/wire.ts';
+import { isReplyToOwnEvent } from './outbox.ts';
+
+const END = Symbol('end');
+/** A reader who is this close to the end, in pixels, counts as being there. */
+const END_TOLERANCE_PX = 24;
+const MARGIN_PX = 8;
+
+/**
+ * Keeps the right part of a message list in view while it grows and changes.
+ *
+ * The view is pinned to one message or to the end until the user scrolls. A pinned message is shown whole, or from its
+ * top if it is too tall, even after an edit. The reply to the user's own action always takes the pin. Other new
+ * messages take it only if the user is at the end.
+ *
+ * @param prefersEnd True if something below the messages matters more than they do.
+ */
+export function useAutoScroll(messages: readonly WebChatMessage[], prefersEnd: boolean) {
+  const scroller = useRef<HTMLDivElement>(null);
+  const view = useRef({
+    pin: END as string | typeof END | undefined,
+    /** The last position that this hook set, which tells its own scroll events from the user's. */
+    scrollTop: 0,
+    isAtEnd: true,
+    newestSeq: 0,
+    /** The message whose control the user has used, and which the reply may edit in place. */
+    awaited: undefined as WebChatMessage | undefined,
+  }).current;
+  const [hasUnseen, setHasUnseen] = useState(false);
+
+  function recordPosition({ scrollTop, scrollHeight, clientHeight }: HTMLElement) {
+    view.scrollTop = scrollTop;
+    view.isAtEnd = scrollHeight - scrollTop - clientHeight < END_TOLERANCE_PX;
+    if (view.isAtEnd) setHasUnseen(false);
+  }
+
+  function scrollToPin() {
+    const element = scroller.current;
+    if (!element) return;
+    const pinned =
+      typeof view.pin === 'string' && element.querySelector<HTMLElement>(`[data-id="${view.pin}"]`);
+    if (pinned) {
+      const bottom = pinned.nextElementSibling
+        ? pinned.offsetTop + pinned.offsetHeight
+        : element.scrollHeight;
+      const showingBottom = Math.max(element.scrollTop, bottom - element.clientHeight);
+      element.scrollTop = Math.min(pinned.offsetTop - MARGIN_PX, showingBottom);
+    } else if (view.pin) element.scrollTop = element.scrollHeight;
+    recordPosition(element);
+  }
+
+  const followChanges = useEffectEvent((current: readonly WebChatMessage[]) => {
+    const added = current.filter(({ seq }) => seq > view.newestSeq);
+    const isFirstPage = view.newestSeq === 0;
+    const reply =
+      (isFirstPage ? undefined : added.find(isReplyToOwnEvent)) ??
+      current.find(({ id, rev }) => id === view.awaited?.id && rev > view.awaited.rev);
+    view.newestSeq = current.at(-1)?.seq ?? 0;
+    if (reply) {
+      view.pin = reply.id;
+      view.awaited = undefined;
+    } else if (added.length > 0 && view.isAtEnd) view.pin = prefersEnd ? END : added.at(-1)?.id;
+    else if (added.length > 0) setHasUnseen(true);
+    scrollToPin();
+  });
+  useLayoutEffect(() => followChanges(messages), [messages]);
+
+  // Images, pending messages and a phone's keyboard all change heights without changing the messages.
+  const onResize = useEffectEvent(scrollToPin);
+  useEffect(() => {
+    const observer = new ResizeObserver(() => onResize());
+    for (const element of [scroller.current, scroller.current?.firstElementChild])
+      if (element) observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+
+  return {
+    hasUnseen,
+    /** The props of the scrolling element, which must have a single child. */
+    scrollerProps: {
+      ref: scroller,
+      onScroll({ currentTarget }: { currentTarget: HTMLElement }) {
+        if (Math.abs(currentTarget.scrollTop - view.scrollTop) < 1) return;
+        recordPosition(currentTarget);
+        view.pin = view.isAtEnd ? END : undefined;
+      },
+    },
+    scrollToEnd() {
+      view.pin = END;
+      scrollToPin();
+    },
+    /** Brings the message into view when it is next edited. */
+    awaitEdit(message: WebChatMessage) {
+      view.awaited = message;
+    },
+    /** Keeps the visible messages in place while `load` adds earlier ones above them. */
+    async keepPosition(load: () => Promise<unknown>) {
+      const element = scroller.current;
+      const first = element?.querySelector<HTMLElement>('[data-id]:not(.thread-root)');
+      if (!element || !first) return;
+      view.pin = undefined;
+      const offset = first.offsetTop - element.scrollTop;
+      await load();
+      requestAnimationFrame(() => element.scrollTo({ top: first.offsetTop - offset }));
+    },
+  };
+}

@@ -1,0 +1,61 @@
+import { TriangleAlert } from 'lucide-react';
+import { useState } from 'react';
+import type { DraftVersion } from '../../src/lib/drafts.ts';
+import { isTransientError } from '../lib/http.ts';
+import { useHasServer } from '../lib/session.ts';
+import type { SyncedDraft } from '../lib/synced-drafts.ts';
+import { ConfirmDialog } from './ConfirmDialog.tsx';
+import { ErrorMessage, getErrorText } from './ErrorMessage.tsx';
+import { LocalTime } from './RichText.tsx';
+
+/** Says in a few words where a draft is saved. */
+export function DraftStatus({ draft }: { readonly draft: SyncedDraft }) {
+  const hasServer = useHasServer();
+  if (!draft.exists) return null;
+  if (draft.isSavedToAccount) return 'Draft saved';
+  if (hasServer && draft.error === undefined) return 'Saving…';
+  return draft.isStoredInBrowser ? 'Saved in this browser only' : 'Not saved';
+}
+
+/** Shows what needs the user's attention: a draft that can't be saved, and versions that conflict with it. */
+export function DraftNotices({ draft }: { readonly draft: SyncedDraft }) {
+  const [deleting, setDeleting] = useState<DraftVersion>();
+  const { error, isSavedToAccount, isStoredInBrowser, otherVersions } = draft;
+  const hasServer = useHasServer();
+  const hasFailed = error !== undefined && !isSavedToAccount;
+  return (
+    <>
+      {hasFailed && !isTransientError(error) && (
+        <ErrorMessage error={`This draft can’t be saved to your account. ${getErrorText(error)}`} />
+      )}
+      {(hasFailed || !hasServer) && !isStoredInBrowser && (
+        <ErrorMessage error="This browser can’t store your draft, so copy the text before you leave." />
+      )}
+      {otherVersions.map((other) => (
+        <div key={other.version} className="callout warning draft-conflict" role="alert">
+          <TriangleAlert />
+          <p>
+            This draft was edited in two places, and both versions are kept. The other is from{' '}
+            <LocalTime epochMs={other.savedAt} />.
+          </p>
+          <button type="button" onClick={() => draft.switchVersion(other)}>
+            Switch to it
+          </button>
+          <button type="button" onClick={() => setDeleting(other)}>
+            Delete it
+          </button>
+        </div>
+      ))}
+      {deleting && (
+        <ConfirmDialog
+          title="Delete the other version?"
+          confirmLabel="Delete version"
+          onConfirm={() => draft.deleteVersion(deleting)}
+          onClose={() => setDeleting(undefined)}
+        >
+          The version in the editor stays. This can’t be undone.
+        </ConfirmDialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,157 @@
+import './course.css';
+import { ArrowRight, ChartGantt, CircleCheck, Clock, Search } from 'lucide-react';
+import { lazy, Suspense } from 'react';
+import { Link, useSearchParams } from 'wouter';
+import type { CourseOutline, LessonSummary, ReadingProgress } from '../../src/features/course/api.ts';
+import { Loading, Page, PendingPage } from '../components/Page.tsx';
+import { LOAD_ONCE } from '../lib/api.ts';
+import { useHasServer } from '../lib/session.ts';
+import { courseApi, getLessonPath, useReadingProgress } from './course-api.ts';
+
+const SearchResults = lazy(() => import('./SearchResults.tsx'));
+
+export default function CoursePage() {
+  const outline = courseApi.useQuery('learn/outline', {}, LOAD_ONCE);
+  const { data: progress } = useReadingProgress();
+  const hasServer = useHasServer();
+  const [params, setParams] = useSearchParams();
+  const question = params.get('q')?.trim() ?? '';
+  if (!outline.data) return <PendingPage query={outline} />;
+  const { topics } = outline.data;
+  const lessons = topics.flatMap((topic) => topic.lessons);
+  return (
+    <Page
+      title="Learn"
+      className="course"
+      description={`${lessons.length} lessons on distributed systems and system design. Every diagram comes from a real simulation.`}
+      actions={
+        hasServer && (
+          <search>
+            <form
+              key={question}
+              className="toolbar"
+              action={(form) => setParams({ q: String(form.get('q')) })}
+            >
+              <input
+                type="search"
+                name="q"
+                aria-label="Search the lessons"
+                placeholder="What is a fencing token?"
+                defaultValue={question}
+              />
+              <button type="submit">
+                <Search /> Search
+              </button>
+            </form>
+          </search>
+        )
+      }
+    >
+      {hasServer && question ? (
+        <Suspense fallback={<Loading />}>
+          <SearchResults question={question} />
+        </Suspense>
+      ) : (
+        <>
+          {hasServer && progress && <NextReading lessons={lessons} progress={progress} />}
+          {topics.map((topic, i) => (
+            <Topic key={topic.id} topicNumber={i + 1} topic={topic} progress={progress} />
+          ))}
+        </>
+      )}
+    </Page>
+  );
+}
+
+const countFinished = (lessons: readonly LessonSummary[], { readSections }: ReadingProgress) =>
+  lessons.filter(({ id, sectionCount }) => readSections[id]?.length === sectionCount).length;
+
+function NextReading({
+  lessons,
+  progress,
+}: {
+  readonly lessons: readonly LessonSummary[];
+  readonly progress: ReadingProgress;
+}) {
+  const { next } = progress;
+  return (
+    <section className="next-reading">
+      <div>
+        <h2>{next?.label ?? 'You have read every lesson'}</h2>
+        <p>{next?.reason ?? 'Keep it fresh with quizzes, and try a mock interview.'}</p>
+      </div>
+      <p className="hint">
+        {countFinished(lessons, progress)} of {lessons.length} lessons read
+      </p>
+      <Link className="button primary" href={next ? getLessonPath(next) : '/quiz'}>
+        {!next ? 'Take a quiz' : next.pageId ? 'Continue reading' : 'Start reading'} <ArrowRight />
+      </Link>
+    </section>
+  );
+}
+
+interface TopicProps {
+  readonly topicNumber: number;
+  readonly topic: CourseOutline['topics'][number];
+  readonly progress: ReadingProgress | undefined;
+}
+
+function Topic({ topicNumber, topic: { title, lessons }, progress }: TopicProps) {
+  return (
+    <section className="topic">
+      <header>
+        <span className="number" aria-hidden>
+          {topicNumber}
+        </span>
+        <h2>{title}</h2>
+        {progress && (
+          <span className="hint">
+            {countFinished(lessons, progress)} of {lessons.length} read
+          </span>
+        )}
+      </header>
+      <ul className="card-grid">
+        {lessons.map((lesson) => (
+          <LessonCard
+            key={lesson.id}
+            lesson={lesson}
+            readCount={progress?.readSections[lesson.id]?.length ?? 0}
+          />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function LessonCard({ lesson, readCount }: { readonly lesson: LessonSummary; readonly readCount: number }) {
+  const { id, title, summary, minutes, diagramCount, sectionCount } = lesson;
+  return (
+    <li className="card">
+      <h3>
+        <Link href={`/learn/${id}`}>{title}</Link>
+      </h3>
+      <p>{summary}</p>
+      <footer className="hint">
+        <span>
+          <Clock /> {minutes} min
+        </span>
+        {diagramCount > 0 && (
+          <span>
+            <ChartGantt /> {diagramCount} diagrams
+          </span>
+        )}
+        {readCount === sectionCount ? (
+          <span className="badge success">
+            <CircleCheck /> Read
+          </span>
+        ) : (
+          readCount > 0 && (
+            <span className="badge info">
+              {readCount} of {sectionCount} read
+            </span>
+          )
+        )}
+      </footer>
+    </li>
+  );
+}

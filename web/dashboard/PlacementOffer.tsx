@@ -1,0 +1,33 @@
+import { ArrowRight } from 'lucide-react';
+import { useState } from 'react';
+import { useLocation } from 'wouter';
+import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { dashboardApi } from './api.ts';
+import { Panel } from './Panel.tsx';
+
+export function PlacementOffer({ questionCount }: { readonly questionCount: number }) {
+  const [, navigate] = useLocation();
+  const [error, setError] = useState<unknown>();
+  const start = () =>
+    dashboardApi
+      .call('learn/start-placement', {})
+      .then(
+        ({ item }) => navigate(item ? `/placement?session=${item.sessionId}&question=1` : '/placement'),
+        setError,
+      );
+  return (
+    <Panel title="Find your starting point">
+      <footer>
+        <p>
+          Answer {formatCountWithNoun(questionCount, 'question')}, one per topic. Your study plan will give
+          more time to the topics that you miss.
+        </p>
+        <button type="button" className="primary" onClick={start}>
+          Take the placement quiz <ArrowRight />
+        </button>
+      </footer>
+      {error !== undefined && <ErrorMessage error={error} />}
+    </Panel>
+  );
+}

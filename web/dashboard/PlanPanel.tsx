@@ -1,0 +1,197 @@
+import { BookOpen, CircleCheck, Code, ListChecks, MessagesSquare, Mic, Network, Repeat } from 'lucide-react';
+import { type SubmitEvent, useState } from 'react';
+import { Link } from 'wouter';
+import type { PlanDay, PlanOverview, PlanTask } from '../../src/features/plan/api.ts';
+import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { Dialog } from '../components/Dialog.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { LocalTime } from '../components/RichText.tsx';
+import { dashboardApi } from './api.ts';
+import { Panel } from './Panel.tsx';
+
+interface PlanProps {
+  readonly overview: PlanOverview;
+  onSaved(overview: PlanOverview): void;
+}
+
+const TASK_ICONS = {
+  lesson: BookOpen,
+  tutorial: Network,
+  design: Network,
+  'follow-up': Network,
+  repeat: Repeat,
+  exercise: Code,
+  practice: ListChecks,
+  review: Repeat,
+  mock: Mic,
+  behavioral: MessagesSquare,
+};
+
+export function PlanPanel({ overview, onSaved }: PlanProps) {
+  const { plan, isInterviewToday } = overview;
+  if (!plan)
+    return (
+      <Panel title={isInterviewToday ? 'Your interview is today' : 'Plan for your interview'}>
+        <p className="hint">
+          {isInterviewToday
+            ? 'Clarify the requirements first, think out loud, and good luck! You can plan for another interview below.'
+            : 'Get a daily plan of lessons, designs, exercises and mock interviews. No date yet? Keep the suggested one.'}
+        </p>
+        <GoalForm overview={overview} onSaved={onSaved} />
+      </Panel>
+    );
+  const { daysLeft, completed, open, description, note } = plan;
+  return (
+    <Panel
+      title="Today’s plan"
+      action={<span className="badge info">{formatCountWithNoun(daysLeft, 'day')} to go</span>}
+    >
+      {note && <p className="callout info">{note}</p>}
+      <TaskList completed={completed} open={open} isToday />
+      {open.length === 0 && (
+        <p>{completed.length > 0 ? 'You’re done for today.' : 'Nothing is planned for today.'}</p>
+      )}
+      <footer>
+        <p className="hint">{description}</p>
+        <div className="toolbar">
+          <Link className="button" href="/plan">
+            Whole plan
+          </Link>
+          <ChangePlanButton overview={overview} onSaved={onSaved} />
+        </div>
+      </footer>
+      <ReminderHelp reminder={overview.reminder} />
+    </Panel>
+  );
+}
+
+function ReminderHelp({ reminder }: Pick<PlanOverview, 'reminder'>) {
+  return (
+    <details className="hint">
+      <summary>Daily reminder: {reminder ? 'on' : 'off'}</summary>
+      <p>
+        {reminder ??
+          'The web app can’t send email or notifications, so a reminder set here waits in the chat until you open the app. One that you set on Discord or Slack, with a linked account, comes as a direct message.'}
+      </p>
+      <p>
+        In the chat, type <code>/settings remind=08:30</code> to set the time, or{' '}
+        <code>/settings rest=sat sun</code> for days without tasks or reminders.
+      </p>
+    </details>
+  );
+}
+
+export function ChangePlanButton({ overview, onSaved }: PlanProps) {
+  const [isEditing, setEditing] = useState(false);
+  return (
+    <>
+      <button type="button" onClick={() => setEditing(true)}>
+        Change plan
+      </button>
+      {isEditing && (
+        <Dialog title="Your study plan" onClose={() => setEditing(false)}>
+          <GoalForm
+            overview={overview}
+            onSaved={(saved) => {
+              setEditing(false);
+              onSaved(saved);
+            }}
+          />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+/** Lists a day's tasks. Today's first open task is marked as the one to start. */
+export function TaskList({ completed, open, isToday }: Omit<PlanDay, 'label'>) {
+  return (
+    <ul className="rows">
+      {completed.map((task, i) => (
+        <TaskRow key={i} task={task} status="done" />
+      ))}
+      {open.map((task, i) => (
+        <TaskRow key={task.title} task={task} status={isToday && i === 0 ? 'next' : 'open'} />
+      ))}
+    </ul>
+  );
+}
+
+function TaskRow({ task, status }: { readonly task: PlanTask; readonly status: 'done' | 'next' | 'open' }) {
+  const Icon = status === 'done' ? CircleCheck : TASK_ICONS[task.kind];
+  return (
+    <li>
+      <Link className="row" href={task.path} data-status={status}>
+        <Icon />
+        <span className="title">{task.title}</span>
+        <span className="hint">
+          {status === 'done' ? (
+            'Done'
+          ) : task.bookedAt ? (
+            <LocalTime epochMs={task.bookedAt} />
+          ) : (
+            `${task.minutes} min`
+          )}
+        </span>
+        {status === 'next' && <span className="button primary">Start</span>}
+      </Link>
+      {status === 'next' && task.note && <p className="hint">{task.note}</p>}
+    </li>
+  );
+}
+
+function GoalForm({ overview: { plan, goal, levels, hoursRange }, onSaved }: PlanProps) {
+  const [error, setError] = useState<unknown>();
+  const [isSaving, setIsSaving] = useState(false);
+  const submit = (event: SubmitEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const form = new FormData(event.currentTarget);
+    // A form that has saved stays busy, because the plan that replaces it can take a moment to load.
+    setIsSaving(true);
+    dashboardApi
+      .call('plan/save', {
+        interviewDate: String(form.get('date')),
+        level: Number(form.get('level')),
+        hoursPerWeek: Number(form.get('hours')),
+      })
+      .then(onSaved, (failure) => {
+        setError(failure);
+        setIsSaving(false);
+      });
+  };
+  return (
+    <form className="stack" onSubmit={submit}>
+      <div className="goal-fields">
+        <label>
+          Interview date
+          <input name="date" type="date" required defaultValue={goal.interviewDate} />
+        </label>
+        <label>
+          Target level
+          <select name="level" defaultValue={goal.level}>
+            {levels.map(({ level, name }) => (
+              <option key={level} value={level}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label>
+          Hours per week
+          <input
+            name="hours"
+            type="number"
+            step="any"
+            required
+            {...hoursRange}
+            defaultValue={goal.hoursPerWeek}
+          />
+        </label>
+        <button type="submit" className="primary" aria-busy={isSaving}>
+          {isSaving ? 'Planning…' : plan ? 'Save' : 'Create my plan'}
+        </button>
+      </div>
+      {error !== undefined && <ErrorMessage error={error} />}
+    </form>
+  );
+}

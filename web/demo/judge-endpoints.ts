@@ -1,0 +1,113 @@
+/** Answers the problem page's endpoints with the app's own judge and rules, and with the browser's storage. */
+import { createTimeoutVerdict, type Verdict } from '../../src/design/judge/verdict.ts';
+import type {
+  DesignSubmission,
+  JudgeApi,
+  JudgeTarget,
+  ProblemStatus,
+} from '../../src/features/design/api.ts';
+import {
+  buildProblemDetails,
+  deriveStatus,
+  isAssisted,
+  type ProblemContent,
+  selectKeptSubmissions,
+} from '../../src/features/design/browser.ts';
+import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import type { LocalEndpoints } from '../lib/api.ts';
+import { getTheme } from '../lib/theme.ts';
+import { embedFonts, readPublished } from './files.ts';
+import { readAnswerView, readSubmissions, recordAnswerView, writeSubmissions } from './progress.ts';
+import { loadSpecification } from './specification.ts';
+import { runInWorker } from './worker-client.ts';
+
+export const judgeEndpoints: LocalEndpoints<Omit<JudgeApi, 'design/dispute'>> = {
+  'design/problems': async () => ({
+    problems: (await listProblems()).map((summary) => ({
+      ...summary,
+      status: getStatus({ problem: summary.id, isFollowUp: false }),
+      followUpStatus: getStatus({ problem: summary.id, isFollowUp: true }),
+    })),
+  }),
+  async 'design/problem'(target) {
+    const [content, specification] = await Promise.all([readContent(target), loadSpecification(target)]);
+    return buildProblemDetails({ ...content, specification }, readSubmissions(target), getStatus);
+  },
+  async 'design/submit'({ text, ...target }) {
+    const [{ answers }, verdict] = await Promise.all([readContent(target), judge(target, text)]);
+    const submissions = readSubmissions(target);
+    const at = Date.now();
+    const submission: DesignSubmission = {
+      ...target,
+      // An id must be unique across problems, and the time is that without a counter that could be damaged.
+      id: at,
+      at,
+      text,
+      verdict,
+      isAssisted: isAssisted(text, answers, { answerViewedAt: readAnswerView(target), submissions }, at),
+      isDisputed: false,
+    };
+    const kept = selectKeptSubmissions([submission, ...submissions].reverse(), (one) => ({
+      ...one,
+      isAccepted: isAccepted(one),
+    }));
+    writeSubmissions(target, kept.reverse());
+    return describeSubmission(submission);
+  },
+  async 'design/submission'({ id }) {
+    const submission = (await listProblems())
+      .flatMap(({ id: problem }) =>
+        [false, true].flatMap((isFollowUp) => readSubmissions({ problem, isFollowUp })),
+      )
+      .find((one) => one.id === id);
+    if (!submission) throw new Error('That submission is no longer kept.');
+    return describeSubmission(submission);
+  },
+  'design/hint': async ({ index, ...target }) => ({
+    hint: getElementOrThrow((await loadSpecification(target)).hints, index),
+  }),
+  async 'design/answer'(target) {
+    const { answers } = await readContent(target);
+    recordAnswerView(target);
+    return { designs: answers };
+  },
+  // Only the model answer shows these, and opening it has already counted as help.
+  async 'design/listed'(input) {
+    const design = await readPublished<ProblemContent['answers'][number]>('design/listed', input);
+    const verdict = await judge({ problem: input.problem, isFollowUp: false }, design.text);
+    return { ...design, verdict, diagram: await drawCounterexample(verdict) };
+  },
+};
+
+const listProblems = async () =>
+  (await readPublished<JudgeApi['design/problems']['output']>('design/problems')).problems;
+
+const readContent = (target: JudgeTarget) => readPublished<ProblemContent>('design/content', target);
+
+const isAccepted = ({ verdict }: DesignSubmission) => verdict.verdict === 'accepted';
+
+function getStatus(target: JudgeTarget): ProblemStatus {
+  const submissions = readSubmissions(target);
+  if (submissions.length === 0) return 'not-started';
+  const accepted = submissions.filter(isAccepted);
+  return deriveStatus({
+    isAccepted: accepted.length > 0,
+    isAcceptedUnaided: accepted.some((one) => !one.isAssisted),
+  });
+}
+
+const judge = async (target: JudgeTarget, text: string): Promise<Verdict> =>
+  (await runInWorker('judge', { ...target, text })) ??
+  createTimeoutVerdict((await loadSpecification(target)).notJudged);
+
+const describeSubmission = async (submission: DesignSubmission) => ({
+  submission,
+  status: getStatus(submission),
+  diagram: await drawCounterexample(submission.verdict),
+});
+
+async function drawCounterexample(verdict: Verdict) {
+  // The verdict lists the same steps as text, so it is still worth showing if its diagram fails to download.
+  const diagram = await runInWorker('draw', { verdict, theme: getTheme() }).catch(() => undefined);
+  return diagram && embedFonts(diagram);
+}

@@ -1,0 +1,113 @@
+/** Keeps the visitor's progress in the browser. Whatever is damaged counts as missing, and the rest is still used. */
+import * as z from 'zod/mini';
+import { TEST_NAMES } from '../../src/design/judge/verdict.ts';
+import type { DesignSubmission, JudgeTarget } from '../../src/features/design/api.ts';
+import { showToast } from '../components/Toasts.tsx';
+import { readStoredText, writeStoredText } from '../lib/storage.ts';
+
+function read<Value>(key: string, schema: z.ZodMiniType<Value>): Value | undefined {
+  try {
+    return schema.parse(JSON.parse(readStoredText(`progress/${key}`) ?? ''));
+  } catch {
+    return undefined;
+  }
+}
+
+const write = (key: string, value: unknown): boolean =>
+  writeStoredText(`progress/${key}`, JSON.stringify(value));
+
+const warnOfUnsavedProgress = () =>
+  showToast(
+    'This browser’s storage is full or turned off, so new progress lasts only until you reload or leave.',
+  );
+
+const optionalText = z.optional(z.string());
+const testName = z.enum(TEST_NAMES);
+
+const stepSchema = z.object({
+  text: z.string(),
+  line: z.optional(z.int()),
+  event: z.optional(
+    z.object({
+      kind: z.enum(['request', 'reply', 'read', 'write', 'send', 'delivery', 'call', 'fault', 'time']),
+      from: optionalText,
+      to: optionalText,
+      label: z.string(),
+      client: optionalText,
+      hasFailed: z.optional(z.boolean()),
+    }),
+  ),
+  changes: z.optional(
+    z.array(
+      z.object({
+        table: z.string(),
+        id: z.number(),
+        row: z.nullable(z.record(z.string(), z.string())),
+        pending: z.optional(z.enum(['write', 'delete'])),
+      }),
+    ),
+  ),
+});
+
+const submissionSchema: z.ZodMiniType<DesignSubmission> = z.object({
+  id: z.int(),
+  problem: z.string(),
+  isFollowUp: z.boolean(),
+  at: z.number().check(z.refine((at) => !Number.isNaN(new Date(at).getTime()))),
+  text: z.string(),
+  isAssisted: z.boolean(),
+  isDisputed: z.boolean(),
+  verdict: z.looseObject({
+    verdict: z.enum(['accepted', 'rejected', 'not-judged']),
+    judgeVersion: z.int(),
+    test: z.nullable(testName),
+    passedTests: z.array(testName),
+    headline: z.string(),
+    requirement: z.nullable(z.string()),
+    counterexample: z.array(stepSchema),
+    errors: z.array(z.object({ line: z.int(), message: z.string() })),
+    monthlyCost: z.nullable(z.number()),
+    headroom: z.nullable(z.object({ factor: z.number(), limitedBy: z.string() })),
+    components: z.array(
+      z.object({
+        name: z.string(),
+        description: z.string(),
+        monthlyCost: z.number(),
+        utilization: z.nullable(z.number()),
+      }),
+    ),
+    notJudged: z.array(z.string()),
+  }),
+});
+
+const formatTarget = ({ problem, isFollowUp }: JudgeTarget) =>
+  isFollowUp ? `${problem}/follow-up` : problem;
+
+/** Returns the submissions to a problem or follow-up, most recent first. */
+export const readSubmissions = (target: JudgeTarget): DesignSubmission[] =>
+  (read(`submissions/${formatTarget(target)}`, z.array(z.unknown())) ?? []).flatMap(
+    (stored) => submissionSchema.safeParse(stored).data ?? [],
+  );
+
+export function writeSubmissions(target: JudgeTarget, submissions: readonly DesignSubmission[]): void {
+  if (!write(`submissions/${formatTarget(target)}`, submissions)) warnOfUnsavedProgress();
+}
+
+/** Returns when the visitor last saw an answer, in epoch milliseconds. */
+export const readAnswerView = (target: JudgeTarget) =>
+  read(`answer-view/${formatTarget(target)}`, z.number());
+
+export const recordAnswerView = (target: JudgeTarget): void =>
+  void write(`answer-view/${formatTarget(target)}`, Date.now());
+
+export const readSectionIds = (lessonId: string): string[] =>
+  read(`sections/${lessonId}`, z.array(z.string())) ?? [];
+
+let hasWarnedReader = false;
+
+export function writeSectionIds(lessonId: string, ids: readonly string[]): void {
+  // A section is recorded every few seconds, so one warning is enough.
+  if (write(`sections/${lessonId}`, ids) || hasWarnedReader) return;
+  hasWarnedReader = true;
+  warnOfUnsavedProgress();
+}

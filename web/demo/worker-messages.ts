@@ -1,0 +1,15 @@
+import type { Verdict } from '../../src/design/browser.ts';
+import type { JudgeTarget, SubmissionDetails } from '../../src/features/design/api.ts';
+import type { ColorTheme } from '../../src/infra/render/palette.ts';
+
+export interface WorkerJobs {
+  judge: { input: JudgeTarget & { text: string }; output: Verdict };
+  /** The diagram's `url` is SVG source. */
+  draw: { input: { verdict: Verdict; theme: ColorTheme }; output: SubmissionDetails['diagram'] };
+}
+
+export type WorkerRequest = {
+  [Job in keyof WorkerJobs]: { job: Job; input: WorkerJobs[Job]['input'] };
+}[keyof WorkerJobs];
+
+export type WorkerResponse = { output: WorkerJobs[keyof WorkerJobs]['output'] } | { error: string };

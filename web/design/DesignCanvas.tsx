@@ -1,0 +1,581 @@
+/**
+ * The whiteboard. `useWhiteboard.ts` holds the positions and notes, `layout.ts` and `arrangement.ts` place boxes and
+ * arrows, and this file turns them into React Flow's nodes and edges, and turns gestures into edits.
+ */
+import '@xyflow/react/base.css';
+import './canvas.css';
+import {
+  Background,
+  BaseEdge,
+  type Edge,
+  type EdgeChange,
+  type EdgeProps,
+  getViewportForBounds,
+  MarkerType,
+  type NodeChange,
+  Panel,
+  ReactFlow,
+  type ReactFlowProps,
+  ReactFlowProvider,
+  useConnection,
+  useReactFlow,
+} from '@xyflow/react';
+import { isEqual } from 'es-toolkit/predicate';
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
+import { type DesignEdit, type DiagramPoint, formatComponentKind } from '../../src/design/browser.ts';
+import type { DesignDiagramResult } from '../../src/features/design/api.ts';
+import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
+import { showToast } from '../components/Toasts.tsx';
+import { useElementSize } from '../lib/element-size.ts';
+import { createRequestId } from '../lib/http.ts';
+import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import { findFreePlace, measureBounds, routeCalls, toBox } from './arrangement.ts';
+import { CanvasControls } from './CanvasControls.tsx';
+import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx';
+import {
+  type Clipping,
+  type DesignSource,
+  formatStatements,
+  renameComponents,
+  useClipboard,
+} from './clipboard.ts';
+import { type CallEdgeRoute, type DesignOutline, formatPath, NODE_SIZE } from './layout.ts';
+import { measureNote, NoteEditorContext, NoteNode, type NoteNodeType } from './NoteNode.tsx';
+import { useWhiteboard } from './useWhiteboard.ts';
+
+/** A component is identified by its name, and a call by its index. */
+export type DesignSelection = string | number | undefined;
+
+interface DesignCanvasProps {
+  readonly design: DesignOutline;
+  readonly result?: DesignDiagramResult;
+  readonly selection?: DesignSelection;
+  /** The selection is undefined unless exactly one component or call is selected. */
+  onSelect?(selection: DesignSelection): void;
+  /** Called when the user clicks a component or a call, or presses Enter on it. */
+  onInspect?(): void;
+  /** Applies edits in order, as one step. Without it, calls cannot be added, and only notes can be deleted. */
+  onEdit?(...edits: DesignEdit[]): void;
+  /** Without it, only notes can be copied and pasted. */
+  readonly source?: DesignSource;
+  /** The diagram's positions and notes. Without it, there are no notes, and positions last only while it is shown. */
+  readonly whiteboard?: WhiteboardBinding;
+  /** The page's controls that must stay within reach while the canvas fills the window. */
+  readonly tools?: ReactNode;
+}
+
+type CanvasNode = ComponentNodeType | NoteNodeType;
+type CallEdgeType = Edge<{ route: CallEdgeRoute }, 'call'>;
+
+function CallEdge({ data, label, markerEnd }: EdgeProps<CallEdgeType>) {
+  const { corners = [], labelPosition } = data?.route ?? {};
+  return (
+    <BaseEdge
+      path={formatPath(corners)}
+      markerEnd={markerEnd}
+      label={labelPosition && label}
+      labelX={labelPosition?.x}
+      labelY={labelPosition?.y}
+      labelBgPadding={[5, 2]}
+      labelBgBorderRadius={4}
+    />
+  );
+}
+
+const NODE_TYPES = { component: ComponentNode, note: NoteNode };
+const EDGE_TYPES = { call: CallEdge };
+const MULTIPLE_SELECTION_KEYS = ['Shift', 'Control', 'Meta'];
+/**
+ * At the readable zoom, text of 13 px appears at 11 px. The view goes below it only when the user asks, as far as the
+ * whole zoom if that keeps every box in view after an edit, or as far as the following zoom to keep up with all that
+ * another person draws.
+ */
+const ZOOM = { min: 0.1, following: 0.5, whole: 0.7, readable: 0.85, fit: 1.15, max: 2 };
+/** In pixels. The controls are at the bottom. */
+const PADDING = { x: 16, top: 16, bottom: 50 };
+const VIEW_PADDING = { x: `${PADDING.x}px`, top: `${PADDING.top}px`, bottom: `${PADDING.bottom}px` } as const;
+const NOTHING_DRAGGED: ReadonlyMap<string, DiagramPoint> = new Map();
+
+/** React Flow puts ids in CSS selectors, where some characters of a name would be invalid. */
+const encodeId = (prefix: string, name: string) =>
+  [prefix, ...[...name].map((character) => character.codePointAt(0))].join('-');
+const getComponentId = (name: string) => encodeId('component', name);
+const getNoteId = (id: string) => encodeId('note', id);
+const getCallId = (index: number) => `call-${index}`;
+
+/** There are only a few widths, so that resizing the pane rarely changes the layout. */
+const chooseLayoutWidth = (paneWidth: number) =>
+  Math.max(420, Math.floor((paneWidth - 2 * PADDING.x) / ZOOM.readable / 100) * 100);
+
+/** Reuses the items that haven't changed, so that React Flow redraws only the others during a drag. */
+function useStableItems<Item extends { id: string }>(items: Item[]): Item[] {
+  const previous = useRef(new Map<string, Item>());
+  const stable = items.map((item) => {
+    const old = previous.current.get(item.id);
+    return old && isEqual(old, item) ? old : item;
+  });
+  useEffect(() => {
+    previous.current = new Map(stable.map((item) => [item.id, item]));
+  });
+  return stable;
+}
+
+type FlowHandlers = Pick<
+  ReactFlowProps<CanvasNode, CallEdgeType>,
+  Extract<keyof ReactFlowProps, `on${string}`>
+>;
+
+/** Returns functions that never change but call the latest handlers. A new handler would redraw every node and edge. */
+function useStableHandlers(handlers: FlowHandlers): FlowHandlers {
+  const latest = useRef(handlers);
+  useLayoutEffect(() => {
+    latest.current = handlers;
+  });
+  const [stable] = useState(() =>
+    Object.fromEntries(
+      Object.keys(handlers).map((name) => [
+        name,
+        (...args: unknown[]) => Reflect.apply(Reflect.get(latest.current, name), undefined, args),
+      ]),
+    ),
+  );
+  return stable;
+}
+
+const isValidConnection = ({ source, target }: { source: string; target: string }) => source !== target;
+
+/** Draws a design with React Flow. It fills its container, or the window if the user asks. */
+export function DesignCanvas(props: DesignCanvasProps) {
+  return (
+    <ReactFlowProvider>
+      <Canvas {...props} />
+    </ReactFlowProvider>
+  );
+}
+
+function Canvas({
+  design,
+  result,
+  selection,
+  onSelect,
+  onInspect,
+  onEdit,
+  source,
+  whiteboard,
+  tools,
+}: DesignCanvasProps) {
+  const [container, { width, height }] = useElementSize<HTMLDivElement>();
+  const flow = useReactFlow();
+  const isConnecting = useConnection(({ inProgress }) => inProgress);
+  const [isMaximized, setIsMaximized] = useState(false);
+  const [editedNoteId, setEditedNoteId] = useState<string>();
+  const [fitRequestCount, setFitRequestCount] = useState(0);
+  const board = useWhiteboard(design, whiteboard, width > 0 ? chooseLayoutWidth(width) : undefined);
+
+  const isReadOnly = whiteboard !== undefined && !whiteboard.onChange;
+
+  // A drag is saved only when it ends, so that it doesn't redraw the rest of the page.
+  const [dragged, setDragged] = useState(NOTHING_DRAGGED);
+  const positions = new Map(
+    [...board.positions].map(([name, position]) => [name, dragged.get(getComponentId(name)) ?? position]),
+  );
+  const notes = board.notes.map((note) => ({ ...note, ...dragged.get(getNoteId(note.id)) }));
+  const getPosition = (name: string) => positions.get(name) ?? { x: 0, y: 0 };
+  const names = design.components.map(({ name }) => name);
+  const findName = (id: string) => names.find((name) => getComponentId(name) === id) ?? '';
+
+  const [selectedIds, setSelectedIds] = useState<ReadonlySet<string>>(new Set());
+  // React Flow reports the nodes and the edges of one gesture in two calls, with no render between them.
+  const latestSelectedIds = useRef(selectedIds);
+  const listSelected = (ids = selectedIds) => ({
+    names: names.filter((name) => ids.has(getComponentId(name))),
+    notes: board.savedNotes.filter(({ id }) => ids.has(getNoteId(id))),
+    callIndexes: [...design.calls.keys()].filter((i) => ids.has(getCallId(i))),
+  });
+  const toSelection = (ids: ReadonlySet<string>): DesignSelection => {
+    const selected = listSelected(ids);
+    const nodeCount = selected.names.length + selected.notes.length;
+    if (nodeCount > 0) return nodeCount === 1 ? selected.names[0] : undefined;
+    return selected.callIndexes.length === 1 ? selected.callIndexes[0] : undefined;
+  };
+  const storeSelectedIds = (ids: Iterable<string>) => {
+    latestSelectedIds.current = new Set(ids);
+    setSelectedIds(latestSelectedIds.current);
+  };
+  const select = (ids: Iterable<string>) => {
+    storeSelectedIds(ids);
+    onSelect?.(toSelection(latestSelectedIds.current));
+  };
+  const followSelection = useEffectEvent((wanted: DesignSelection) => {
+    if (wanted === toSelection(latestSelectedIds.current)) return;
+    if (wanted === undefined) storeSelectedIds([]);
+    else storeSelectedIds([typeof wanted === 'string' ? getComponentId(wanted) : getCallId(wanted)]);
+  });
+  useEffect(() => followSelection(selection), [selection]);
+
+  const nodes = useStableItems<CanvasNode>([
+    ...design.components.map((component): ComponentNodeType => {
+      const { name, kind } = component;
+      const measured = result?.components.find((one) => one.name === name);
+      return {
+        id: getComponentId(name),
+        type: 'component',
+        position: getPosition(name),
+        ...NODE_SIZE,
+        measured: NODE_SIZE,
+        selected: selectedIds.has(getComponentId(name)),
+        ariaLabel: [name, formatComponentKind(kind), measured?.role, measured?.metric, measured?.down]
+          .filter(Boolean)
+          .join(', '),
+        data: { component, result: measured },
+      };
+    }),
+    ...notes.map(
+      ({ id, text, x, y, width, height }): NoteNodeType => ({
+        id: getNoteId(id),
+        type: 'note',
+        position: { x, y },
+        width,
+        height,
+        measured: { width, height },
+        selected: selectedIds.has(getNoteId(id)),
+        ariaLabel: `Note: ${text}`,
+        data: { text, isEditing: id === editedNoteId },
+      }),
+    ),
+  ]);
+  const failures = design.calls.map(({ from, to }) =>
+    result?.failingCalls.find((call) => call.from === from && call.to === to),
+  );
+  const labels = board.layout.edgeLabels.map((label, i) => failures[i]?.label || label);
+  const routes = routeCalls(design, positions, board.layout, labels);
+  const edges = useStableItems(
+    design.calls.map(({ from, to, async, emphasis = '', activeLabel }, i): CallEdgeType => {
+      const failure = failures[i];
+      const selected = selectedIds.has(getCallId(i));
+      const color = selected || emphasis === 'active' ? '--accent' : failure ? '--danger' : '--text-muted';
+      return {
+        id: getCallId(i),
+        type: 'call',
+        source: getComponentId(from),
+        target: getComponentId(to),
+        label: activeLabel || labels[i],
+        selected,
+        className: `${async ? 'async' : ''} ${failure ? 'failing' : ''} ${emphasis}`,
+        ariaLabel: `Call from ${from} to ${to}${failure ? ', failing' : ''}`,
+        markerEnd: {
+          type: MarkerType.ArrowClosed,
+          color: `var(${color})`,
+          markerUnits: 'userSpaceOnUse',
+          width: 24,
+          height: 24,
+        },
+        data: { route: routes[i] ?? { corners: [] } },
+      };
+    }),
+  );
+
+  const rects = [...[...positions.values()].map(toBox), ...notes];
+  const doesAllFit = () => {
+    const bounds = measureBounds(rects);
+    return (
+      bounds.width * ZOOM.whole <= width - 2 * PADDING.x &&
+      bounds.height * ZOOM.whole <= height - PADDING.top - PADDING.bottom
+    );
+  };
+  const fitView = (minZoom: number) => {
+    if (rects.length === 0 || width === 0) return;
+    const bounds = measureBounds(rects);
+    const viewport = getViewportForBounds(bounds, width, height, minZoom, ZOOM.fit, VIEW_PADDING);
+    // A diagram that is too tall is shown from the top, where its requests start.
+    void flow.setViewport({ ...viewport, y: Math.max(viewport.y, PADDING.top - bounds.y * viewport.zoom) });
+  };
+  // Someone who watches another person draw follows the whole drawing as it grows.
+  const followedBounds = isReadOnly && rects.length > 0 && JSON.stringify(measureBounds(rects));
+  const fitReadably = useEffectEvent(() => fitView(isReadOnly ? ZOOM.following : ZOOM.readable));
+  const fitKey = [width, height, flow.viewportInitialized, fitRequestCount, followedBounds].join();
+  useEffect(() => {
+    if (fitKey) fitReadably();
+  }, [fitKey]);
+
+  /** @param anchor A box that should stay in view too, if the text stays readable. */
+  const revealNewNodes = useEffectEvent((oldIds: readonly string[], anchor?: DiagramPoint) => {
+    const { x, y, zoom } = flow.getViewport();
+    const hidden = nodes.filter(({ id, position, measured }) => {
+      const [left, top] = [position.x * zoom + x, position.y * zoom + y];
+      const [right, bottom] = [left + NODE_SIZE.width * zoom, top + (measured?.height ?? 0) * zoom];
+      return (
+        !oldIds.includes(id) && (left < 0 || top < 0 || right > width || bottom > height - PADDING.bottom)
+      );
+    });
+    if (hidden.length === 0 || width === 0 || isReadOnly) return;
+    if (doesAllFit()) return fitView(ZOOM.whole);
+    if (hidden.length > 1 || !hidden[0]) return fitReadably();
+    const { position } = hidden[0];
+    if (anchor) {
+      const pair = measureBounds([toBox(anchor), toBox(position)]);
+      const viewport = getViewportForBounds(pair, width, height, ZOOM.min, zoom, VIEW_PADDING);
+      if (viewport.zoom >= Math.min(zoom, ZOOM.readable)) return void flow.setViewport(viewport);
+    }
+    void flow.setCenter(position.x + NODE_SIZE.width / 2, position.y + NODE_SIZE.height / 2, { zoom });
+  });
+  const nodeIds = nodes.map(({ id }) => id).join();
+  const shownNodeIds = useRef(nodeIds);
+  // The next arrow usually starts at the service, so a new box must not push that out of view.
+  const findService = useEffectEvent(() =>
+    positions.get(design.components.find(({ kind }) => kind === 'service')?.name ?? ''),
+  );
+  useEffect(() => {
+    revealNewNodes(shownNodeIds.current.split(','), findService());
+    shownNodeIds.current = nodeIds;
+  }, [nodeIds]);
+  // The component at which a step is played comes into view, just as a new one does.
+  const activeName = design.components.find(({ activity }) => activity?.label)?.name;
+  useEffect(() => {
+    if (activeName)
+      revealNewNodes(shownNodeIds.current.split(',').filter((id) => id !== getComponentId(activeName)));
+  }, [activeName]);
+
+  const applyChanges = (changes: Iterable<NodeChange<CanvasNode> | EdgeChange<CallEdgeType>>) => {
+    const ids = new Set(latestSelectedIds.current);
+    const moved = new Map<string, DiagramPoint>();
+    let isDragging = false;
+    for (const change of changes) {
+      if (change.type === 'select') ids[change.selected ? 'add' : 'delete'](change.id);
+      if (change.type === 'position' && change.position) {
+        moved.set(change.id, { x: Math.round(change.position.x), y: Math.round(change.position.y) });
+        isDragging = change.dragging === true;
+      }
+    }
+    if (!isEqual(ids, latestSelectedIds.current)) select(ids);
+    if (moved.size === 0) return;
+    setDragged(isDragging ? moved : NOTHING_DRAGGED);
+    if (!isDragging)
+      board.change(
+        new Map(names.map((name) => [name, moved.get(getComponentId(name)) ?? getPosition(name)])),
+        board.savedNotes.map((note) => ({ ...note, ...moved.get(getNoteId(note.id)) })),
+      );
+  };
+
+  /** Shows a message if there is no room. */
+  const hasRoomForNotes = (count: number) => {
+    const hasRoom = notes.length + count <= DRAFT_LIMITS.notes;
+    if (!hasRoom) showToast(`A whiteboard can have at most ${DRAFT_LIMITS.notes} notes.`);
+    return hasRoom;
+  };
+  const addNote = (position?: DiagramPoint) => {
+    if (!whiteboard?.onChange || !hasRoomForNotes(1)) return;
+    const { x, y, zoom } = flow.getViewport();
+    const center = { x: (width / 2 - x) / zoom - NODE_SIZE.width / 2, y: (height / 2 - y) / zoom };
+    const id = createRequestId();
+    board.change(positions, [
+      ...board.savedNotes,
+      { id, text: '', ...(position ?? findFreePlace(toBox(center), rects)) },
+    ]);
+    select([getNoteId(id)]);
+    setEditedNoteId(id);
+  };
+  const editNote = (nodeId: string | undefined) => {
+    const note = notes.find(({ id }) => getNoteId(id) === nodeId);
+    if (!note || isReadOnly || note.id === editedNoteId) return;
+    board.change(positions);
+    setEditedNoteId(note.id);
+  };
+  const noteEditor = {
+    onInput: (text: string) =>
+      board.amendNotes(board.savedNotes.map((note) => (note.id === editedNoteId ? { ...note, text } : note))),
+    onFinish() {
+      setEditedNoteId(undefined);
+      if (notes.some(({ text }) => !text.trim()))
+        board.amendNotes(board.savedNotes.filter(({ text }) => text.trim()));
+    },
+  };
+
+  const removeSelected = () => {
+    const selected = listSelected();
+    if (selected.notes.length > 0)
+      board.change(
+        positions,
+        board.savedNotes.filter((note) => !selected.notes.includes(note)),
+      );
+    // Calls go first and from the end, so that the remaining indexes stay valid. A component takes its calls with it.
+    const edits = [
+      ...selected.callIndexes
+        .filter(
+          (i) =>
+            !selected.names.some((name) => name === design.calls[i]?.from || name === design.calls[i]?.to),
+        )
+        .reverse()
+        .map((index): DesignEdit => ({ type: 'remove-call', index })),
+      ...selected.names.map((name): DesignEdit => ({ type: 'remove-component', name })),
+    ];
+    if (edits.length > 0) onEdit?.(...edits);
+    select([]);
+    // The focused element is about to disappear, and the shortcut for Undo must keep working.
+    container.current?.focus();
+  };
+  const copySelected = (): Clipping | undefined => {
+    const selected = listSelected();
+    const components = selected.names.flatMap((name) => {
+      const definition = source?.findDefinition(name);
+      return definition === undefined ? [] : [{ name, definition, ...getPosition(name) }];
+    });
+    if (components.length + selected.notes.length === 0) return undefined;
+    const calls = design.calls.filter(
+      ({ from, to }) => selected.names.includes(from) && selected.names.includes(to),
+    );
+    return {
+      notation: source?.notation,
+      components,
+      calls: source?.notation === 'sandbox' ? calls : [],
+      notes: selected.notes,
+    };
+  };
+  const paste = (copied: Clipping | undefined) => {
+    if (!copied || !whiteboard?.onChange || !hasRoomForNotes(copied.notes.length)) return;
+    const clipping = renameComponents(copied, names);
+    const { components, notation } = clipping;
+    if (components.length > 0) {
+      if (!source?.addLines)
+        return showToast('Components can’t be pasted while this design can’t be edited.');
+      if (source.notation !== notation)
+        return showToast(
+          'Components can’t be pasted between the sandbox and a problem, whose notations differ.',
+        );
+      source.addLines(formatStatements(clipping));
+    }
+    const bounds = measureBounds([...components.map(toBox), ...clipping.notes.map(measureNote)]);
+    const place = findFreePlace(bounds, rects);
+    const shift = ({ x, y }: DiagramPoint) => ({ x: x + place.x - bounds.x, y: y + place.y - bounds.y });
+    const newNotes = clipping.notes.map((note) => ({ ...note, ...shift(note), id: createRequestId() }));
+    board.change(new Map(components.map((one) => [one.name, shift(one)])), [
+      ...board.savedNotes,
+      ...newNotes,
+    ]);
+    select([
+      ...components.map(({ name }) => getComponentId(name)),
+      ...newNotes.map(({ id }) => getNoteId(id)),
+    ]);
+  };
+  useClipboard(container, { copy: copySelected, paste, remove: removeSelected });
+
+  const layOut = () => {
+    board.layOut();
+    setFitRequestCount(fitRequestCount + 1);
+  };
+  const toggleMaximized = () => setIsMaximized(!isMaximized);
+  const shortcuts: Readonly<Record<string, () => unknown>> = {
+    escape: () => (selectedIds.size > 0 ? select([]) : setIsMaximized(false)),
+    delete: removeSelected,
+    backspace: removeSelected,
+    n: () => addNote(),
+    l: layOut,
+    f: toggleMaximized,
+    '+': () => flow.zoomIn(),
+    '=': () => flow.zoomIn(),
+    '-': () => flow.zoomOut(),
+    '0': () => fitView(ZOOM.min),
+    'ctrl+a': () => {
+      select(nodes.map(({ id }) => id));
+      // Only a focused node takes the arrow keys.
+      container.current?.querySelector<HTMLElement>('.react-flow__node')?.focus({ preventScroll: true });
+    },
+    'ctrl+d': () => paste(copySelected()),
+  };
+  const handleKey = (event: KeyboardEvent) => {
+    const target = event.target as HTMLElement;
+    if (event.altKey || target.closest('textarea, .design-canvas dialog')) return;
+    // With nothing to cancel here, Escape may close a dialog that contains the canvas.
+    if (event.key === 'Escape' && selectedIds.size === 0 && !isMaximized) return;
+    const key = `${event.ctrlKey || event.metaKey ? 'ctrl+' : ''}${event.key.toLowerCase()}`;
+    if (key === 'ctrl+z') {
+      const direction = event.shiftKey ? 'redo' : 'undo';
+      if (!board.travel(direction)) {
+        if (!source?.travel) return;
+        source.travel(direction);
+      }
+      container.current?.focus();
+    } else if (key === 'enter') {
+      if (target.closest('button, a')) return;
+      if (target.matches('.react-flow__node-note')) editNote(target.dataset.id);
+      else onInspect?.();
+    } else if (shortcuts[key]) shortcuts[key]();
+    else return;
+    event.preventDefault();
+  };
+
+  const handlers = useStableHandlers({
+    onNodesChange: applyChanges,
+    onEdgesChange: applyChanges,
+    onNodeClick: (_event, { type }) => type === 'component' && onInspect?.(),
+    onNodeDoubleClick: (_event, { id }) => editNote(id),
+    onEdgeClick: () => onInspect?.(),
+    onPaneClick({ detail: clickCount, clientX, clientY }) {
+      container.current?.focus();
+      if (clickCount === 2) addNote(flow.screenToFlowPosition({ x: clientX, y: clientY }));
+    },
+    onSelectionEnd: () => container.current?.focus(),
+    onConnect: ({ source, target }) =>
+      onEdit?.({ type: 'add-call', from: findName(source), to: findName(target) }),
+  });
+
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: The keys come from the focusable nodes and edges inside.
+    <div
+      ref={container}
+      tabIndex={-1}
+      className={`design-canvas ${isConnecting ? 'connecting' : ''} ${isMaximized ? 'maximized' : ''}`}
+      onKeyDown={handleKey}
+      onBlur={({ relatedTarget, currentTarget }) => {
+        // The focus must never be hidden behind the canvas.
+        if (relatedTarget && !currentTarget.contains(relatedTarget) && !relatedTarget.closest('dialog'))
+          setIsMaximized(false);
+      }}
+    >
+      <NoteEditorContext value={noteEditor}>
+        <ReactFlow
+          aria-label={`Diagram of ${design.title}`}
+          nodes={nodes}
+          edges={edges}
+          nodeTypes={NODE_TYPES}
+          edgeTypes={EDGE_TYPES}
+          {...handlers}
+          isValidConnection={isValidConnection}
+          nodesDraggable={!isReadOnly}
+          nodesConnectable={onEdit !== undefined}
+          zoomOnDoubleClick={false}
+          selectNodesOnDrag={false}
+          connectOnClick={false}
+          deleteKeyCode={null}
+          multiSelectionKeyCode={MULTIPLE_SELECTION_KEYS}
+          panActivationKeyCode={null}
+          minZoom={ZOOM.min}
+          maxZoom={ZOOM.max}
+        >
+          <Background gap={20} size={1.4} />
+          {isMaximized && tools && (
+            <Panel position="top-left" className="view-controls">
+              {tools}
+            </Panel>
+          )}
+          <CanvasControls
+            scene={{ design, positions, routes, labels, notes }}
+            isMaximized={isMaximized}
+            onToggleMaximized={toggleMaximized}
+            onFit={() => fitView(ZOOM.min)}
+            onLayOut={isReadOnly ? undefined : layOut}
+            onAddNote={whiteboard?.onChange && (() => addNote())}
+          />
+        </ReactFlow>
+      </NoteEditorContext>
+    </div>
+  );
+}

@@ -1,0 +1,60 @@
+import type { Node, NodeProps } from '@xyflow/react';
+import { createContext, use, useEffect, useRef } from 'react';
+import type { DiagramRect } from '../../src/design/browser.ts';
+import { DRAFT_LIMITS, type WhiteboardNote } from '../../src/lib/drafts.ts';
+import { NODE_SIZE } from './layout.ts';
+import { wrapText } from './text-wrap.ts';
+
+export type NoteNodeType = Node<{ text: string; isEditing: boolean }, 'note'>;
+
+/** These match `canvas.css`, and are in pixels. */
+export const NOTE_STYLE = { fontSize: 13, lineHeight: 18, padding: 10 };
+
+export interface MeasuredNote extends WhiteboardNote, DiagramRect {
+  readonly lines: readonly string[];
+}
+
+/** A note is as wide as a component, and as tall as its text. */
+export function measureNote(note: WhiteboardNote): MeasuredNote {
+  const { fontSize, lineHeight, padding } = NOTE_STYLE;
+  const lines = wrapText(note.text, `${fontSize}px`, NODE_SIZE.width - 2 * padding);
+  return {
+    ...note,
+    lines,
+    width: NODE_SIZE.width,
+    height: Math.max(2, lines.length) * lineHeight + 2 * padding,
+  };
+}
+
+/** Acts on the note that is being edited. The callbacks are not node data, because that would redraw every node. */
+export const NoteEditorContext = createContext({ onInput(_text: string) {}, onFinish() {} });
+
+export function NoteNode({ data: { text, isEditing } }: NodeProps<NoteNodeType>) {
+  return isEditing ? <NoteEditor text={text} /> : <p className="note">{text}</p>;
+}
+
+function NoteEditor({ text }: { readonly text: string }) {
+  const { onInput, onFinish } = use(NoteEditorContext);
+  const field = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => {
+    field.current?.focus({ preventScroll: true });
+    field.current?.setSelectionRange(DRAFT_LIMITS.noteLength, DRAFT_LIMITS.noteLength);
+  }, []);
+  return (
+    <textarea
+      ref={field}
+      className="note nodrag nopan"
+      aria-label="Note text"
+      placeholder="Write a note"
+      maxLength={DRAFT_LIMITS.noteLength}
+      // React Flow passes new data on after an effect, so a controlled field would lose its cursor position.
+      defaultValue={text}
+      onChange={({ target }) => onInput(target.value)}
+      onBlur={onFinish}
+      onKeyDown={({ key, currentTarget }) => {
+        if (key === 'Escape')
+          currentTarget.closest<HTMLElement>(text.trim() ? '.react-flow__node' : '.design-canvas')?.focus();
+      }}
+    />
+  );
+}

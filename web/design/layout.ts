@@ -1,0 +1,124 @@
+import { Graph, layout } from '@dagrejs/dagre';
+import {
+  type ComponentKindId,
+  type DiagramPoint,
+  type DiagramRect,
+  placeDiagram,
+} from '../../src/design/browser.ts';
+
+export const NODE_SIZE = { width: 184, height: 72 } as const;
+const MAX_LABEL_LENGTH = 26;
+const LABEL_CHARACTER_WIDTH = 7.2;
+const LABEL_HEIGHT = 20;
+/** Routing takes over 100 ms beyond these sizes, so larger designs get a simpler layout. */
+const MAX_ROUTED = { components: 20, calls: 30 };
+/** This bounds the time that the simpler layout takes. Further calls are drawn, but do not affect positions. */
+const MAX_RANKED_CALLS = 100;
+
+/** What the canvas draws of a design in either notation. */
+export interface DesignOutline {
+  readonly title: string;
+  readonly components: readonly OutlineComponent[];
+  readonly calls: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly label: string;
+    /** The caller does not wait, so the arrow is dashed. */
+    readonly async?: boolean;
+    /** Makes the arrow stand out or fade, without moving anything. */
+    readonly emphasis?: 'active' | 'muted';
+    /** Is shown in place of `label`, which still decides the layout. */
+    readonly activeLabel?: string;
+  }[];
+}
+
+export interface OutlineComponent {
+  readonly name: string;
+  /** It determines the icon. */
+  readonly kind: ComponentKindId;
+  /** The text below the name, such as `service, 4 instances`. */
+  readonly definition: string;
+  /** Marks the component as part of a step that is being played, with a few words on what happens there. */
+  readonly activity?: { readonly label?: string; readonly hasFailed?: boolean };
+}
+
+export interface CallEdgeRoute {
+  readonly corners: readonly DiagramPoint[];
+  /** It is absent if there is no room for a label. */
+  readonly labelPosition?: DiagramPoint;
+}
+
+export interface DesignLayout {
+  /** One position for each component, and one label and route for each call. */
+  readonly nodePositions: readonly DiagramPoint[];
+  readonly edgeLabels: readonly string[];
+  readonly routes: readonly CallEdgeRoute[];
+}
+
+/** Everything that a layout depends on. Most edits leave it unchanged, so they need no new layout. */
+export interface DesignGraph {
+  readonly nodeCount: number;
+  /** `sourceIndex` and `targetIndex` are indexes of components. */
+  readonly edges: readonly {
+    readonly sourceIndex: number;
+    readonly targetIndex: number;
+    readonly label: string;
+  }[];
+}
+
+export function toDesignGraph(design: DesignOutline): DesignGraph {
+  const findIndex = (name: string) => design.components.findIndex((component) => component.name === name);
+  return {
+    nodeCount: design.components.length,
+    edges: design.calls.map(({ from, to, label }) => ({
+      sourceIndex: findIndex(from),
+      targetIndex: findIndex(to),
+      label: label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label,
+    })),
+  };
+}
+
+/** Lays out a graph as chat's diagrams are, within `width` pixels if possible. */
+export function layOutGraph({ nodeCount, edges }: DesignGraph, width: number): DesignLayout {
+  const edgeLabels = edges.map(({ label }) => label);
+  const boxes = Array.from({ length: nodeCount }, () => NODE_SIZE);
+  if (nodeCount === 0) return { nodePositions: [], edgeLabels, routes: [] };
+  if (nodeCount > MAX_ROUTED.components || edges.length > MAX_ROUTED.calls) {
+    const graph = new Graph().setGraph({ ranksep: 70, nodesep: 30 });
+    for (const [i, box] of boxes.entries()) graph.setNode(String(i), { ...box });
+    for (const { sourceIndex, targetIndex } of edges.slice(0, MAX_RANKED_CALLS))
+      graph.setEdge(String(sourceIndex), String(targetIndex), {});
+    layout(graph);
+    const centers: DiagramPoint[] = boxes.map((_, i) => graph.node(String(i)));
+    return { nodePositions: centers.map(({ x, y }) => ({ x, y })), edgeLabels, routes: [] };
+  }
+  const arrows = edges.map(({ sourceIndex, targetIndex, label }) => ({
+    fromBoxIndex: sourceIndex,
+    toBoxIndex: targetIndex,
+    label,
+    width: measureLabelWidth(label),
+  }));
+  // Arrows of the same style would share a segment, and then a click could not tell them apart.
+  const placement = placeDiagram({ boxes, frames: [], arrows }, width, String);
+  return {
+    nodePositions: placement.boxes.map(({ x, y }) => ({ x, y })),
+    edgeLabels,
+    routes: placement.arrows.map((corners, i) => ({
+      corners,
+      labelPosition: placement.labels[i],
+    })),
+  };
+}
+
+/** Formats corners as an SVG path. */
+export const formatPath = (corners: readonly DiagramPoint[]): string =>
+  `M${corners.map(({ x, y }) => `${x},${y}`).join('L')}`;
+
+/** Estimates the area that an arrow's label covers. */
+export function measureLabel(label: string, center: DiagramPoint): DiagramRect {
+  const width = measureLabelWidth(label);
+  return { x: center.x - width / 2, y: center.y - LABEL_HEIGHT / 2, width, height: LABEL_HEIGHT };
+}
+
+const measureLabelWidth = (label: string): number =>
+  label === '' ? 0 : label.length * LABEL_CHARACTER_WIDTH + 12;

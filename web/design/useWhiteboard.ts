@@ -1,0 +1,92 @@
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { EMPTY_WHITEBOARD, type Whiteboard, type WhiteboardNote } from '../../src/lib/drafts.ts';
+import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import { listPositionsToSave, type Positions, placeComponents } from './arrangement.ts';
+import { type DesignOutline, layOutGraph, toDesignGraph } from './layout.ts';
+import { measureNote } from './NoteNode.tsx';
+
+const NO_POSITIONS: Positions = new Map();
+const MAX_UNDO_STEPS = 100;
+
+interface HistoryEntry {
+  readonly whiteboard: Whiteboard;
+  /** The design at the time of the change. */
+  readonly designJson: string;
+}
+
+/**
+ * Holds the positions and notes of a diagram. Until the design or the whiteboard is edited, the diagram follows the
+ * automatic layout for `layoutWidth`. From then on, boxes stay where they are.
+ *
+ * @param layoutWidth In pixels. It is undefined while the canvas hasn't been shown.
+ */
+export function useWhiteboard(
+  design: DesignOutline,
+  binding: WhiteboardBinding | undefined,
+  layoutWidth: number | undefined,
+) {
+  const [ownValue, setOwnValue] = useState(EMPTY_WHITEBOARD);
+  const { value, onChange = () => {} } = binding ?? { value: ownValue, onChange: setOwnValue };
+  const designJson = useMemo(() => JSON.stringify(design), [design]);
+  const graphJson = useMemo(() => JSON.stringify(toDesignGraph(design)), [design]);
+  const layout = useMemo(
+    () => layOutGraph(JSON.parse(graphJson), layoutWidth ?? 760),
+    [graphJson, layoutWidth],
+  );
+  const notes = useMemo(() => value.notes.map(measureNote), [value.notes]);
+
+  const [firstDesignJson] = useState(designJson);
+  const shown = useRef({ positions: NO_POSITIONS, isEdited: false });
+  const positions = useMemo(() => {
+    const saved = new Map(value.positions.map(({ name, x, y }) => [name, { x, y }]));
+    const isEdited = shown.current.isEdited || designJson !== firstDesignJson;
+    return placeComponents(design, saved, isEdited ? shown.current.positions : NO_POSITIONS, layout, notes);
+  }, [design, designJson, firstDesignJson, value.positions, layout, notes]);
+
+  const remember = useEffectEvent((placed: Positions) => {
+    shown.current = { positions: placed, isEdited: shown.current.isEdited || designJson !== firstDesignJson };
+    if ([...placed.keys()].some((name) => !value.positions.some((saved) => saved.name === name)))
+      binding?.onAutoPlace?.(listPositionsToSave(placed, value.positions));
+  });
+  const isShown = layoutWidth !== undefined;
+  useEffect(() => {
+    if (isShown) remember(positions);
+  }, [isShown, positions]);
+
+  const history = useRef<Record<'undo' | 'redo', HistoryEntry[]>>({ undo: [], redo: [] });
+  const current: Whiteboard = {
+    positions: listPositionsToSave(positions, value.positions),
+    notes: value.notes,
+  };
+
+  /** Saves new positions for some components, and a new list of notes, as one step that can be undone. */
+  function change(moved: Positions, newNotes: readonly WhiteboardNote[] = value.notes) {
+    const undo = [...history.current.undo, { whiteboard: current, designJson }].slice(-MAX_UNDO_STEPS);
+    history.current = { undo, redo: [] };
+    onChange({
+      positions: listPositionsToSave(new Map([...positions, ...moved]), value.positions),
+      notes: newNotes,
+    });
+  }
+
+  return {
+    layout,
+    positions,
+    notes,
+    /** The notes without their measurements, as `change` takes them. */
+    savedNotes: value.notes,
+    change,
+    /** Replaces the notes as part of the previous step. */
+    amendNotes: (newNotes: readonly WhiteboardNote[]) => onChange({ ...current, notes: newNotes }),
+    layOut: () => change(placeComponents(design, NO_POSITIONS, NO_POSITIONS, layout, notes)),
+    /** Returns false if there is no such step, or if the text was edited after it, so that the text's history goes first. */
+    travel(direction: 'undo' | 'redo'): boolean {
+      const entry = history.current[direction].at(-1);
+      if (entry?.designJson !== designJson) return false;
+      history.current[direction].pop();
+      history.current[direction === 'undo' ? 'redo' : 'undo'].push({ whiteboard: current, designJson });
+      onChange(entry.whiteboard);
+      return true;
+    },
+  };
+}

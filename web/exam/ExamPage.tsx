@@ -1,0 +1,158 @@
+/** The knowledge exam, and the way to the certificate. The server holds all state, so a reload resumes the exam. */
+import './exam.css';
+import { Timer } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { KnowledgeExam } from '../../src/features/exam/api.ts';
+import { MINUTE_MS } from '../../src/lib/durations.ts';
+import { formatMinutesAndSeconds } from '../../src/lib/format.ts';
+import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
+import { Markdown } from '../components/Markdown.tsx';
+import { Page, PendingPage } from '../components/Page.tsx';
+import { showToast } from '../components/Toasts.tsx';
+import { pollEvery } from '../lib/api.ts';
+import { useCountdownMs } from '../lib/countdown.ts';
+import { examApi } from './api.ts';
+import { CertificateSections } from './CertificateSections.tsx';
+import { ExamQuestion } from './ExamQuestion.tsx';
+
+/** Polling picks up extra time, and answers that were given on another device. */
+const POLL_INTERVAL_MS = 20_000;
+const WARNING_MS = 5 * MINUTE_MS;
+
+export default function ExamPage() {
+  const query = examApi.useQuery('assess/exam', {}, pollEvery(POLL_INTERVAL_MS));
+  const [isBusy, setBusy] = useState(false);
+  const [error, setError] = useState<unknown>();
+  // The reply to an answer is kept apart from the query, or the next poll would remove it.
+  const [answerNotice, setAnswerNotice] = useState<string>();
+  if (!query.data) return <PendingPage query={query} />;
+
+  /** Runs one request at a time, and resolves to whether it succeeded without a notice. */
+  async function update(request: () => Promise<KnowledgeExam>): Promise<boolean> {
+    if (isBusy) return false;
+    setBusy(true);
+    setError(undefined);
+    try {
+      const exam = await request();
+      setAnswerNotice(exam.notice);
+      await query.mutate(exam, { revalidate: false });
+      return exam.notice === undefined;
+    } catch (reason) {
+      setError(reason);
+      return false;
+    } finally {
+      setBusy(false);
+    }
+  }
+
+  const { rules, flagsNotice, canStart, running, report, notice = answerNotice } = query.data;
+  const messages = (
+    <>
+      {notice && (
+        <div className="callout info" role="alert">
+          <Markdown source={notice} />
+        </div>
+      )}
+      {error !== undefined && <ErrorMessage error={error} />}
+    </>
+  );
+  if (running) {
+    const { attemptId, questionNumber, timeLeftMs } = running;
+    return (
+      <Page
+        title="Knowledge exam"
+        className="exam-page running"
+        actions={<ExamClock timeLeftMs={timeLeftMs} onExpire={query.mutate} />}
+      >
+        <ExamQuestion
+          key={`${attemptId}/${questionNumber}`}
+          exam={running}
+          isBusy={isBusy}
+          onRespond={(response) =>
+            update(() => examApi.call('assess/answer', { attemptId, questionNumber, response }))
+          }
+        >
+          {messages}
+        </ExamQuestion>
+      </Page>
+    );
+  }
+  return (
+    <Page title="Exam and certificate" className="exam-page">
+      {messages}
+      {report && <Report key={report.attemptId} {...report} />}
+      {canStart && (
+        <section className="card stack">
+          <h2>{report ? 'Take the exam again' : 'Knowledge exam'}</h2>
+          <Markdown source={rules} />
+          <p className="hint">{flagsNotice}</p>
+          <p>
+            <button
+              type="button"
+              className="primary"
+              aria-disabled={isBusy}
+              onClick={() => update(() => examApi.call('assess/begin', {}))}
+            >
+              {isBusy ? 'Starting…' : 'Start exam'}
+            </button>
+          </p>
+        </section>
+      )}
+      <CertificateSections />
+    </Page>
+  );
+}
+
+/** Only the server ends the exam, so at zero the clock asks it for the result. */
+function ExamClock({ timeLeftMs, onExpire }: { readonly timeLeftMs: number; onExpire(): unknown }) {
+  const leftMs = useCountdownMs(timeLeftMs);
+  const isExpired = leftMs <= 0;
+  const isLate = leftMs < WARNING_MS;
+  useEffect(() => {
+    if (isExpired) onExpire();
+  }, [isExpired, onExpire]);
+  return (
+    <>
+      <span role="status" className="sr-only">
+        {isLate && 'Less than five minutes are left.'}
+      </span>
+      <span className={`badge ${isLate ? 'danger' : 'info'}`} role="timer" aria-label="Exam clock">
+        <Timer /> {isExpired ? 'Time is up' : `${formatMinutesAndSeconds(leftMs)} left`}
+      </span>
+    </>
+  );
+}
+
+function Report({ attemptId, title, markdown, canRate }: NonNullable<KnowledgeExam['report']>) {
+  const [rating, setRating] = useState<number>();
+  const rate = (stars: number) =>
+    examApi.call('assess/rate', { attemptId, stars }).then(
+      () => setRating(stars),
+      (error) => showToast(getErrorText(error)),
+    );
+  return (
+    <section className="card stack">
+      <h2 tabIndex={-1} ref={focusOnMount}>
+        {title}
+      </h2>
+      <Markdown source={markdown} />
+      {canRate && (
+        <fieldset className="toolbar">
+          <legend className="hint">
+            Was the exam worth your time? Administrators see ratings, but not who gave them.
+          </legend>
+          {['1 (poor)', '2', '3', '4', '5 (great)'].map((label, i) => (
+            <button key={label} type="button" aria-pressed={rating === i + 1} onClick={() => rate(i + 1)}>
+              {label}
+            </button>
+          ))}
+        </fieldset>
+      )}
+    </section>
+  );
+}
+
+/** The report replaces the question that had the focus. */
+function focusOnMount(element: HTMLElement | null): void {
+  element?.focus();
+}

@@ -1,0 +1,160 @@
+import type { Extension } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { Download, Info, Play, RotateCcw, Send, Square } from 'lucide-react';
+import { type RefObject, useEffect, useMemo, useState } from 'react';
+import type { EditorLanguage, ExerciseDetails, ExerciseSolution } from '../../src/features/exercises/api.ts';
+import { getExerciseDraftName } from '../../src/lib/drafts.ts';
+import { CodeEditor } from '../components/CodeEditor.tsx';
+import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
+import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
+import { IconButton } from '../components/IconButton.tsx';
+import { showToast } from '../components/Toasts.tsx';
+import { downloadFile } from '../lib/download.ts';
+import { useSyncedDraft } from '../lib/synced-drafts.ts';
+import { exerciseApi } from './api.ts';
+import { loadLanguageSupport, markErrorLine } from './editor-extensions.ts';
+import { LANGUAGE_NAMES } from './labels.tsx';
+import type { Submission } from './useSubmission.ts';
+
+interface SolutionEditorProps {
+  readonly exercise: ExerciseDetails;
+  readonly language: EditorLanguage;
+  readonly submission: Submission;
+  readonly viewRef: RefObject<EditorView | null>;
+  onLanguageChange(language: string): void;
+  onRun(solution: ExerciseSolution): void;
+  onSubmit(solution: ExerciseSolution): void;
+}
+
+/** The editor and its toolbar. It opens with the draft, or else the last attempt, or else the starter. */
+export function SolutionEditor({
+  exercise,
+  language,
+  submission,
+  viewRef,
+  onLanguageChange,
+  onRun,
+  onSubmit,
+}: SolutionEditorProps) {
+  const { id, starters, lastSolution, apiReference } = exercise;
+  const starter = starters[language];
+  const draft = useSyncedDraft(getExerciseDraftName(id, language));
+  const source = draft.text ?? (lastSolution?.language === language ? lastSolution : starter).source;
+  const [isConfirmingReset, setIsConfirmingReset] = useState(false);
+  const javaSupport = exerciseApi.useQuery('exercise/java-support', language === 'java' ? {} : null);
+  const isGradable = javaSupport.data?.isAvailable ?? true;
+
+  const [languageSupport, setLanguageSupport] = useState<Extension>([]);
+  const [nodeMembers] = useState(apiReference.members);
+  useEffect(() => {
+    let isCurrent = true;
+    loadLanguageSupport(language, nodeMembers).then(
+      (support) => isCurrent && setLanguageSupport(support),
+      () => showToast('Syntax highlighting couldn’t be loaded. You can still edit your code.'),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [language, nodeMembers]);
+  const { result, example, isGrading } = submission;
+  const extensions = useMemo(() => {
+    const failure = result?.attempt?.hasUnlockedStage ? undefined : result?.report.problem;
+    const errorMark = example
+      ? markErrorLine(example.problem, example.solution)
+      : markErrorLine(failure, result?.solution);
+    return [languageSupport, EditorView.lineWrapping, errorMark];
+  }, [languageSupport, result, example]);
+
+  const send = (handle: (solution: ExerciseSolution) => void) => {
+    if (!isGradable) return;
+    draft.setText(source);
+    handle({ exercise: id, language, source });
+  };
+  const submit = () => send(onSubmit);
+
+  return (
+    <section className="exercise-pane solution" aria-label="Your solution">
+      <div className="toolbar">
+        <select
+          aria-label="Language"
+          value={language}
+          onChange={({ target }) => onLanguageChange(target.value)}
+        >
+          {Object.entries(LANGUAGE_NAMES).map(([value, name]) => (
+            <option key={value} value={value}>
+              {name}
+            </option>
+          ))}
+        </select>
+        <IconButton
+          icon={RotateCcw}
+          label="Reset to the starter code"
+          disabled={source === starter.source}
+          onClick={() => setIsConfirmingReset(true)}
+        />
+        <IconButton
+          icon={Download}
+          label="Download your code"
+          onClick={() => downloadFile(starter.fileName, new Blob([source], { type: 'text/plain' }))}
+        />
+        <span className="hint draft-status">
+          <DraftStatus draft={draft} />
+        </span>
+        <button
+          type="button"
+          title="Try your code on one example, without recording an attempt"
+          disabled={!isGradable || isGrading}
+          onClick={() => send(onRun)}
+        >
+          <Play /> Run
+        </button>
+        <button
+          type="button"
+          className={isGrading ? undefined : 'primary'}
+          title={isGrading ? undefined : 'Ctrl+Enter or ⌘+Enter'}
+          disabled={!isGradable && !isGrading}
+          onClick={isGrading ? submission.cancel : submit}
+        >
+          {isGrading ? <Square fill="currentColor" /> : <Send />}
+          {isGrading ? 'Cancel' : 'Submit'}
+        </button>
+      </div>
+      <DraftNotices draft={draft} />
+      {!isGradable && (
+        <div className="callout info" role="status">
+          <Info />
+          <p>
+            This server can’t run Java. Download your code and run{' '}
+            <code>
+              quorum grade {id} {starter.fileName}
+            </code>{' '}
+            with JDK 17 or later (in a clone, <code>quorum</code> is <code>node bin/quorum.mjs</code>). To
+            unlock stages, send the code that it prints with <code>/exercise submit {id} code=…</code> in
+            chat.
+          </p>
+        </div>
+      )}
+      {/* Each language has its own undo history. */}
+      <CodeEditor
+        key={language}
+        label="Solution code"
+        value={source}
+        onChange={draft.setText}
+        onSubmit={submit}
+        extensions={extensions}
+        viewRef={viewRef}
+      />
+      {isConfirmingReset && (
+        <ConfirmDialog
+          title="Reset to the starter code?"
+          confirmLabel="Reset"
+          onConfirm={() => draft.setText(starter.source)}
+          onClose={() => setIsConfirmingReset(false)}
+        >
+          This replaces your {LANGUAGE_NAMES[language]} draft. Until you leave this page, Undo in the editor
+          brings it back.
+        </ConfirmDialog>
+      )}
+    </section>
+  );
+}

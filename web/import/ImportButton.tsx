@@ -1,0 +1,58 @@
+import { Import } from 'lucide-react';
+import { lazy, Suspense, useEffect, useState } from 'react';
+import { looksLikeDrawing } from '../../src/design/browser.ts';
+import type { ImportDialogProps } from './ImportDialog.tsx';
+
+const ImportDialog = lazy(() => import('./ImportDialog.tsx'));
+
+/** Opens the import dialog. So does dropping a file on the page, or pasting a drawing or a file outside a form field. */
+export function ImportButton(props: Omit<ImportDialogProps, 'received' | 'onClose'>) {
+  const [opening, setOpening] = useState<Pick<ImportDialogProps, 'received'>>();
+  useEffect(() => {
+    const receive = (event: Event, received: string | File | undefined) => {
+      if (!received) return;
+      // Otherwise, the editor would insert the source into the design, or the browser would navigate to the file.
+      event.preventDefault();
+      event.stopPropagation();
+      setOpening({ received });
+    };
+    const handlePaste = (event: ClipboardEvent) => {
+      if (event.target instanceof HTMLInputElement || event.target instanceof HTMLTextAreaElement) return;
+      const text = event.clipboardData?.getData('text/plain') ?? '';
+      if (looksLikeDrawing(text)) receive(event, text);
+      // Some programs copy a picture of a text along with it.
+      else if (!text) receive(event, event.clipboardData?.files[0]);
+    };
+    const allowDrop = (event: DragEvent) => {
+      if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
+    };
+    const handleDrop = (event: DragEvent) => {
+      // A conversation on the same page takes files as attachments.
+      if (!(event.target instanceof Element && event.target.closest('[data-dropping]')))
+        receive(event, event.dataTransfer?.files[0]);
+    };
+    const listeners = new AbortController();
+    const { signal } = listeners;
+    if (!opening) document.addEventListener('paste', handlePaste, { capture: true, signal });
+    document.addEventListener('dragover', allowDrop, { signal });
+    document.addEventListener('drop', handleDrop, { capture: true, signal });
+    return () => listeners.abort();
+  }, [opening]);
+  return (
+    <>
+      <button
+        type="button"
+        title="Import an Excalidraw, draw.io or Mermaid drawing"
+        onClick={() => setOpening({})}
+      >
+        <Import />
+        <span className="label">Import</span>
+      </button>
+      {opening && (
+        <Suspense>
+          <ImportDialog {...props} {...opening} onClose={() => setOpening(undefined)} />
+        </Suspense>
+      )}
+    </>
+  );
+}

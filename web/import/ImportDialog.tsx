@@ -1,0 +1,150 @@
+/** Reads a drawing in the browser, and changes nothing until the user has confirmed what it means. */
+import './import.css';
+import { uniqBy } from 'es-toolkit';
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import {
+  DRAWING_FILE_EXTENSIONS,
+  DRAWING_TOO_LARGE_MESSAGE,
+  importDrawing,
+  listPageNames,
+  MAX_DRAWING_BYTES,
+  NOT_A_DRAWING_MESSAGE,
+} from '../../src/design/text/import/browser.ts';
+import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
+import { Dialog } from '../components/Dialog.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import { JudgeImportReview } from './JudgeImportReview.tsx';
+import type { ImportedDesign } from './positions.ts';
+import { SandboxImportReview } from './SandboxImportReview.tsx';
+
+export interface ImportDialogProps {
+  /** In the sandbox, a drawing replaces the design. For the judge, it only adds components to `text`. */
+  readonly notation: 'sandbox' | 'judge';
+  /** The current design. */
+  readonly text: string;
+  /** A text or a file that was pasted or dropped on the page. */
+  readonly received?: string | File;
+  onChange(text: string): void;
+  /** It receives the positions of the imported boxes. */
+  readonly whiteboard?: WhiteboardBinding;
+  onClose(): void;
+}
+
+function readDrawing(source: string, pageIndex: number) {
+  try {
+    const drawing = importDrawing(source, pageIndex);
+    return drawing ? { drawing } : { error: NOT_A_DRAWING_MESSAGE };
+  } catch (error) {
+    return { error };
+  }
+}
+
+export default function ImportDialog({
+  notation,
+  text,
+  received,
+  onChange,
+  whiteboard,
+  onClose,
+}: ImportDialogProps) {
+  const [typedText, setTypedText] = useState('');
+  const [source, setSource] = useState(typeof received === 'string' ? received : undefined);
+  const [pageIndex, setPageIndex] = useState(0);
+  const [fileError, setFileError] = useState<unknown>();
+  const { drawing, error = fileError } = useMemo(
+    () => (source === undefined ? { drawing: undefined, error: undefined } : readDrawing(source, pageIndex)),
+    [source, pageIndex],
+  );
+  const pageNames = useMemo(() => (source === undefined ? [] : listPageNames(source)), [source]);
+
+  const open = (next: string | undefined, failure?: unknown) => {
+    setSource(next);
+    setPageIndex(0);
+    setFileError(failure);
+  };
+  const openFile = (file: File | undefined) => {
+    if (!file) return;
+    if (file.size > MAX_DRAWING_BYTES) open(undefined, DRAWING_TOO_LARGE_MESSAGE);
+    else file.text().then(open, (failure) => open(undefined, failure));
+  };
+  const openReceivedFile = useEffectEvent(openFile);
+  useEffect(() => {
+    if (received instanceof File) openReceivedFile(received);
+  }, [received]);
+  const confirm = (design: ImportedDesign) => {
+    onChange(design.text);
+    // The other positions stay, because Undo can bring their components back.
+    const positions = uniqBy(
+      [...design.positions, ...(whiteboard?.value.positions ?? [])],
+      ({ name }) => name,
+    );
+    whiteboard?.onChange?.({ ...whiteboard.value, positions: positions.slice(0, DRAFT_LIMITS.positions) });
+    onClose();
+  };
+  const Review = notation === 'judge' ? JudgeImportReview : SandboxImportReview;
+  return (
+    <Dialog
+      title={drawing ? 'Check the import' : 'Import a drawing'}
+      className="design-import"
+      onClose={onClose}
+    >
+      <div className="stack">
+        {pageNames.length > 1 && (
+          <label>
+            Page
+            <select value={pageIndex} onChange={(event) => setPageIndex(Number(event.target.value))}>
+              {pageNames.map((name, i) => (
+                <option key={i} value={i}>
+                  {name || i + 1}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        {error !== undefined && <ErrorMessage error={error} />}
+        {drawing ? (
+          <Review
+            key={pageIndex}
+            drawing={drawing}
+            text={text}
+            onConfirm={confirm}
+            onBack={() => open(undefined)}
+          />
+        ) : (
+          <>
+            <label>
+              An Excalidraw, draw.io or Mermaid file
+              <input
+                type="file"
+                accept={[...DRAWING_FILE_EXTENSIONS, '.mmd', '.md'].join(',')}
+                onChange={(event) => openFile(event.target.files?.[0])}
+              />
+            </label>
+            <label>
+              Or paste copied shapes, or a Mermaid diagram
+              <textarea
+                rows={6}
+                value={typedText}
+                spellCheck={false}
+                onChange={(event) => setTypedText(event.target.value)}
+                onPaste={(event) => openFile(event.clipboardData.files[0])}
+              />
+            </label>
+            <div className="toolbar">
+              <button
+                type="button"
+                className="primary"
+                disabled={!typedText.trim()}
+                onClick={() => open(typedText)}
+              >
+                Continue
+              </button>
+              <span className="hint">Your design stays as it is until you confirm.</span>
+            </div>
+          </>
+        )}
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,106 @@
+import './lobby.css';
+import { ChevronRight } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import type { InterviewSummary } from '../../src/features/interview/api.ts';
+import { Page, PendingPage } from '../components/Page.tsx';
+import { LocalTime } from '../components/RichText.tsx';
+import { pollEvery } from '../lib/api.ts';
+import { FORMAT_NAMES, interviewApi } from './api.ts';
+import { StartForm } from './StartForm.tsx';
+
+const POLL_INTERVAL_MS = 4000;
+
+export default function InterviewListPage() {
+  const query = interviewApi.useQuery('mock/interviews', {}, pollEvery(POLL_INTERVAL_MS));
+  const problems = interviewApi.useQuery('mock/problems', {});
+  if (!query.data) return <PendingPage query={query} />;
+  if (!problems.data) return <PendingPage query={problems} />;
+
+  const { ownInterviews, invitations } = query.data;
+  const unfinished = ownInterviews.filter(({ status }) => status !== 'over');
+  const finished = ownInterviews.filter(({ status }) => status === 'over');
+  return (
+    <Page
+      className="interview-lobby"
+      title="Mock interviews"
+      description="Practice against the clock, with Quorum or with other people as your interviewers."
+    >
+      {unfinished.length > 0 && (
+        <Section title="In progress">
+          {unfinished.map((interview) => (
+            <Row key={interview.roomId} interview={interview} detail={describeProgress(interview)}>
+              <span className="button primary">Resume</span>
+            </Row>
+          ))}
+        </Section>
+      )}
+      {invitations.length > 0 && (
+        <Section title="Open invitations">
+          {invitations.map((invitation) => (
+            <Row
+              key={invitation.roomId}
+              interview={invitation}
+              detail={`${invitation.candidate} is the candidate · ${describeProgress(invitation)}`}
+            >
+              <span className="button">
+                {invitation.hasJoined ? 'Return' : invitation.status === 'waiting' ? 'Join' : 'Watch'}
+              </span>
+            </Row>
+          ))}
+        </Section>
+      )}
+      <StartForm problems={problems.data.problems} ownInterviews={ownInterviews} />
+      <Section title="Past interviews">
+        {finished.map((interview) => (
+          <Row
+            key={interview.roomId}
+            interview={interview}
+            detail={<LocalTime epochMs={interview.startedAt} />}
+          >
+            {interview.score !== undefined && <progress aria-hidden max={100} value={interview.score} />}
+            <span className="result">{interview.progress}</span>
+            <ChevronRight />
+          </Row>
+        ))}
+        {finished.length === 0 && <li className="empty hint">Your results will appear here.</li>}
+      </Section>
+    </Page>
+  );
+}
+
+function describeProgress({ status, progress }: InterviewSummary): string {
+  if (status === 'waiting') return 'Waiting for interviewers';
+  return status === 'paused' ? `${progress}, paused` : progress;
+}
+
+function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  return (
+    <section className="stack">
+      <h2>{title}</h2>
+      <ul className="card rows">{children}</ul>
+    </section>
+  );
+}
+
+interface InterviewRowProps {
+  readonly interview: InterviewSummary;
+  readonly detail: ReactNode;
+  readonly children: ReactNode;
+}
+
+function Row({ interview: { roomId, title, format }, detail, children }: InterviewRowProps) {
+  return (
+    <li>
+      <Link href={`/interviews/${roomId}`}>
+        <div>
+          <strong>{title}</strong>
+          <p className="hint">
+            {FORMAT_NAMES[format]} · {detail}
+          </p>
+        </div>
+        {children}
+      </Link>
+    </li>
+  );
+}

@@ -1,0 +1,143 @@
+import './room.css';
+import { useState } from 'react';
+import useSWR from 'swr';
+import { useParams } from 'wouter';
+import type { InterviewRoom } from '../../src/features/interview/api.ts';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { PendingPage } from '../components/Page.tsx';
+import { Tabs } from '../components/Tabs.tsx';
+import { pollEvery } from '../lib/api.ts';
+import { isTransientError } from '../lib/http.ts';
+import { useIsWideScreen } from '../lib/media-query.ts';
+import { FORMAT_NAMES, interviewApi } from './api.ts';
+import { Clock } from './Clock.tsx';
+import { CandidateDesignPane, LiveDesignPane } from './DesignPane.tsx';
+import { KitPane } from './KitPane.tsx';
+import { RoomHeader, VenuePane } from './RoomParts.tsx';
+
+const POLL_INTERVAL_MS = 1000;
+/** For an interview on another platform, each poll may have to ask that platform who can read the channel. */
+const REMOTE_POLL_INTERVAL_MS = 3000;
+
+const ROLE_NAMES = {
+  candidate: 'candidate',
+  interviewer: 'interviewer',
+  'bar-raiser': 'bar raiser',
+  observer: 'observer',
+  onlooker: 'watching',
+} as const;
+
+export default function InterviewRoomPage() {
+  const { interview = '' } = useParams();
+  const [, isBehavioral, digits] = /^(behavioral-)?(\d{1,9})$/.exec(interview) ?? [];
+  if (!digits) {
+    const error = 'That isn’t the address of an interview. Choose one from the Interviews page.';
+    return <PendingPage query={{ error, mutate() {} }} />;
+  }
+  const Room = isBehavioral ? BehavioralRoom : DesignRoom;
+  return <Room key={digits} id={Number(digits)} />;
+}
+
+function DesignRoom({ id }: { readonly id: number }) {
+  const [intervalMs, setIntervalMs] = useState(POLL_INTERVAL_MS);
+  const query = useSWR(
+    ['interview room', id],
+    async () => ({ room: await interviewApi.call('mock/room', { interviewId: id }), receivedAt: Date.now() }),
+    {
+      ...pollEvery(intervalMs),
+      shouldRetryOnError: isTransientError,
+      onSuccess: ({ room }) => setIntervalMs(choosePollInterval(room)),
+    },
+  );
+  const isWide = useIsWideScreen();
+  const [tab, setTab] = useState('conversation');
+  if (!query.data) return <PendingPage query={query} />;
+
+  const { room, receivedAt } = query.data;
+  const hasKit = room.role !== 'candidate' && room.role !== 'onlooker';
+  const hasControls = room.clock.status !== 'over' && room.role !== 'observer' && room.role !== 'onlooker';
+  const panes = [
+    {
+      id: 'conversation',
+      label: 'Conversation',
+      content: <VenuePane venue={room.venue} hasControls={hasControls} />,
+    },
+    {
+      id: 'design',
+      label: 'Design',
+      content:
+        room.role === 'candidate' ? (
+          <CandidateDesignPane room={room} refresh={() => query.mutate()} />
+        ) : (
+          <LiveDesignPane room={room} />
+        ),
+    },
+    ...(hasKit
+      ? [
+          {
+            id: 'kit',
+            label: 'Guide',
+            content: <KitPane key={room.stageIndex} interviewId={id} problemId={room.problemId} />,
+          },
+        ]
+      : []),
+  ];
+  const people =
+    room.format === 'solo' ? [] : room.people.map(({ name, role }) => `${name} (${ROLE_NAMES[role]})`);
+  return (
+    <div className="interview-room">
+      <RoomHeader
+        title={room.title}
+        details={[FORMAT_NAMES[room.format], room.levelName, ...people].join(' · ')}
+        stages={room.stages}
+        stageIndex={room.stageIndex}
+        isOver={room.clock.status === 'over'}
+      >
+        <Clock clock={room.clock} receivedAt={receivedAt} />
+      </RoomHeader>
+      {query.error && <ErrorMessage error={query.error} />}
+      {isWide ? (
+        <div className="room-panes">
+          {panes.map(({ id: paneId, label, content }) => (
+            <section key={paneId} aria-label={label} data-pane={paneId}>
+              {content}
+            </section>
+          ))}
+        </div>
+      ) : (
+        <Tabs label="Interview room" tabs={panes} selectedId={tab} onSelect={setTab} />
+      )}
+    </div>
+  );
+}
+
+/** Returns 0 once nothing can change anymore, which stops the polling. */
+function choosePollInterval({ clock, venue }: InterviewRoom): number {
+  if (clock.status === 'over') return 0;
+  return 'channel' in venue ? POLL_INTERVAL_MS : REMOTE_POLL_INTERVAL_MS;
+}
+
+/** A behavioral round has no design and no time limit. */
+function BehavioralRoom({ id }: { readonly id: number }) {
+  const query = interviewApi.useQuery(
+    'mock/behavioral-room',
+    { roundId: id },
+    pollEvery(REMOTE_POLL_INTERVAL_MS),
+  );
+  if (!query.data) return <PendingPage query={query} />;
+  const { venue, ...progress } = query.data;
+  return (
+    <div className="interview-room behavioral">
+      <RoomHeader
+        title="Behavioral round"
+        details={progress.isOver ? 'Ended' : 'No time limit'}
+        {...progress}
+      />
+      <div className="room-panes">
+        <section aria-label="Conversation">
+          <VenuePane venue={venue} />
+        </section>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,190 @@
+import { Bot, MessageSquareQuote, Play, User, Users } from 'lucide-react';
+import { type SubmitEvent, useState } from 'react';
+import { Redirect, useSearchParams } from 'wouter';
+import type { InterviewSummary, ProblemSummary } from '../../src/features/interview/api.ts';
+import { sendEvent } from '../chat/outbox.ts';
+import { useChatStore } from '../chat/store.ts';
+import { useMessages } from '../chat/useMessages.ts';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { RichText } from '../components/RichText.tsx';
+import { pollEvery } from '../lib/api.ts';
+import { createRequestId } from '../lib/http.ts';
+import { useSession } from '../lib/session.ts';
+import { FORMAT_NAMES, type InterviewFormat, interviewApi } from './api.ts';
+
+const FORMATS = [
+  {
+    format: 'solo',
+    Icon: Bot,
+    summary: 'Quorum interviews you for 45 minutes, and judges your design in most problems.',
+  },
+  {
+    format: 'behavioral',
+    Icon: MessageSquareQuote,
+    summary: 'Tell three stories about Amazon’s Leadership Principles.',
+  },
+  { format: 'pair', Icon: User, summary: 'A partner interviews you, using a private guide.' },
+  { format: 'panel', Icon: Users, summary: 'Two to five people interview you and then vote.' },
+] as const;
+
+const needsChannel = (format: InterviewFormat) => format === 'pair' || format === 'panel';
+
+const ROOM_POLL_INTERVAL_MS = 250;
+
+interface StartFormProps {
+  readonly problems: readonly ProblemSummary[];
+  /** The user's own interviews. */
+  readonly ownInterviews: readonly InterviewSummary[];
+}
+
+/** The command that was sent, and the channel in which the bot will open the interview's thread. */
+interface InterviewStartRequest {
+  readonly id: string;
+  readonly channel: string;
+}
+
+/** Starts an interview by sending `/mock start`, exactly as a user would in chat, and then opens its room. */
+export function StartForm({ problems, ownInterviews }: StartFormProps) {
+  const session = useSession();
+  const channels = useChatStore((state) => state.channels) ?? session.channels;
+  const [params] = useSearchParams();
+  const linkedName = params.get('problem') ?? '';
+  const linkedProblem = problems.find(({ id, aliases }) => [id, ...aliases].includes(linkedName));
+  const [format, setFormat] = useState<InterviewFormat>(
+    params.get('format') === 'behavioral' ? 'behavioral' : 'solo',
+  );
+  const [request, setRequest] = useState<InterviewStartRequest>();
+  const [error, setError] = useState<unknown>();
+  const hasReply = useChatStore(({ messages }) =>
+    [...messages.values()].some(({ from, event }) => from.bot && event === request?.id),
+  );
+  // A guest has no channel to share with an interviewer.
+  const formats = FORMATS.filter((one) => channels.length > 0 || !needsChannel(one.format));
+  const isBehavioral = format === 'behavioral';
+  const isShared = needsChannel(format);
+  const hasUnfinished = ownInterviews.some(
+    (one) => one.status !== 'over' && (one.format === 'behavioral') === isBehavioral,
+  );
+  const isStarting = request !== undefined && !hasReply;
+  const levels = new Map(problems.map(({ level, levelName }) => [level, levelName]));
+
+  function start(event: SubmitEvent<HTMLFormElement>) {
+    event.preventDefault();
+    const fields = new FormData(event.currentTarget);
+    const options = ['format', 'problem', 'level'].flatMap((name) =>
+      fields.get(name) ? `${name}=${fields.get(name)}` : [],
+    );
+    const next = { id: createRequestId(), channel: String(fields.get('channel') ?? `@${session.me.id}`) };
+    setRequest(next);
+    setError(undefined);
+    sendEvent({ ...next, kind: 'write', text: `/mock start ${options.join(' ')}` }).catch((reason) => {
+      setRequest(undefined);
+      setError(reason);
+    });
+  }
+
+  function describeStart(): string {
+    if (hasUnfinished && !request)
+      return isBehavioral
+        ? 'Starting a new round ends the one in progress.'
+        : 'Finish the interview in progress before you start another.';
+    return isShared
+      ? 'Everyone here can join or watch from this page. The clock waits for your interviewers.'
+      : 'Only you can see this interview. It begins right away.';
+  }
+
+  return (
+    <form className="card stack" onSubmit={start}>
+      <h2>Start an interview</h2>
+      {linkedName !== '' && !linkedProblem && (
+        <ErrorMessage error="This link names an unknown problem. Choose one from the list." />
+      )}
+      <fieldset className="formats" aria-label="Format">
+        {formats.map(({ format: value, Icon, summary }) => (
+          <label key={value}>
+            <Icon />
+            <strong>{FORMAT_NAMES[value]}</strong>
+            <input
+              type="radio"
+              name="format"
+              value={value}
+              checked={value === format}
+              onChange={() => setFormat(value)}
+            />
+            <span className="hint">{summary}</span>
+          </label>
+        ))}
+      </fieldset>
+      <div className="toolbar options">
+        <label hidden={isBehavioral}>
+          Problem
+          <select name="problem" defaultValue={linkedProblem?.id} disabled={isBehavioral}>
+            <option value="">Choose one for me</option>
+            {[...levels].map(([level, levelName]) => (
+              <optgroup key={level} label={levelName}>
+                {problems
+                  .filter((problem) => problem.level === level)
+                  .map(({ id, title }) => (
+                    <option key={id} value={id}>
+                      {title}
+                    </option>
+                  ))}
+              </optgroup>
+            ))}
+          </select>
+        </label>
+        <label>
+          Level
+          <select name="level" defaultValue={params.get('level') ?? ''}>
+            <option value="">{isBehavioral ? 'Default' : 'The problem’s usual level'}</option>
+            {[...levels].map(([level, levelName]) => (
+              <option key={level} value={level}>
+                {levelName}
+              </option>
+            ))}
+          </select>
+        </label>
+        {isShared && (
+          <label>
+            Channel
+            <select name="channel">
+              {channels.map((channel) => (
+                <option key={channel} value={channel}>
+                  #{channel}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        <button
+          type="submit"
+          className="primary"
+          aria-busy={isStarting}
+          disabled={isStarting || (hasUnfinished && !isBehavioral)}
+        >
+          <Play /> Start interview
+        </button>
+      </div>
+      <p className="hint">{describeStart()}</p>
+      {error !== undefined && <ErrorMessage error={error} />}
+      {request && <StartResult key={request.id} {...request} />}
+    </form>
+  );
+}
+
+/** Opens the room once the bot has opened a thread. Any other reply, such as a refusal, is shown here. */
+function StartResult({ id, channel }: InterviewStartRequest) {
+  const reply = useMessages({ channel }).messages.find(({ from, event }) => from.bot && event === id);
+  const hasThread = reply?.replies?.title !== undefined;
+  const { data } = interviewApi.useQuery('mock/find-room', hasThread ? {} : null, {
+    conversation: { channel, thread: reply?.id },
+    ...pollEvery(ROOM_POLL_INTERVAL_MS),
+  });
+  if (data?.roomId) return <Redirect href={`/interviews/${data.roomId}`} replace={false} />;
+  if (!reply || hasThread) return null;
+  return (
+    <div className="callout warning prose" role="alert">
+      <RichText nodes={reply.blocks.flatMap((block) => (block.kind === 'text' ? block.words : []))} />
+    </div>
+  );
+}

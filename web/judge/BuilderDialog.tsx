@@ -1,0 +1,182 @@
+/** The dialog in which a line is chosen and then edited. Whatever it does is an edit of the design's text. */
+import { useMemo, useState } from 'react';
+import {
+  addDeclaration,
+  addMissingConsumers,
+  addSteps,
+  type Brief,
+  type Draft,
+  draftCaches,
+  draftComponents,
+  draftPatterns,
+  draftSteps,
+  draftTables,
+  draftTriggers,
+  type Entry,
+  type FlowDesign,
+  findLineForStep,
+  listEntries,
+  moveToFlow,
+  type PatternDraft,
+  readFlowDesign,
+  replaceEntry,
+  wrapInTransaction,
+} from '../../src/design/browser.ts';
+import { Dialog } from '../components/Dialog.tsx';
+import { LineFormView } from './LineFormView.tsx';
+
+const DRAFTERS = {
+  component: draftComponents,
+  table: draftTables,
+  cache: draftCaches,
+  flow: draftTriggers,
+  step: draftSteps,
+};
+
+export type BuilderTask =
+  | { readonly kind: 'edit'; readonly entry: Entry }
+  | {
+      readonly kind: keyof typeof DRAFTERS;
+      /** Offers only the lines that concern this component or third party. */
+      readonly target?: string;
+      /** Skips the choice of a line. */
+      readonly line?: string;
+    };
+
+interface BuilderDialogProps {
+  readonly brief: Brief;
+  readonly design: FlowDesign;
+  readonly text: string;
+  readonly task: BuilderTask;
+  /** The flow to which a step is added. */
+  readonly flow: Entry | undefined;
+  onSave(text: string): void;
+  onClose(): void;
+}
+
+export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose }: BuilderDialogProps) {
+  const entry = task.kind === 'edit' ? task.entry : undefined;
+  const [chosenLine, setChosenLine] = useState(task.kind === 'edit' ? task.entry.text : task.line);
+  const stepFlow = task.kind === 'step' ? flow : undefined;
+  const line = entry?.line ?? (stepFlow ? findLineForStep(text, stepFlow) : 1);
+  const context = useMemo(() => ({ brief, design, line }), [brief, design, line]);
+
+  function apply(edited: string): string {
+    if (entry) return addMissingConsumers(replaceEntry(text, entry, edited), edited);
+    if (stepFlow) return addMissingConsumers(addSteps(text, stepFlow, [edited]), edited);
+    return addDeclaration(text, [edited]);
+  }
+  function listMistakes(edited: string): string[] {
+    const result = apply(edited);
+    const lines = result.split('\n');
+    return readFlowDesign(brief, result)
+      .errors.filter((error) => lines[error.line - 1]?.trimStart().startsWith(edited))
+      .map(({ message }) => message);
+  }
+  function addPattern({ steps, flow: added }: PatternDraft) {
+    const withSteps = stepFlow ? addSteps(text, stepFlow, steps) : text;
+    onSave(added ? addDeclaration(withSteps, added) : withSteps);
+  }
+
+  const isStatement = entry?.kind === 'statement';
+  const otherFlows = listEntries(text).filter(
+    (one) => isStatement && one.kind === 'flow' && one.line !== flow?.line,
+  );
+  const title = entry
+    ? `Edit the ${{ statement: 'step', flow: 'trigger' }[entry.kind as string] ?? entry.kind}`
+    : `Add a ${task.kind}${stepFlow ? ` to “${stepFlow.text.replace(/:$/, '')}”` : ''}`;
+  const isWanted = ({ target }: Draft | PatternDraft) =>
+    task.kind === 'edit' || !task.target || target === task.target;
+  return (
+    <Dialog title={title} className="builder-dialog" onClose={onClose}>
+      {chosenLine === undefined && task.kind !== 'edit' ? (
+        <DraftList
+          drafts={DRAFTERS[task.kind](context).filter(isWanted)}
+          patterns={stepFlow ? draftPatterns(context).filter(isWanted) : []}
+          onChoose={setChosenLine}
+          onChoosePattern={addPattern}
+        />
+      ) : (
+        <LineFormView
+          context={context}
+          initialLine={chosenLine ?? ''}
+          saveLabel={entry ? 'Save' : 'Add'}
+          listMistakes={listMistakes}
+          onSave={(edited) => onSave(apply(edited))}
+        >
+          {task.kind !== 'edit' && !task.line && (
+            <button type="button" onClick={() => setChosenLine(undefined)}>
+              Back
+            </button>
+          )}
+          {isStatement &&
+            flow?.children.some((child) => child.line === line) &&
+            !/^(return|call|send)/.test(entry.text) && (
+              <button type="button" onClick={() => onSave(wrapInTransaction(text, entry))}>
+                Put in a transaction
+              </button>
+            )}
+          {entry && otherFlows.length > 0 && (
+            <details className="parts" name="parts">
+              <summary>Move to another flow</summary>
+              <fieldset aria-label="Flows">
+                {otherFlows.map((other) => (
+                  <button
+                    key={other.line}
+                    type="button"
+                    onClick={() => onSave(moveToFlow(text, entry, other))}
+                  >
+                    <code>{other.text}</code>
+                  </button>
+                ))}
+              </fieldset>
+            </details>
+          )}
+        </LineFormView>
+      )}
+    </Dialog>
+  );
+}
+
+interface DraftListProps {
+  readonly drafts: readonly Draft[];
+  readonly patterns: readonly PatternDraft[];
+  onChoose(line: string): void;
+  onChoosePattern(pattern: PatternDraft): void;
+}
+
+function DraftList({ drafts, patterns, onChoose, onChoosePattern }: DraftListProps) {
+  if (drafts.length === 0) return <p>There is nothing to choose from yet. Add a table first.</p>;
+  return (
+    <div className="stack">
+      <p className="hint">Choose a starting point. You can change each part of it next.</p>
+      <ul className="drafts">
+        {drafts.map(({ line, description }) => (
+          <li key={line}>
+            <button type="button" onClick={() => onChoose(line)}>
+              <code>{line}</code> {description && <span className="hint">{description}</span>}
+            </button>
+          </li>
+        ))}
+      </ul>
+      {patterns.length > 0 && (
+        <>
+          <h3>Patterns</h3>
+          <p className="hint">A pattern adds its steps at once. Click a step afterward to change it.</p>
+          <ul className="drafts">
+            {patterns.map((pattern) => (
+              <li key={`${pattern.title} ${pattern.table}`}>
+                <button type="button" onClick={() => onChoosePattern(pattern)}>
+                  <strong>
+                    {pattern.title} in <code>{pattern.table}</code>
+                  </strong>{' '}
+                  <span className="hint">{pattern.description}</span>
+                </button>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </div>
+  );
+}

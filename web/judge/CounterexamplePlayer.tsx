@@ -1,0 +1,182 @@
+import './player.css';
+import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
+import { type KeyboardEvent, useEffect, useMemo, useState } from 'react';
+import {
+  type Brief,
+  type FlowDesign,
+  type RowChange,
+  readFlowDesign,
+  type Verdict,
+} from '../../src/design/browser.ts';
+import { Dialog } from '../components/Dialog.tsx';
+import { InlineCode } from '../components/InlineCode.tsx';
+import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import FlowDiagram from './FlowDiagram.tsx';
+
+const STEP_DURATION_MS = 3000;
+
+interface CounterexamplePlayerProps {
+  readonly brief: Brief;
+  /** The design as it was judged. */
+  readonly text: string;
+  readonly verdict: Verdict;
+  readonly whiteboard?: WhiteboardBinding;
+  onClose(): void;
+}
+
+/** Plays a counterexample on the design's diagram, beside what its stores hold after each step. */
+export default function CounterexamplePlayer({
+  brief,
+  text,
+  verdict,
+  whiteboard,
+  onClose,
+}: CounterexamplePlayerProps) {
+  const { counterexample: steps, headline } = verdict;
+  const { design } = useMemo(() => readFlowDesign(brief, text), [brief, text]);
+  const [index, setIndex] = useState(0);
+  const [wantsToPlay, setWantsToPlay] = useState(false);
+  const isAtEnd = index === steps.length - 1;
+  const isPlaying = wantsToPlay && !isAtEnd;
+  useEffect(() => {
+    if (!isPlaying) return;
+    const timer = setTimeout(() => setIndex(index + 1), STEP_DURATION_MS);
+    return () => clearTimeout(timer);
+  }, [isPlaying, index]);
+
+  function goTo(wanted: number) {
+    setWantsToPlay(false);
+    setIndex(Math.max(0, Math.min(steps.length - 1, wanted)));
+  }
+  function togglePlaying() {
+    if (isAtEnd) setIndex(0);
+    setWantsToPlay(!isPlaying);
+  }
+  function handleKey({ key, target }: KeyboardEvent) {
+    const direction = { ArrowLeft: -1, ArrowRight: 1 }[key];
+    if (direction && target instanceof HTMLButtonElement) goTo(index + direction);
+  }
+
+  const step = steps[index];
+  if (!step) return null;
+  const source = step.line && text.split('\n')[step.line - 1]?.trim();
+  return (
+    <Dialog title="Counterexample" className="counterexample-player" closesOnBackdrop onClose={onClose}>
+      <div className="toolbar" role="toolbar" aria-label="Playback" onKeyDown={handleKey}>
+        <button
+          type="button"
+          aria-label="Previous step"
+          aria-disabled={index === 0}
+          onClick={() => goTo(index - 1)}
+        >
+          <ChevronLeft />
+        </button>
+        <button
+          type="button"
+          className="primary"
+          aria-label="Next step"
+          aria-disabled={isAtEnd}
+          onClick={() => goTo(index + 1)}
+        >
+          Next <ChevronRight />
+        </button>
+        <button type="button" onClick={togglePlaying}>
+          {isPlaying ? <Pause /> : <Play />} {isPlaying ? 'Pause' : 'Play'}
+        </button>
+        <input
+          type="range"
+          aria-label="Step"
+          min={1}
+          max={steps.length}
+          value={index + 1}
+          onChange={({ target }) => goTo(Number(target.value) - 1)}
+        />
+      </div>
+      <div className="narration" role="status">
+        <p>
+          <strong>
+            Step {index + 1} of {steps.length}.
+          </strong>{' '}
+          <InlineCode text={step.text} />
+        </p>
+        {isAtEnd ? (
+          <p className="error-text">
+            <InlineCode text={headline} />
+          </p>
+        ) : (
+          source && (
+            <p className="hint">
+              In your design: <code>{source}</code>
+            </p>
+          )
+        )}
+      </div>
+      <div className="stage">
+        <FlowDiagram whiteboard={whiteboard} brief={brief} design={design} focus={{ step }} />
+        {/* The other tests have no rows, and neither has a verdict from before they were recorded. */}
+        {steps.some(({ changes }) => changes) && (
+          <StoredValues design={design} steps={steps.slice(0, index + 1)} />
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+const revealRow = (row: HTMLElement | null) => row?.scrollIntoView({ block: 'nearest' });
+
+interface StoredValuesProps {
+  readonly design: FlowDesign;
+  /** The steps so far. */
+  readonly steps: Verdict['counterexample'];
+}
+
+function StoredValues({ design, steps }: StoredValuesProps) {
+  const applyAll = (applied: typeof steps) =>
+    new Map(applied.flatMap(({ changes = [] }) => changes.map((change) => [change.id, change] as const)));
+  const after = applyAll(steps);
+  // The rows of the first step were there before it.
+  const before = applyAll(steps.slice(0, Math.max(1, steps.length - 1)));
+
+  function renderRow(change: RowChange) {
+    const old = before.get(change.id);
+    const values = change.row ?? old?.row;
+    if (!values) return [];
+    const news = old === change ? undefined : !change.row ? 'gone' : old?.row ? 'changed' : 'new';
+    const note = change.pending ? `uncommitted ${change.pending}` : news;
+    return (
+      <li key={change.id} className={news} ref={news ? revealRow : undefined}>
+        {note && <span className="badge warning">{note}</span>}
+        <dl>
+          {Object.entries(values).map(([column, value]) => (
+            <div key={column}>
+              <dt>{column}</dt>
+              <dd>
+                {old?.row?.[column] !== undefined && old.row[column] !== value && (
+                  <del>{old.row[column]}</del>
+                )}{' '}
+                {value}
+              </dd>
+            </div>
+          ))}
+        </dl>
+      </li>
+    );
+  }
+
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: A region that scrolls must be reachable by keyboard.
+    <section className="stored-values" aria-label="Stored values" tabIndex={0}>
+      {[...design.tables, ...design.caches].map(({ name, store }) => {
+        const rows = [...after.values()].filter(({ table }) => table === name).flatMap(renderRow);
+        return (
+          <div key={name}>
+            <h3>
+              <code>{name}</code> <span className="hint">in {store}</span>
+            </h3>
+            {rows.length > 0 ? <ul>{rows}</ul> : <p className="hint">No rows</p>}
+          </div>
+        );
+      })}
+    </section>
+  );
+}

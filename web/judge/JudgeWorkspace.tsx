@@ -1,0 +1,278 @@
+/** The editor and the verdict of a design for the judge. The problem page and the interview room both use it. */
+import './judge-workspace.css';
+import { undo } from '@codemirror/commands';
+import type { EditorView } from '@codemirror/view';
+import { Send } from 'lucide-react';
+import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { type Brief, formatVerdictTitle, NOTATION_HELP, readFlowDesign } from '../../src/design/browser.ts';
+import { goToLine } from '../components/CodeEditor.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Loading } from '../components/Page.tsx';
+import { SplitPanes } from '../components/SplitPanes.tsx';
+import { Tabs } from '../components/Tabs.tsx';
+import { DesignTextEditor } from '../design/DesignTextEditor.tsx';
+import { HelpTopics } from '../design/HelpTopics.tsx';
+import { ImportButton } from '../import/ImportButton.tsx';
+import { useElementSize } from '../lib/element-size.ts';
+import { useStoredText } from '../lib/storage.ts';
+import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import { BriefSections } from './BriefSections.tsx';
+import { DesignMenus } from './DesignMenus.tsx';
+import { createFlowLanguage, toIssues } from './language.ts';
+import { highlightLine, lineHighlight } from './line-highlight.ts';
+import { createDesignSource } from './source.ts';
+import { useBuilder } from './useBuilder.tsx';
+import { TestOverview, VerdictView, type VerdictViewProps } from './VerdictView.tsx';
+
+const CounterexamplePlayer = lazy(() => import('./CounterexamplePlayer.tsx'));
+const FlowDiagram = lazy(() => import('./FlowDiagram.tsx'));
+
+/** From this width in pixels, the panels are beside the editor instead of below it. */
+const SIDE_BY_SIDE_MIN_WIDTH = 1100;
+
+type PanelId = 'verdict' | 'requirements' | 'diagram' | 'help';
+
+export interface JudgedDesign
+  extends Omit<VerdictViewProps, 'hasLineNumbers' | 'onHighlightLine' | 'onPlay'> {
+  /** The design as it was submitted. */
+  readonly text: string;
+}
+
+interface JudgeWorkspaceProps {
+  readonly brief: Brief;
+  /** Whether to show the brief in a panel, for a page that doesn't show it itself. */
+  readonly showsBrief?: boolean;
+  readonly text: string;
+  /** Without it, the text is read-only. */
+  onChange?(text: string): void;
+  /** The diagram's positions and notes. Without it, they last only while the diagram is shown. */
+  readonly whiteboard?: WhiteboardBinding;
+  /**
+   * Submits the text, which has no mistakes, and resolves once `judged` has its verdict. If it rejects, the workspace
+   * shows the error. Without it, Submit is disabled.
+   */
+  onSubmit?(): Promise<void>;
+  readonly judged?: JudgedDesign;
+  /** The panel to show first. The default is the verdict if there is one. */
+  readonly initialPanelId?: PanelId;
+  /** The content of the toolbar, before Submit. */
+  readonly toolbar: ReactNode;
+  /** Callouts to show below the toolbar. */
+  readonly children?: ReactNode;
+}
+
+/** It fills its container and adapts to the container's width. */
+export function JudgeWorkspace({
+  brief,
+  showsBrief,
+  text,
+  onChange,
+  whiteboard,
+  onSubmit,
+  judged,
+  initialPanelId,
+  toolbar,
+  children,
+}: JudgeWorkspaceProps) {
+  const [container, { width }] = useElementSize<HTMLDivElement>();
+  const editor = useRef<EditorView>(null);
+  const [panelId, setPanelId] = useState(initialPanelId);
+  const [isJudging, setIsJudging] = useState(false);
+  const [failure, setFailure] = useState<{ readonly text: string; readonly error: unknown }>();
+  const extensions = useMemo(() => [createFlowLanguage(brief), lineHighlight], [brief]);
+  const reading = useMemo(() => readFlowDesign(brief, text), [brief, text]);
+  const { errors } = reading;
+  const builder = useBuilder(brief, reading.design, text, onChange);
+  const [mode = 'menus', setMode] = useStoredText('judge/editor');
+  const showsMenus = mode === 'menus' && onChange;
+  const flowLine = showsMenus ? builder.flow?.line : undefined;
+  const focus = useMemo(() => (flowLine === undefined ? undefined : { flowLine }), [flowLine]);
+  const [isPlaying, setIsPlaying] = useState(false);
+
+  function editAsText(line: number) {
+    // The editor can take the focus only once it is visible.
+    flushSync(() => setMode('text'));
+    goToLine(editor.current, line);
+  }
+
+  // A highlight belongs to one verdict.
+  const judgedText = judged?.text ?? '';
+  useEffect(() => highlightLine(editor.current, judgedText, undefined), [judgedText]);
+
+  async function submit() {
+    if (!onSubmit || isJudging) return;
+    setPanelId('verdict');
+    if (errors[0]) {
+      setFailure({ text, error: 'Nothing was submitted. Fix the marked mistakes first.' });
+      const { line } = errors[0];
+      return showsMenus ? builder.highlightLine(line) : goToLine(editor.current, line);
+    }
+    setFailure(undefined);
+    setIsJudging(true);
+    await onSubmit().catch((error) => setFailure({ text, error }));
+    setIsJudging(false);
+  }
+
+  const verdictPanel = isJudging ? (
+    <div className="panel stack">
+      <p>Judging your design…</p>
+      <progress aria-label="Judging" />
+    </div>
+  ) : (
+    <>
+      {failure?.text === text && <ErrorMessage error={failure.error} />}
+      {judged && judged.text !== text && (
+        <p className="callout hint">The design has changed since this verdict.</p>
+      )}
+      {judged ? (
+        <VerdictView
+          {...judged}
+          key={judged.text}
+          hasLineNumbers={!showsMenus}
+          onHighlightLine={(line) => {
+            highlightLine(editor.current, judged.text, line);
+            if (judged.text === text) builder.highlightLine(line);
+          }}
+          onPlay={() => setIsPlaying(true)}
+        />
+      ) : (
+        <TestOverview />
+      )}
+    </>
+  );
+  const selectedId =
+    panelId ?? (judged ? 'verdict' : showsMenus ? 'diagram' : showsBrief ? 'requirements' : 'verdict');
+  const panels: { id: PanelId; label: string; content: ReactNode }[] = [
+    { id: 'verdict', label: 'Verdict', content: verdictPanel },
+  ];
+  if (showsBrief)
+    panels.push({
+      id: 'requirements',
+      label: 'Requirements',
+      content: (
+        <div className="panel stack">
+          <BriefSections brief={brief} />
+        </div>
+      ),
+    });
+  panels.push({
+    id: 'diagram',
+    label: 'Diagram',
+    content: selectedId === 'diagram' && (
+      <Suspense fallback={<Loading />}>
+        <FlowDiagram
+          brief={brief}
+          design={reading.design}
+          source={createDesignSource(text, reading.design, editor, onChange)}
+          whiteboard={whiteboard}
+          focus={focus}
+          onEdit={onChange && builder.applyCanvasEdits}
+        />
+      </Suspense>
+    ),
+  });
+  panels.push({ id: 'help', label: 'Notation', content: <HelpTopics topics={NOTATION_HELP} /> });
+
+  const direction = width >= SIDE_BY_SIDE_MIN_WIDTH ? 'row' : 'column';
+  const isDiagramShown = selectedId === 'diagram';
+  return (
+    <div ref={container} className={`judge-workspace ${direction}`}>
+      <div className="toolbar">
+        {onChange && (
+          <fieldset className="modes" aria-label="Editor">
+            <button
+              type="button"
+              aria-pressed={mode === 'menus'}
+              onClick={() => {
+                setMode('menus');
+                setPanelId('diagram');
+              }}
+            >
+              Menus
+            </button>
+            <button type="button" aria-pressed={mode !== 'menus'} onClick={() => setMode('text')}>
+              Text
+            </button>
+          </fieldset>
+        )}
+        {toolbar}
+        {onChange && (
+          <ImportButton notation="judge" text={text} onChange={onChange} whiteboard={whiteboard} />
+        )}
+        {onChange && (
+          <button
+            type="button"
+            className="primary"
+            title="Ctrl+Enter or ⌘+Enter"
+            disabled={!onSubmit}
+            aria-busy={isJudging}
+            onClick={submit}
+          >
+            <Send /> Submit
+          </button>
+        )}
+      </div>
+      {children}
+      {builder.dialog}
+      {isPlaying && judged && (
+        <Suspense>
+          <CounterexamplePlayer
+            brief={brief}
+            text={judged.text}
+            verdict={judged.verdict}
+            whiteboard={whiteboard}
+            onClose={() => setIsPlaying(false)}
+          />
+        </Suspense>
+      )}
+      <p className="sr-only" role="status">
+        {isJudging ? 'Judging your design…' : judged && formatVerdictTitle(judged.verdict)}
+      </p>
+      <div className="panes">
+        <SplitPanes
+          layoutName={`judge/${direction}${showsMenus ? '/menus' : isDiagramShown ? '/diagram' : ''}`}
+          label="Editor size"
+          direction={direction}
+          defaultFirstPanePercent={
+            showsMenus ? 42 : isDiagramShown ? 26 : judged || panelId || direction === 'row' ? 46 : 62
+          }
+          firstPane={
+            <>
+              {showsMenus && (
+                <DesignMenus
+                  brief={brief}
+                  {...reading}
+                  text={text}
+                  builder={builder}
+                  onChange={onChange}
+                  onUndo={() => editor.current && undo(editor.current)}
+                  onEditText={editAsText}
+                />
+              )}
+              {/* The editor stays mounted, because it keeps the undo history of the menus too. */}
+              <div className="text-pane" hidden={Boolean(showsMenus)}>
+                <DesignTextEditor
+                  text={text}
+                  issues={toIssues(errors)}
+                  extensions={extensions}
+                  editor={editor}
+                  onChange={onChange}
+                  onSubmit={submit}
+                />
+              </div>
+            </>
+          }
+          secondPane={
+            <Tabs<PanelId>
+              label="Design panels"
+              tabs={panels}
+              selectedId={selectedId}
+              onSelect={setPanelId}
+            />
+          }
+        />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,247 @@
+import './verdict.css';
+import { Check, CircleCheck, CircleHelp, CircleX, Minus, Play, X } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import {
+  formatHeadroom,
+  formatVerdictTitle,
+  shouldShowCost,
+  TEST_NAMES,
+  type TestName,
+  type Verdict,
+} from '../../src/design/browser.ts';
+import { formatDollars } from '../../src/design/model/format.ts';
+import type { SubmissionDetails } from '../../src/features/design/api.ts';
+import { formatPercent, joinWithAnd } from '../../src/lib/format.ts';
+import { Dialog } from '../components/Dialog.tsx';
+import { InlineCode } from '../components/InlineCode.tsx';
+
+export const VERDICT_STYLES = {
+  accepted: { tone: 'success', Icon: CircleCheck },
+  rejected: { tone: 'danger', Icon: CircleX },
+  'not-judged': { tone: 'warning', Icon: CircleHelp },
+} as const;
+
+const TEST_QUESTIONS: Readonly<Record<TestName, string>> = {
+  Paths: 'Does the data reach every operation that needs it?',
+  Races: 'Do the requirements hold in every order of events, even after a crash?',
+  Capacity: 'Do the components fit the load and the budget?',
+  Load: 'Are the latency targets met at the peak and in a spike?',
+  Faults: 'Does the design survive the problem’s failures?',
+};
+
+export interface VerdictViewProps {
+  readonly verdict: Verdict;
+  readonly diagram?: SubmissionDetails['diagram'];
+  /** What the user can do next, which appears below the headline. */
+  readonly nextSteps?: ReactNode;
+  /** The button that disputes the verdict. */
+  readonly dispute?: ReactNode;
+  /** Whether the editor numbers its lines, so that a step can refer to one. */
+  readonly hasLineNumbers: boolean;
+  /** Called with the line that the chosen step concerns, or with undefined once no step is chosen. */
+  onHighlightLine(line: number | undefined): void;
+  /** Called to play the counterexample on the design's diagram. */
+  onPlay(): void;
+}
+
+export function VerdictView({
+  verdict,
+  diagram,
+  nextSteps,
+  dispute,
+  hasLineNumbers,
+  onHighlightLine,
+  onPlay,
+}: VerdictViewProps) {
+  const { headline, requirement, counterexample, errors, headroom, notJudged, judgeVersion } = verdict;
+  const { tone, Icon } = VERDICT_STYLES[verdict.verdict];
+  const steps = [...errors.map(({ line, message }) => ({ line, text: message })), ...counterexample];
+  const canPlay = counterexample.some(({ event, line }) => event ?? line);
+  const showsLimits = verdict.verdict !== 'rejected' && errors.length === 0;
+  return (
+    <div className="verdict stack">
+      <header className={tone}>
+        <h2>
+          <Icon /> {formatVerdictTitle(verdict)}
+        </h2>
+        <TestResults verdict={verdict} />
+      </header>
+      <div>
+        <p className="headline">
+          <InlineCode text={headline} />
+        </p>
+        {requirement && (
+          <p className="requirement">
+            Requirement: <InlineCode text={requirement} />
+          </p>
+        )}
+      </div>
+      {(nextSteps || canPlay) && (
+        <div className="toolbar">
+          {canPlay && (
+            <button type="button" onClick={onPlay}>
+              <Play /> Play on the diagram
+            </button>
+          )}
+          {nextSteps}
+        </div>
+      )}
+      {steps.length > 0 && (
+        <div className="counterexample">
+          <Steps steps={steps} hasLineNumbers={hasLineNumbers} onHighlightLine={onHighlightLine} />
+          {diagram && <SequenceDiagram {...diagram} />}
+        </div>
+      )}
+      {shouldShowCost(verdict) && <Cost verdict={verdict} />}
+      {showsLimits && headroom && (
+        <p>
+          <strong>Headroom:</strong> <InlineCode text={formatHeadroom(headroom)} />.
+        </p>
+      )}
+      {showsLimits && notJudged.length > 0 && (
+        <p>
+          <strong>Not judged:</strong> <InlineCode text={joinWithAnd(notJudged)} />.
+        </p>
+      )}
+      <footer className="toolbar">
+        <span className="hint">Judge version {judgeVersion}</span>
+        {errors.length === 0 && dispute}
+      </footer>
+    </div>
+  );
+}
+
+/** Stands in for the verdict until there is one. */
+export function TestOverview() {
+  return (
+    <div className="verdict stack">
+      <p>The judge runs up to five tests in order. It accepts your design or shows you how it fails.</p>
+      <dl className="test-overview">
+        {TEST_NAMES.map((name) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{TEST_QUESTIONS[name]}</dd>
+          </div>
+        ))}
+      </dl>
+      <p className="hint">
+        Build a design with Menus, or type it as Text. The Notation tab is the reference.
+      </p>
+    </div>
+  );
+}
+
+function TestResults({ verdict: { verdict, test, passedTests } }: { readonly verdict: Verdict }) {
+  function describeResult(name: TestName) {
+    if (passedTests.includes(name)) return { label: 'passed', tone: 'success', Icon: Check };
+    if (name !== test) return { label: 'not run', tone: '', Icon: Minus };
+    return verdict === 'rejected'
+      ? { label: 'failed', tone: 'danger', Icon: X }
+      : { label: 'undecided', tone: 'warning', Icon: CircleHelp };
+  }
+  return (
+    <ul className="tests" aria-label="Tests">
+      {TEST_NAMES.map((name) => {
+        const { label, tone, Icon } = describeResult(name);
+        return (
+          <li key={name} className={`badge ${tone}`} title={`${TEST_QUESTIONS[name]} (${label})`}>
+            <Icon />
+            {name}
+            <span className="sr-only">: {label}</span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+interface StepsProps extends Pick<VerdictViewProps, 'hasLineNumbers' | 'onHighlightLine'> {
+  readonly steps: Verdict['counterexample'];
+}
+
+function Steps({ steps, hasLineNumbers, onHighlightLine }: StepsProps) {
+  const [chosenIndex, setChosenIndex] = useState<number>();
+  const choose = (index: number | undefined) => {
+    setChosenIndex(index);
+    onHighlightLine(index === undefined ? undefined : steps[index]?.line);
+  };
+  return (
+    <ol className="steps" aria-label="Steps">
+      {steps.map(({ text, line, event }, i) => {
+        const content = (
+          <>
+            <span className="number">{i + 1}</span>
+            <span className="text">
+              <InlineCode text={text} />
+            </span>
+          </>
+        );
+        return (
+          <li key={i} data-kind={event?.kind}>
+            {line === undefined ? (
+              <div>{content}</div>
+            ) : (
+              <button
+                type="button"
+                aria-pressed={i === chosenIndex}
+                onClick={() => choose(i === chosenIndex ? undefined : i)}
+              >
+                {content}
+                <span className="line">{hasLineNumbers ? `Line ${line}` : 'Show'}</span>
+              </button>
+            )}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+function SequenceDiagram({ url, width, height, alt }: NonNullable<VerdictViewProps['diagram']>) {
+  const [isEnlarged, setIsEnlarged] = useState(false);
+  const image = <img src={url} width={width} height={height} alt={alt} />;
+  return (
+    <figure>
+      <button type="button" title="Enlarge the diagram" onClick={() => setIsEnlarged(true)}>
+        {image}
+      </button>
+      {isEnlarged && (
+        <Dialog title="Sequence diagram" closesOnBackdrop onClose={() => setIsEnlarged(false)}>
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: A region that scrolls must be reachable by keyboard. */}
+          <section aria-label="Scrollable image" tabIndex={0}>
+            {image}
+          </section>
+        </Dialog>
+      )}
+    </figure>
+  );
+}
+
+function Cost({ verdict: { monthlyCost, components } }: { readonly verdict: Verdict }) {
+  if (monthlyCost === null) return null;
+  return (
+    <table className="cost">
+      <caption>
+        <strong>Cost:</strong> {formatDollars(monthlyCost)} per month, without traffic to users.
+      </caption>
+      <thead>
+        <tr>
+          <th>Component</th>
+          <th>Peak utilization</th>
+          <th>Per month</th>
+        </tr>
+      </thead>
+      <tbody>
+        {components.map(({ name, description, utilization, monthlyCost: cost }) => (
+          <tr key={name}>
+            <th scope="row">
+              <code>{name}</code> {description !== name && <span className="hint">{description}</span>}
+            </th>
+            <td>{utilization === null ? 'Autoscaled' : formatPercent(utilization)}</td>
+            <td>{formatDollars(cost)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

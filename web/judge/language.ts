@@ -1,0 +1,71 @@
+/** CodeMirror's highlighting, completion, indentation and linting for the judge's notation. */
+import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
+import { indentService, StreamLanguage } from '@codemirror/language';
+import type { Extension } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import {
+  type Brief,
+  COMPONENT_TYPES,
+  listCompletions,
+  type NotationError,
+  readFlowDesign,
+} from '../../src/design/browser.ts';
+import { type DesignIssue, markIssues } from '../design/issues.ts';
+
+const KEYWORDS = new Set(
+  `after and batch by cache call change conflict delete desc do each else every for found from idempotency if in index
+  insert into is key lease limit locked message newest not nothing now null of on or order return returning row select
+  send set skip split starts table to transaction ttl unique update where with`.split(/\s+/),
+);
+const TYPES = new Set<string>(COMPONENT_TYPES);
+
+const notation = StreamLanguage.define({
+  token(stream) {
+    if (stream.eatSpace()) return null;
+    if (stream.match(/^(?:#|--|\/\/).*/)) return 'comment';
+    if (stream.match(/^'[^']*'?/)) return 'string';
+    if (stream.match(/^\d[\d.]*(?: ?(?:ms|s|min|h|hours?|days?|GB)\b)?/)) return 'number';
+    if (stream.match(/^:[a-z_]\w*/i)) return 'variableName.special';
+    if (!stream.match(/^\w+/)) stream.next();
+    const word = stream.current().toLowerCase();
+    if (KEYWORDS.has(word)) return 'keyword';
+    return TYPES.has(word) ? 'typeName' : null;
+  },
+  languageData: { commentTokens: { line: '#' } },
+});
+
+/** A line that ends with a colon opens a block. Any other line passes on its own indentation. */
+const indentation = indentService.of((context, position) => {
+  const { text, from } = context.lineAt(position, -1);
+  return context.lineIndent(from, -1) + (/^[^#]*:\s*$/.test(text) ? context.unit : 0);
+});
+
+/** Statements are often wider than the editor, and a wrapped one must not look like the start of a flow. */
+const hangingIndent = EditorView.theme({
+  '.cm-line': { paddingLeft: 'calc(6ch + 6px)', textIndent: '-6ch' },
+});
+
+function complete(brief: Brief, { state, pos, explicit }: CompletionContext): CompletionResult | null {
+  const { from, options } = listCompletions(brief, state.doc.toString(), pos);
+  const typed = state.sliceDoc(from, pos);
+  // At the end of a word or of a flow's first line, Enter must start a new line instead of accepting a suggestion.
+  const line = state.sliceDoc(state.doc.lineAt(pos).from, pos);
+  const isFinished = options.some(({ label }) => label === typed) || /^\s*$|\w:$|[)'\d]$/.test(line);
+  if (isFinished && !explicit) return null;
+  return {
+    from,
+    options: options.map(({ label, kind }) => ({ label, detail: kind === 'keyword' ? undefined : kind })),
+  };
+}
+
+export const toIssues = (errors: readonly NotationError[]): DesignIssue[] =>
+  errors.map((error) => ({ ...error, severity: 'error' }));
+
+export const createFlowLanguage = (brief: Brief): Extension => [
+  notation,
+  indentation,
+  EditorView.lineWrapping,
+  hangingIndent,
+  notation.data.of({ autocomplete: (context: CompletionContext) => complete(brief, context) }),
+  markIssues((text) => toIssues(readFlowDesign(brief, text).errors)),
+];

@@ -1,0 +1,26 @@
+import { createContext, use } from 'react';
+import type { WebBootstrapResponse } from '../../adapters/web/wire.ts';
+
+export interface Session extends WebBootstrapResponse {
+  readonly me: NonNullable<WebBootstrapResponse['me']>;
+  /** Changes the user's display name. */
+  rename(name: string): Promise<void>;
+}
+
+/** It is undefined only in the static demo, which has no server and no users. */
+export const SessionContext = createContext<Session | undefined>(undefined);
+
+/** Stands in for the user's id in the static demo's storage keys. */
+export const DEMO_USER_ID = 'demo';
+
+/** Returns false in the static demo, whose views must not offer what needs a server. */
+export const useHasServer = (): boolean => use(SessionContext) !== undefined;
+
+export const useUserId = (): string => use(SessionContext)?.me.id ?? DEMO_USER_ID;
+
+/** Returns the signed-in user. Views that are also part of the static demo read `SessionContext` instead. */
+export function useSession(): Session {
+  const session = use(SessionContext);
+  if (!session) throw new Error('This view needs a server.');
+  return session;
+}

@@ -1,0 +1,89 @@
+import { useEffect, useMemo } from 'react';
+import { type DraftVersion, EMPTY_WHITEBOARD, type Whiteboard } from '../../src/lib/drafts.ts';
+import {
+  deleteVersion,
+  editDraft,
+  getProgressKey,
+  getStorageKey,
+  parseLocalDraft,
+  readLocalDraft,
+  switchVersion,
+  syncDraft,
+  useSyncStates,
+} from './draft-sync.ts';
+import { getDraftKey } from './drafts.ts';
+import { useUserId } from './session.ts';
+import { readStoredText, useStoredText, writeStoredText } from './storage.ts';
+
+/** Connects a canvas to the positions and notes of a draft. */
+export interface WhiteboardBinding {
+  readonly value: Whiteboard;
+  /** Without it, the whiteboard is someone else's, and can only be looked at. */
+  onChange?(value: Whiteboard): void;
+  /**
+   * Reports where the canvas has placed components by itself. The positions are saved only along with an edit, because
+   * merely looking at a draft must not conflict with editing it elsewhere.
+   */
+  onAutoPlace?(positions: Whiteboard['positions']): void;
+}
+
+export type SyncedDraft = ReturnType<typeof useSyncedDraft>;
+
+/**
+ * Returns a design or a solution that follows the user's account. Show `DraftStatus` and `DraftNotices` with it.
+ * In the static demo, which has no accounts, it stays in the browser.
+ *
+ * @param name Identifies the draft, as in `exercise/raft/java`.
+ */
+export function useSyncedDraft(name: string) {
+  const userId = useUserId();
+  const ref = useMemo(() => ({ userId, name }), [userId, name]);
+  const [json, , isStoredInBrowser] = useStoredText(getStorageKey(ref));
+  const [progressJson] = useStoredText(getProgressKey(ref));
+  const draft = useMemo(() => parseLocalDraft(json, progressJson), [json, progressJson]);
+  const { otherVersions = [], error } = useSyncStates((states) => states[getStorageKey(ref)]) ?? {};
+
+  useEffect(() => {
+    // Earlier versions kept only the text, and only in the browser.
+    const legacyKey = getDraftKey(ref.userId, ref.name);
+    const text = readStoredText(legacyKey);
+    if (text !== undefined) {
+      editDraft(ref, { text });
+      writeStoredText(legacyKey, undefined);
+    }
+    const sync = () => void syncDraft(ref);
+    sync();
+    const listeners = new AbortController();
+    for (const type of ['focus', 'online']) window.addEventListener(type, sync, listeners);
+    return () => listeners.abort();
+  }, [ref]);
+
+  const whiteboard: WhiteboardBinding = {
+    value: draft?.whiteboard ?? EMPTY_WHITEBOARD,
+    onChange: (value) => editDraft(ref, { whiteboard: value }),
+    onAutoPlace(positions) {
+      const latest = readLocalDraft(ref);
+      if (latest?.replaces && latest.text !== undefined && document.hasFocus())
+        editDraft(ref, { whiteboard: { notes: latest.whiteboard?.notes ?? [], positions } });
+    },
+  };
+  return {
+    /** It is undefined until the user has changed the text. */
+    text: draft?.text,
+    setText: (text: string) => editDraft(ref, { text }),
+    whiteboard,
+    /** Deletes the text, the positions and the notes. */
+    clear: () => editDraft(ref, { text: undefined, whiteboard: undefined }),
+    exists: draft?.text !== undefined || draft?.whiteboard !== undefined,
+    isSavedToAccount: draft?.replaces === undefined,
+    isStoredInBrowser,
+    /** Why the last attempt to reach the account failed. */
+    error,
+    /** The versions that were saved elsewhere without knowledge of this one, newest first. */
+    otherVersions: otherVersions.filter(({ version }) => version !== draft?.version),
+    /** Loads a change that was made elsewhere, without waiting for the window to get the focus. */
+    refresh: () => void syncDraft(ref),
+    switchVersion: (other: DraftVersion) => switchVersion(ref, other),
+    deleteVersion: (other: DraftVersion) => deleteVersion(ref, other),
+  };
+}

@@ -1,0 +1,33 @@
+import { Circle, CircleCheck, CircleDotDashed, LifeBuoy } from 'lucide-react';
+import type { ProblemStatus } from '../../src/features/design/api.ts';
+import { PROBLEM_STATUS_LABELS } from '../../src/features/design/browser.ts';
+import type { ProblemSummary } from '../../src/features/interview/api.ts';
+import { type Difficulty, DifficultyBadge } from '../components/DifficultyBadge.tsx';
+
+const STATUS_STYLES = {
+  'not-started': { tone: '', Icon: Circle },
+  attempted: { tone: 'warning', Icon: CircleDotDashed },
+  'solved-with-help': { tone: 'info', Icon: LifeBuoy },
+  solved: { tone: 'success', Icon: CircleCheck },
+} as const;
+
+export const getDifficulty = ({ level }: ProblemSummary): Difficulty =>
+  (({ 3: 'easy', 4: 'medium', 5: 'hard' }) as const)[level];
+
+export function ProblemDifficulty({ problem }: { readonly problem: ProblemSummary }) {
+  return (
+    <DifficultyBadge
+      difficulty={getDifficulty(problem)}
+      title={`Usually asked at the ${problem.levelName} level`}
+    />
+  );
+}
+
+export function StatusBadge({ status }: { readonly status: ProblemStatus }) {
+  const { tone, Icon } = STATUS_STYLES[status];
+  return (
+    <span className={`badge ${tone}`}>
+      <Icon /> {PROBLEM_STATUS_LABELS[status]}
+    </span>
+  );
+}

@@ -1,0 +1,133 @@
+import '../course/lesson.css';
+import './problems.css';
+import { Fragment, memo, useRef, useState } from 'react';
+import { Link, useParams } from 'wouter';
+import { parseArticleToRichText } from '../../adapters/web/rich-text.ts';
+import type { ProblemAnswer, ProblemDetails } from '../../src/features/interview/api.ts';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Page, PendingPage, useDocumentTitle } from '../components/Page.tsx';
+import { RichText } from '../components/RichText.tsx';
+import { useVisibleSections } from '../course/reading.ts';
+import { TableOfContents } from '../course/TableOfContents.tsx';
+import { designApi } from '../design/api.ts';
+import { interviewApi } from '../interviews/api.ts';
+import { LOAD_ONCE } from '../lib/api.ts';
+import { useTheme } from '../lib/theme.ts';
+import { SpoilerWarning } from './Answer.tsx';
+import { JudgedOption } from './JudgedOption.tsx';
+
+/** A problem's written answer, behind a warning until the problem is solved. */
+export default function ModelAnswerPage() {
+  const { problem: name = '' } = useParams();
+  const [hasAsked, setHasAsked] = useState(history.state?.isRevealed === true);
+  const problem = interviewApi.useQuery('mock/problem', { problem: name });
+  const list = designApi.useQuery('design/problems', {});
+  const judged = list.data?.problems.find(({ id }) => id === problem.data?.id);
+  const isRevealed = hasAsked || judged?.status === 'solved';
+  // The server records each request as a look at the answer, so each opening sends one and nothing else does.
+  const answer = interviewApi.useQuery('mock/model-answer', isRevealed ? { problem: name } : null, {
+    ...LOAD_ONCE,
+    revalidateIfStale: true,
+  });
+
+  if (!problem.data) return <PendingPage query={problem} />;
+  if (!list.data) return <PendingPage query={list} />;
+  if (!isRevealed)
+    return (
+      <Page title={`${problem.data.title}: model answer`}>
+        <SpoilerWarning countsAsHelp={judged !== undefined} onReveal={() => setHasAsked(true)} />
+      </Page>
+    );
+  return answer.data && !answer.error ? (
+    <Article problem={problem.data} answer={answer.data} />
+  ) : (
+    <PendingPage query={answer} />
+  );
+}
+
+interface ArticleProps {
+  readonly problem: ProblemDetails;
+  readonly answer: ProblemAnswer;
+}
+
+const toSectionId = (title: string) => title.toLowerCase().replaceAll(' ', '-');
+
+function Article({ problem, answer }: ArticleProps) {
+  const element = useRef<HTMLElement>(null);
+  const [currentId] = useVisibleSections(element);
+  useDocumentTitle(`${problem.title}: model answer`);
+  const hasJudgedOptions = answer.sections.some(({ pages }) => pages.some(({ designPath }) => designPath));
+  const sections = answer.sections.map(({ title }) => ({ id: toSectionId(title), title }));
+  return (
+    <div className="lesson model-answer">
+      <TableOfContents title={problem.title} sections={sections} currentId={currentId} />
+      <article ref={element}>
+        <header>
+          <p className="breadcrumb">
+            <Link href="/problems">Problems</Link> /{' '}
+            <Link href={`/problems/${problem.id}`}>{problem.title}</Link>
+          </p>
+          <h1>{problem.title}</h1>
+          <Prose markdown={problem.prompt} />
+          {hasJudgedOptions && (
+            <p className="hint">
+              The boxed options are real designs, reduced to the part that the judge can test. It runs each
+              one under races, load and failures, and the verdict is its result.
+            </p>
+          )}
+        </header>
+        <Sections problem={problem} answer={answer} />
+        <Link className="button primary" href={`/problems/${problem.id}`}>
+          Back to the problem
+        </Link>
+      </article>
+    </div>
+  );
+}
+
+/** It is memoized, because its parent renders again whenever another section scrolls into view. */
+const Sections = memo(function Sections({ problem, answer }: ArticleProps) {
+  return answer.sections.map(({ title, pages }) => (
+    <section key={title} id={toSectionId(title)} tabIndex={-1}>
+      <h2>{title}</h2>
+      {pages.map((page, i) => (
+        <Fragment key={i}>
+          {page.title && <h3>{page.title}</h3>}
+          <Prose markdown={page.above} />
+          {page.figure && <Figure problem={problem.id} {...page.figure} />}
+          {page.designPath && <JudgedOption problem={problem.id} path={page.designPath} />}
+          <Prose markdown={page.below} />
+        </Fragment>
+      ))}
+    </section>
+  ));
+});
+
+const Prose = ({ markdown }: { readonly markdown: string }) => (
+  <div className="prose">
+    <RichText nodes={parseArticleToRichText(markdown)} />
+  </div>
+);
+
+function Figure({
+  problem,
+  path,
+  description,
+}: Readonly<Record<'problem' | 'path' | 'description', string>>) {
+  const { data, error, mutate } = interviewApi.useQuery(
+    'mock/answer-figure',
+    { problem, path, theme: useTheme() },
+    { ...LOAD_ONCE, keepPreviousData: true },
+  );
+  return (
+    <figure className="lesson-figure drawn" aria-busy={!data && !error}>
+      {data ? (
+        <img src={data.url} width={data.width} height={data.height} alt={description} />
+      ) : error ? (
+        <ErrorMessage error={error} onRetry={() => mutate()} />
+      ) : (
+        <p className="placeholder">Drawing…</p>
+      )}
+    </figure>
+  );
+}

@@ -1,0 +1,73 @@
+import './problems.css';
+import { Redirect, useParams, useSearchParams } from 'wouter';
+import type { ProblemDetails } from '../../src/features/interview/api.ts';
+import { PendingPage, useDocumentTitle } from '../components/Page.tsx';
+import { designApi } from '../design/api.ts';
+import { interviewApi } from '../interviews/api.ts';
+import { ModelAnswerLink } from './Answer.tsx';
+import { ProblemWorkspace } from './ProblemWorkspace.tsx';
+import { Statement } from './Statement.tsx';
+
+/** Shows a problem or a tutorial. With `?follow-up`, it shows the problem's changed requirement. */
+export default function ProblemPage() {
+  const { problem: name = '' } = useParams();
+  const wantsFollowUp = useSearchParams()[0].has('follow-up');
+  // A verdict that arrives after the user has moved on must not update the next problem's queries.
+  return <Problem key={`${name} ${wantsFollowUp}`} name={name} wantsFollowUp={wantsFollowUp} />;
+}
+
+function Problem({ name, wantsFollowUp }: { readonly name: string; readonly wantsFollowUp: boolean }) {
+  const list = designApi.useQuery('design/problems', {});
+  const tutorials = list.data?.problems.filter(({ isTutorial }) => isTutorial) ?? [];
+  const tutorialIndex = tutorials.findIndex(({ id }) => id === name);
+  const isTutorial = tutorialIndex >= 0;
+  const isJudged = list.data?.problems.some(({ id }) => id === name) ?? false;
+  const catalog = interviewApi.useQuery('mock/problem', list.data && !isTutorial ? { problem: name } : null);
+  // The brief would give away what an interview on this problem asks.
+  const isAvailable =
+    isTutorial || (isJudged && catalog.data && catalog.data.activeInterviewId === undefined);
+  const original = designApi.useQuery(
+    'design/problem',
+    isAvailable ? { problem: name, isFollowUp: false } : null,
+  );
+  const isFollowUp = wantsFollowUp && original.data?.followUp?.isLocked === false;
+  const followUp = designApi.useQuery('design/problem', isFollowUp ? { problem: name, isFollowUp } : null);
+
+  if (!list.data) return <PendingPage query={list} />;
+  if (!isTutorial) {
+    if (!catalog.data) return <PendingPage query={catalog} />;
+    if (catalog.data.id !== name)
+      return <Redirect replace href={`/problems/${catalog.data.id}${location.search}`} />;
+    if (!isAvailable) return <UnjudgedProblem problem={catalog.data} />;
+  }
+  const query = isFollowUp ? followUp : original;
+  if (!query.data) return <PendingPage query={query} />;
+  return (
+    <ProblemWorkspace
+      key={String(isFollowUp)}
+      judged={query.data}
+      problem={catalog.data}
+      originalSolution={
+        isFollowUp
+          ? original.data?.submissions.find(({ verdict }) => verdict.verdict === 'accepted')?.text
+          : undefined
+      }
+      nextTutorial={isTutorial ? tutorials[tutorialIndex + 1] : undefined}
+      update={query.mutate}
+    />
+  );
+}
+
+function UnjudgedProblem({ problem }: { readonly problem: ProblemDetails }) {
+  useDocumentTitle(problem.title);
+  return (
+    <div className="problem-page unjudged">
+      <Statement problem={problem} />
+      {problem.activeInterviewId === undefined && (
+        <div className="problem-text">
+          <ModelAnswerLink problem={problem.id} />
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,260 @@
+import { ArrowRight } from 'lucide-react';
+import { useState } from 'react';
+import type { KeyedMutator } from 'swr';
+import { Link, useSearchParams } from 'wouter';
+import type {
+  JudgedProblemDetails,
+  JudgedProblemSummary,
+  SubmissionDetails,
+} from '../../src/features/design/api.ts';
+import { FROM_MEMORY_EXPLANATION } from '../../src/features/design/browser.ts';
+import type { ProblemDetails } from '../../src/features/interview/api.ts';
+import { getProblemDraftName } from '../../src/lib/drafts.ts';
+import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
+import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
+import { useDocumentTitle } from '../components/Page.tsx';
+import { SplitPanes } from '../components/SplitPanes.tsx';
+import { Tabs } from '../components/Tabs.tsx';
+import { designApi } from '../design/api.ts';
+import { ResetDesignButton } from '../design/ResetDesignButton.tsx';
+import { DisputeButton } from '../judge/DisputeButton.tsx';
+import { type JudgedDesign, JudgeWorkspace } from '../judge/JudgeWorkspace.tsx';
+import { useSequenceDiagram } from '../judge/useSequenceDiagram.ts';
+import { useIsWideScreen } from '../lib/media-query.ts';
+import { useHasServer } from '../lib/session.ts';
+import { useSyncedDraft } from '../lib/synced-drafts.ts';
+import { Answer } from './Answer.tsx';
+import { Hints } from './Hints.tsx';
+import { getFollowUpPath, SizingOnlyLink, Statement } from './Statement.tsx';
+import { SubmissionList } from './SubmissionList.tsx';
+
+interface ProblemWorkspaceProps {
+  readonly judged: JudgedProblemDetails;
+  /** It is absent for a tutorial. */
+  readonly problem: ProblemDetails | undefined;
+  /** For a follow-up, the learner's accepted design for the original problem, from which they start. */
+  readonly originalSolution: string | undefined;
+  readonly nextTutorial: JudgedProblemSummary | undefined;
+  /** Reloads `judged`, and shows the value that it is given meanwhile. */
+  readonly update: KeyedMutator<JudgedProblemDetails>;
+}
+
+/** A past submission or a listed design, which is shown in place of the draft. */
+interface OpenedDesign extends Partial<Pick<JudgedDesign, 'verdict' | 'diagram'>> {
+  readonly title: string;
+  readonly text: string;
+  readonly submissionId?: number;
+}
+
+/**
+ * The editor opens with the draft, or else the last submission, or else the starter. The URL holds the open tab. With
+ * `?from-memory`, the editor has a separate draft, and shows nothing that was accepted before this visit.
+ */
+export function ProblemWorkspace({
+  judged,
+  problem,
+  originalSolution,
+  nextTutorial,
+  update,
+}: ProblemWorkspaceProps) {
+  const { title, isFollowUp, brief, starter, submissions } = judged;
+  const target = { problem: judged.problem, isFollowUp };
+  useDocumentTitle(isFollowUp ? `${title}: follow-up` : title);
+  const hasServer = useHasServer();
+  const isWide = useIsWideScreen();
+  const [params, setParams] = useSearchParams();
+  const isFromMemory = params.has('from-memory') && !isFollowUp;
+  const part = isFollowUp ? 'follow-up' : isFromMemory ? 'from-memory' : undefined;
+  const selectTab = (tab: string) =>
+    setParams({ ...(part && { [part]: '' }), ...(tab !== 'problem' && { tab }) }, { replace: true });
+  const draft = useSyncedDraft(`${getProblemDraftName(target)}${isFromMemory ? '/from-memory' : ''}`);
+  const [earlierSubmissions] = useState(submissions);
+  const hidden = isFromMemory ? earlierSubmissions : [];
+  const latest = submissions.find(({ id }) => !hidden.some((one) => one.id === id));
+  const isDraftFinished = hidden.some((one) => one.text === draft.text && one.verdict.verdict === 'accepted');
+  const text = (isDraftFinished ? undefined : draft.text) ?? latest?.text ?? originalSolution ?? starter;
+  // A model answer's link brings one of its options along.
+  const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
+  const [latestResult, setLatestResult] = useState<SubmissionDetails>();
+  const shown = opened ? submissions.find(({ id }) => id === opened.submissionId) : latest;
+  const diagram = useSequenceDiagram(shown, latestResult);
+
+  async function submit() {
+    const result = await designApi.callSlow('design/submit', { ...target, text });
+    setLatestResult(result);
+    await update({ ...judged, status: result.status, submissions: [result.submission, ...submissions] });
+  }
+  function open(design: OpenedDesign) {
+    setOpened(design);
+    if (!isWide) selectTab('design');
+  }
+  function close() {
+    setOpened(undefined);
+    // Otherwise a reload would cover the draft with the model answer's option again.
+    history.replaceState(null, '');
+  }
+
+  const judgedDesign: JudgedDesign | undefined = shown && {
+    text: shown.text,
+    verdict: shown.verdict,
+    diagram,
+    nextSteps:
+      shown.verdict.verdict === 'accepted' ? (
+        <NextSteps judged={judged} nextTutorial={nextTutorial} onShowAnswer={() => selectTab('answer')} />
+      ) : (
+        judged.sizingOnly && <SizingOnlyLink sizingOnly={judged.sizingOnly} />
+      ),
+    dispute: hasServer && <DisputeButton submission={shown} onDisputed={() => update()} />,
+  };
+  const design = (
+    <>
+      {/* The draft's editor stays mounted, so that it keeps its undo history. */}
+      <div className="problem-design" hidden={opened !== undefined}>
+        <JudgeWorkspace
+          brief={brief}
+          text={text}
+          onChange={draft.setText}
+          whiteboard={draft.whiteboard}
+          onSubmit={submit}
+          judged={opened ? undefined : judgedDesign}
+          toolbar={
+            <>
+              <span className="hint">
+                {draft.exists ? (
+                  <DraftStatus draft={draft} />
+                ) : (
+                  isWide && <span className="typing-hint">Press Ctrl+Space for suggestions.</span>
+                )}
+              </span>
+              <ResetDesignButton
+                description="This replaces your draft with the starter. Your submissions are kept."
+                onReset={() => draft.setText(starter)}
+              />
+            </>
+          }
+        >
+          {isFromMemory && <p className="callout info">{FROM_MEMORY_EXPLANATION}</p>}
+          <DraftNotices draft={draft} />
+        </JudgeWorkspace>
+      </div>
+      {opened && (
+        <div className="problem-design opened">
+          <JudgeWorkspace
+            key={opened.text}
+            brief={brief}
+            text={opened.text}
+            judged={opened.verdict ? { ...opened, verdict: opened.verdict } : judgedDesign}
+            initialPanelId={shown || opened.verdict ? 'verdict' : 'diagram'}
+            toolbar={
+              <OpenedDesignToolbar
+                title={opened.title}
+                onCopy={() => draft.setText(opened.text)}
+                onClose={close}
+              />
+            }
+          />
+        </div>
+      )}
+    </>
+  );
+
+  const requestedTab = params.get('tab');
+  const tabs = [
+    { id: 'problem', label: 'Problem', content: <Statement judged={judged} problem={problem} /> },
+    ...(isWide ? [] : [{ id: 'design', label: 'Design', content: design }]),
+    { id: 'hints', label: 'Hints', content: <Hints target={target} count={judged.hintCount} /> },
+    {
+      id: 'submissions',
+      label: 'Submissions',
+      content: (
+        <SubmissionList
+          submissions={submissions}
+          openedId={opened?.submissionId}
+          onOpen={(submission) =>
+            open({ title: 'Your submission', text: submission.text, submissionId: submission.id })
+          }
+        />
+      ),
+    },
+    {
+      id: 'answer',
+      label: 'Answer',
+      content: <Answer judged={judged} isVisible={requestedTab === 'answer'} onOpenDesign={open} />,
+    },
+  ];
+  const selectedId = tabs.find(({ id }) => id === requestedTab)?.id ?? 'problem';
+  const mainPane = <Tabs label="Problem" tabs={tabs} selectedId={selectedId} onSelect={selectTab} />;
+  return (
+    <div className="problem-page">
+      {isWide ? (
+        <SplitPanes
+          layoutName={judged.isTutorial ? 'tutorial' : 'problem'}
+          label="Width of the left pane"
+          direction="row"
+          defaultFirstPanePercent={judged.isTutorial ? 48 : 34}
+          firstPane={mainPane}
+          secondPane={<section aria-label="Design">{design}</section>}
+        />
+      ) : (
+        mainPane
+      )}
+    </div>
+  );
+}
+
+interface NextStepsProps extends Pick<ProblemWorkspaceProps, 'judged' | 'nextTutorial'> {
+  onShowAnswer(): void;
+}
+
+function NextSteps({ judged, nextTutorial, onShowAnswer }: NextStepsProps) {
+  const next = nextTutorial
+    ? { label: `Next: ${nextTutorial.title}`, href: `/problems/${nextTutorial.id}` }
+    : judged.followUp
+      ? { label: 'Try the follow-up', href: getFollowUpPath(judged.problem) }
+      : { label: 'Choose another problem', href: '/problems' };
+  return (
+    <>
+      <Link href={next.href} className="button primary">
+        {next.label} <ArrowRight />
+      </Link>
+      <button type="button" onClick={onShowAnswer}>
+        See accepted designs
+      </button>
+    </>
+  );
+}
+
+interface OpenedDesignToolbarProps {
+  readonly title: string;
+  /** Called to replace the draft with the design. */
+  onCopy(): void;
+  onClose(): void;
+}
+
+function OpenedDesignToolbar({ title, onCopy, onClose }: OpenedDesignToolbarProps) {
+  const [isConfirming, setIsConfirming] = useState(false);
+  return (
+    <>
+      <strong className="hint">{title}</strong>
+      <button type="button" onClick={() => setIsConfirming(true)}>
+        Edit a copy
+      </button>
+      <button type="button" onClick={onClose}>
+        Back to my draft
+      </button>
+      {isConfirming && (
+        <ConfirmDialog
+          title="Edit a copy?"
+          confirmLabel="Replace my draft"
+          onConfirm={() => {
+            onCopy();
+            onClose();
+          }}
+          onClose={() => setIsConfirming(false)}
+        >
+          This replaces your draft. Until you leave this page, Undo in the editor brings it back.
+        </ConfirmDialog>
+      )}
+    </>
+  );
+}

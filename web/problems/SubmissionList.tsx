@@ -1,0 +1,47 @@
+import { formatVerdictTitle } from '../../src/design/browser.ts';
+import { formatDollars } from '../../src/design/model/format.ts';
+import type { DesignSubmission } from '../../src/features/design/api.ts';
+import { InlineCode } from '../components/InlineCode.tsx';
+import { LocalTime } from '../components/RichText.tsx';
+import { VERDICT_STYLES } from '../judge/VerdictView.tsx';
+
+interface SubmissionListProps {
+  /** The most recent comes first. */
+  readonly submissions: readonly DesignSubmission[];
+  readonly openedId: number | undefined;
+  onOpen(submission: DesignSubmission): void;
+}
+
+export function SubmissionList({ submissions, openedId, onOpen }: SubmissionListProps) {
+  if (submissions.length === 0)
+    return <p className="problem-text hint">You haven’t submitted a design yet.</p>;
+  return (
+    <ul className="submissions" aria-label="Submissions">
+      {submissions.map((submission) => {
+        const { id, at, verdict, isAssisted, isDisputed } = submission;
+        const { tone, Icon } = VERDICT_STYLES[verdict.verdict];
+        const isAccepted = verdict.verdict === 'accepted';
+        return (
+          <li key={id}>
+            <button type="button" aria-pressed={id === openedId} onClick={() => onOpen(submission)}>
+              <span className={`badge ${tone}`}>
+                <Icon /> {formatVerdictTitle(verdict)}
+              </span>
+              <span>
+                <InlineCode text={verdict.headline} />
+              </span>
+              <span className="hint">
+                <LocalTime epochMs={at} />
+                {isAccepted &&
+                  verdict.monthlyCost !== null &&
+                  ` · ${formatDollars(verdict.monthlyCost)} per month`}
+                {isAccepted && isAssisted && ' · With help'}
+                {isDisputed && ' · Disputed'}
+              </span>
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

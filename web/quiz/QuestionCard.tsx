@@ -1,0 +1,276 @@
+import { useTheme } from '../lib/theme.ts';
+import './quiz.css';
+import { ArrowRight, Flag, Lightbulb, Undo2 } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import type {
+  QuestionView,
+  QuizItemRef,
+  QuizResponse,
+  RecallGrade,
+} from '../../src/features/practice/api.ts';
+import { DiagramImage } from '../components/DiagramImage.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Markdown } from '../components/Markdown.tsx';
+import { Loading } from '../components/Page.tsx';
+import { ApiResponseError } from '../lib/http.ts';
+import { AnswerInput } from './AnswerInput.tsx';
+import { quizApi } from './api.ts';
+import { ReportDialog } from './ReportDialog.tsx';
+import { OUTCOME_STYLES, Solution, Verdict } from './Solution.tsx';
+import { useKeyboardShortcuts } from './shortcuts.ts';
+
+interface QuestionCardProps {
+  /** A question of a session that `startQuiz` in `api.ts` opened. */
+  readonly item: QuizItemRef;
+  /** Called with the session's next question, or with undefined after its last one. */
+  onNext(item: QuizItemRef | undefined): void;
+  /** Whether the card takes the focus when it appears, which enables its keyboard shortcuts. */
+  readonly shouldFocus?: boolean;
+}
+
+/** Asks one question of any kind and shows its result. To embed a whole quiz in a lesson, use `LessonQuiz`. */
+export function QuestionCard(props: QuestionCardProps) {
+  return <Card key={`${props.item.sessionId}/${props.item.position}`} {...props} />;
+}
+
+function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
+  const query = quizApi.useQuery('quiz/question', item);
+  const view = query.data;
+  const card = useRef<HTMLElement>(null);
+  const [error, setError] = useState<unknown>();
+  const [isBusy, setBusy] = useState(false);
+  const [isReporting, setReporting] = useState(false);
+  const [responseCount, setResponseCount] = useState(0);
+  useKeyboardShortcuts(card);
+
+  const isLoaded = view !== undefined;
+  useEffect(() => {
+    if (!isLoaded || !shouldFocus) return;
+    (card.current?.querySelector<HTMLElement>('form :is(input, textarea)') ?? card.current)?.focus({
+      preventScroll: true,
+    });
+    revealTop(card.current);
+  }, [isLoaded, shouldFocus]);
+
+  const hasSolution = view?.solution !== undefined;
+  useEffect(() => {
+    if (responseCount > 0 && hasSolution && card.current) revealFeedback(card.current);
+  }, [responseCount, hasSolution]);
+
+  /** Runs one request at a time, and resolves to whether it succeeded. */
+  async function perform(request: () => Promise<unknown>): Promise<boolean> {
+    if (isBusy) return false;
+    setBusy(true);
+    setError(undefined);
+    try {
+      await request();
+      return true;
+    } catch (reason) {
+      setError(reason);
+      void query.mutate();
+      return false;
+    } finally {
+      setBusy(false);
+    }
+  }
+  const update = (request: () => Promise<QuestionView>) =>
+    perform(async () => {
+      await query.mutate(await request(), { revalidate: false });
+      // The control that was used may be gone now, and the shortcuts need the focus.
+      card.current?.focus({ preventScroll: true });
+    });
+  const respond = async (response: QuizResponse) => {
+    const isAccepted = await update(() => quizApi.call('quiz/answer', { ...item, response }));
+    if (isAccepted) setResponseCount((count) => count + 1);
+    return isAccepted;
+  };
+  const goNext = () => perform(async () => onNext((await quizApi.call('quiz/next', item)).item));
+  const nextButton = (
+    <button type="button" className="primary" aria-keyshortcuts="Enter" onClick={goNext}>
+      {item.position + 1 === view?.outcomes.length ? 'See results' : 'Next question'} <ArrowRight />
+    </button>
+  );
+
+  if (!view) {
+    if (!query.error) return <Loading />;
+    const isWithdrawn = query.error instanceof ApiResponseError && query.error.status === 400;
+    return (
+      <div className="stack">
+        <ErrorMessage error={query.error} onRetry={() => query.mutate()} />
+        {isWithdrawn && <p>{nextButton}</p>}
+      </div>
+    );
+  }
+
+  const { hint, solution, result } = view;
+  const setGrade = (grade: RecallGrade) =>
+    result
+      ? update(() => quizApi.call('quiz/grade', { ...item, grade }))
+      : respond({ type: 'recalled', grade });
+  return (
+    <section
+      ref={card}
+      className="question-card card"
+      tabIndex={-1}
+      aria-label={`Question ${item.position + 1}`}
+      aria-busy={isBusy}
+    >
+      <Header view={view} position={item.position} onReport={() => setReporting(true)} />
+      {view.hasDiagram && !result && <RunDiagram item={item} isAnswered={false} />}
+      <div className="prompt">
+        <Markdown source={view.prompt} />
+      </div>
+      <div role="status" className="stack">
+        {hint && !solution && (
+          <div className="callout warning">
+            <Lightbulb />
+            <p>
+              <Markdown source={hint.text} isInline />
+            </p>
+          </div>
+        )}
+        {result && <Verdict result={result} />}
+        {view.notice && <p className="callout info">{view.notice}</p>}
+      </div>
+      {solution ? (
+        <Solution view={view} solution={solution} />
+      ) : (
+        <AnswerInput view={view} draftName={`quiz/${item.sessionId}/${item.position}`} onRespond={respond}>
+          <button
+            type="button"
+            aria-keyshortcuts="H"
+            disabled={hint !== undefined}
+            onClick={() => update(() => quizApi.call('quiz/hint', item))}
+          >
+            <Lightbulb /> Hint
+          </button>
+          {view.isFlashcard && !view.written ? (
+            <button type="button" aria-keyshortcuts="S" onClick={() => respond({ type: 'reveal' })}>
+              Show answer
+            </button>
+          ) : (
+            <button type="button" aria-keyshortcuts="S" onClick={() => respond({ type: 'skip' })}>
+              I don’t know
+            </button>
+          )}
+        </AnswerInput>
+      )}
+      {/* The whole run loads later and has another height, so above the solution it would push that out of view. */}
+      {view.hasDiagram && result && <RunDiagram item={item} isAnswered />}
+      {error !== undefined && <ErrorMessage error={error} />}
+      {solution && !result?.isUndone && (
+        <fieldset className="grades">
+          <legend className="hint">
+            {result
+              ? 'This grade sets the next review. You can change it.'
+              : 'How well did you remember it? Self-graded flashcards don’t earn points.'}
+          </legend>
+          {solution.grades.map(({ grade, label, interval }) => (
+            <button
+              key={grade}
+              type="button"
+              aria-keyshortcuts={result ? undefined : String(grade)}
+              aria-pressed={grade === result?.grade}
+              onClick={() => setGrade(grade)}
+            >
+              {label} <small>{interval}</small>
+            </button>
+          ))}
+        </fieldset>
+      )}
+      {result && (
+        <footer className="toolbar">
+          {nextButton}
+          {!result.isUndone && (
+            <button
+              type="button"
+              className="ghost"
+              onClick={() => update(() => quizApi.call('quiz/undo', item))}
+            >
+              <Undo2 /> Undo
+            </button>
+          )}
+        </footer>
+      )}
+      {isReporting && <ReportDialog item={item} onClose={() => setReporting(false)} onHidden={goNext} />}
+    </section>
+  );
+}
+
+const NAVIGATION_BAR_HEIGHT_PX = 50;
+
+/** Scrolls back to an element whose top edge is out of view. */
+function revealTop(element: Element | null): void {
+  if (element && element.getBoundingClientRect().top < NAVIGATION_BAR_HEIGHT_PX) element.scrollIntoView();
+}
+
+/** Scrolls as little as it takes to show the verdict and the explanation. If they don't both fit, the verdict wins. */
+function revealFeedback(card: Element): void {
+  for (const selector of ['.options', '.explanation', '[role="status"]'])
+    card.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
+}
+
+function Header({
+  view,
+  position,
+  onReport,
+}: {
+  readonly view: QuestionView;
+  readonly position: number;
+  onReport(): void;
+}) {
+  const { topic, level, outcomes, availablePoints, solution } = view;
+  return (
+    <header>
+      {outcomes.length > 1 && (
+        <div className="steps" aria-hidden>
+          {outcomes.map((outcome, i) => (
+            <span
+              key={i}
+              className={outcome ? OUTCOME_STYLES[outcome].tone : ''}
+              data-current={i === position}
+            />
+          ))}
+        </div>
+      )}
+      <div className="toolbar">
+        <strong>
+          Question {position + 1} of {outcomes.length}
+        </strong>
+        <span className="badge info">{topic}</span>
+        <span className="badge">Level {level}</span>
+        {!solution && (
+          <span className="badge">
+            {availablePoints > 0 ? `${availablePoints} points` : 'Practice, no points'}
+          </span>
+        )}
+      </div>
+      <button
+        type="button"
+        className="ghost"
+        aria-label="Report this question"
+        title="Report this question"
+        onClick={onReport}
+      >
+        <Flag />
+      </button>
+    </header>
+  );
+}
+
+/** Shows the run that a question is about. The server draws it, because the run itself would reveal the answer. */
+function RunDiagram({ item, isAnswered }: { readonly item: QuizItemRef; readonly isAnswered: boolean }) {
+  // The server ignores `isAnswered`. It is part of the cache key, because answering changes the image.
+  const input = { ...item, theme: useTheme(), isAnswered };
+  const { data, error, mutate } = quizApi.useQuery('quiz/diagram', input, {
+    revalidateOnFocus: false,
+    keepPreviousData: true,
+  });
+  if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
+  if (!data.image) return null;
+  return (
+    <figure className="run-diagram">
+      <DiagramImage src={`data:image/png;base64,${data.image.png}`} alt={data.image.alt} />
+    </figure>
+  );
+}

@@ -1,0 +1,13 @@
+import type { PlanApi } from '../../src/features/plan/api.ts';
+import type { ProgressApi, QuizApi, QuizRequest } from '../../src/features/practice/api.ts';
+import { createApiClient } from '../lib/api.ts';
+
+export const quizApi = createApiClient<QuizApi & ProgressApi & PlanApi>();
+
+/** Starts a session. A `lesson` takes precedence over the other options. */
+export async function startQuiz({
+  lesson,
+  ...request
+}: QuizRequest & { readonly lesson?: string }): Promise<QuizApi['quiz/start']['output']> {
+  return lesson ? { item: await quizApi.call('plan/quiz', { lesson }) } : quizApi.call('quiz/start', request);
+}

@@ -1,0 +1,84 @@
+import { UserRound } from 'lucide-react';
+import { useState } from 'react';
+import { isGuestId } from '../../src/chat/guest-sessions.ts';
+import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
+import { Dialog } from '../components/Dialog.tsx';
+import { getErrorText } from '../components/ErrorMessage.tsx';
+import { TextForm } from '../components/TextForm.tsx';
+import { showToast } from '../components/Toasts.tsx';
+import { deleteAllDrafts } from '../lib/draft-sync.ts';
+import { requestJsonWithRetry } from '../lib/http.ts';
+import { useSession } from '../lib/session.ts';
+
+const signOut = () =>
+  requestJsonWithRetry('api/sign-out', {}).then(
+    () => location.assign(document.baseURI),
+    (error) => showToast(`You are still signed in. ${getErrorText(error)}`),
+  );
+
+/** Shows the user's name, and lets them delete their drafts. A member can change the name, and a guest can sign out. */
+export function AccountMenu() {
+  const { me, limits, rename } = useSession();
+  const [dialog, setDialog] = useState<'account' | 'delete-drafts'>();
+  const close = () => setDialog(undefined);
+  return (
+    <>
+      <button
+        type="button"
+        className="ghost account"
+        aria-label={`${me.name}: your account`}
+        onClick={() => setDialog('account')}
+      >
+        <UserRound />
+        <span dir="auto">{me.name}</span>
+      </button>
+      {dialog === 'account' && (
+        <Dialog title="Your account" onClose={close}>
+          {isGuestId(me.id) ? (
+            <section className="stack">
+              <p>You signed in with a link from Discord or Slack, and have the name that you use there.</p>
+              <div className="toolbar">
+                <button type="button" onClick={signOut}>
+                  Sign out
+                </button>
+              </div>
+            </section>
+          ) : (
+            <TextForm
+              label="Name"
+              defaultValue={me.name}
+              maxLength={limits.name}
+              submitLabel="Save"
+              onSubmit={(name) => rename(name).then(close)}
+            />
+          )}
+          <section className="draft-deletion">
+            <p>
+              Your code and designs are saved to your account. This browser keeps a copy, along with your
+              unsent text and latest results, which <code>/privacy erase</code> doesn’t delete.
+            </p>
+            <button type="button" onClick={() => setDialog('delete-drafts')}>
+              Delete all drafts
+            </button>
+          </section>
+        </Dialog>
+      )}
+      {dialog === 'delete-drafts' && (
+        <ConfirmDialog
+          title="Delete your drafts?"
+          confirmLabel="Delete drafts"
+          onClose={close}
+          onConfirm={() =>
+            deleteAllDrafts(me.id).then(
+              () => showToast('Your drafts were deleted.'),
+              (error) => showToast(`Nothing was deleted. ${getErrorText(error)}`),
+            )
+          }
+        >
+          Your drafts will be deleted from your account and this browser, along with the results saved here.
+          This can’t be undone.
+        </ConfirmDialog>
+      )}
+    </>
+  );
+}

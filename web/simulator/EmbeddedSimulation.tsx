@@ -1,0 +1,65 @@
+import { Maximize2 } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { Link } from 'wouter';
+import type { Playback } from '../../src/sim/playback.ts';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Loading } from '../components/Page.tsx';
+import { findFirstViolation } from './Results.tsx';
+import { RunPlayer } from './RunPlayer.tsx';
+import { formatRunUrl } from './run-url.ts';
+import { type RunRequest, useSimulation } from './useSimulation.ts';
+
+interface EmbeddedSimulationProps {
+  readonly config: RunRequest;
+  /** Where the playhead starts, in µs. The default is the moment that the run's headline is about. */
+  readonly atUs?: number;
+}
+
+const findHeadlineTime = (playback: Playback): number =>
+  findFirstViolation(playback)?.at ??
+  playback.span?.to ??
+  playback.keyMoments.at(-1)?.at ??
+  playback.durationUs;
+
+/** A compact simulator for an article. It runs once it is about to be scrolled into view. */
+export function EmbeddedSimulation(props: EmbeddedSimulationProps) {
+  // A different run starts over, without the faults that the reader injected into the previous one.
+  return <Embed key={JSON.stringify(props)} {...props} />;
+}
+
+function Embed({ config, atUs }: EmbeddedSimulationProps) {
+  const container = useRef<HTMLDivElement>(null);
+  const [request, setRequest] = useState<RunRequest>();
+  const { playback, extendedConfig, error, retry } = useSimulation(request);
+  useEffect(() => {
+    const observer = new IntersectionObserver(
+      (entries) =>
+        entries.some(({ isIntersecting }) => isIntersecting) && setRequest((current) => current ?? config),
+      { rootMargin: '200px' },
+    );
+    if (container.current) observer.observe(container.current);
+    return () => observer.disconnect();
+  }, [config]);
+
+  return (
+    <div className="embedded-simulation" ref={container}>
+      {error && <ErrorMessage error={error} onRetry={retry} />}
+      {playback ? (
+        <RunPlayer
+          isCompact
+          playback={playback}
+          initialTimeUs={atUs ?? findHeadlineTime(playback)}
+          extendedConfig={extendedConfig}
+          onChange={(changed) => setRequest(changed)}
+          renderActions={(time) => (
+            <Link className="open-link" href={formatRunUrl(playback.config, time)}>
+              <Maximize2 /> Open in the simulator
+            </Link>
+          )}
+        />
+      ) : (
+        request && !error && <Loading />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,274 @@
+import './player.css';
+import { FastForward } from 'lucide-react';
+import {
+  type ReactNode,
+  type Ref,
+  useCallback,
+  useEffect,
+  useEffectEvent,
+  useImperativeHandle,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
+import { THEME_PALETTES } from '../../src/infra/render/palette.ts';
+import type { Playback } from '../../src/sim/playback.ts';
+import type { RunConfig } from '../../src/sim/run-types.ts';
+import { Tabs } from '../components/Tabs.tsx';
+import { useTheme } from '../lib/theme.ts';
+import { Cluster } from './Cluster.tsx';
+import { EventLog } from './EventLog.tsx';
+import { type Fault, Inspector, type InspectorSelection } from './Inspector.tsx';
+import { KeyRings } from './KeyRings.tsx';
+import { NodeTable } from './NodeTable.tsx';
+import { Checks, findFirstViolation, InjectedFaults, Metrics, OutcomeBadge } from './Results.tsx';
+import { RunControls } from './RunControls.tsx';
+import { buildRunModel, type RunModel } from './run-model.ts';
+import { Timeline } from './Timeline.tsx';
+import { TranscriptTable } from './TranscriptTable.tsx';
+import { Transport } from './Transport.tsx';
+import { findLatest } from './time.ts';
+import { type Playhead, usePlayhead } from './usePlayhead.ts';
+
+export interface RunPlayerProps {
+  /** A new playback keeps the playhead where it is. Give the player a new `key` to start over instead. */
+  readonly playback: Playback;
+  /** Where the playhead starts, in µs. The default is the first violation, or else the start of the run. */
+  readonly initialTimeUs?: number;
+  readonly shouldAutoplay?: boolean;
+  /** True for a short form that shows one view at a time, as in a lesson. */
+  readonly isCompact?: boolean;
+  /** True if the player is the whole page, so that its shortcuts work without it having the focus. */
+  readonly hasGlobalShortcuts?: boolean;
+  /** A longer version of the run. The player switches to it after the user injects a fault, and otherwise offers it. */
+  readonly extendedConfig?: RunConfig;
+  /**
+   * Called with the run to show next. `replace` is true if that completes the previous change, so that both should be
+   * undone together. Without this function, the run cannot be changed.
+   */
+  onChange?(config: RunConfig, options?: { readonly replace: boolean }): void;
+  /** Returns links or buttons to show beside the headline, given the playhead's position in µs. */
+  renderActions?(atUs: number): ReactNode;
+  readonly ref?: Ref<Playhead>;
+}
+
+/**
+ * Plays a finished run. It needs neither a worker nor a server. From a width of 820 px, it shows its views side by
+ * side and fills its container's height. Below that, it stacks them.
+ */
+export function RunPlayer({
+  playback,
+  initialTimeUs,
+  shouldAutoplay = false,
+  isCompact,
+  hasGlobalShortcuts,
+  extendedConfig,
+  onChange,
+  renderActions,
+  ref,
+}: RunPlayerProps) {
+  const model = useMemo(() => buildRunModel(playback), [playback]);
+  const palette = THEME_PALETTES[useTheme()];
+  const playhead = usePlayhead(model, initialTimeUs ?? findFirstViolation(playback)?.at ?? 0, shouldAutoplay);
+  const { time, seek, pause } = playhead;
+  useImperativeHandle(ref, () => playhead);
+  const root = useShortcuts(playhead, hasGlobalShortcuts);
+  const [selection, setSelection] = useState<InspectorSelection>();
+  const select = useCallback(
+    (selected: InspectorSelection) => {
+      pause();
+      setSelection(selected);
+    },
+    [pause],
+  );
+  // A run that is mostly metrics, such as a load test, gives its charts the room.
+  const isMostlyCharts =
+    playback.keyOwnership !== undefined || (model.charts.length > 0 && model.messages.length <= 1);
+  // Without messages to watch or a node to crash, the cluster would be a picture of idle boxes.
+  const hasCluster = model.messages.length > 1 || model.lanes.some(({ faults }) => faults.length > 0);
+  const hasNodeState = model.lanes.some(({ snapshots }) => snapshots.length > 0);
+  const mainView = playback.keyOwnership ? 'keys' : isMostlyCharts || !hasCluster ? 'timeline' : 'cluster';
+  const [tab, setTab] = useState(isCompact ? (playback.transcript ? 'transcript' : mainView) : 'events');
+
+  const { config, controls = [] } = playback;
+  const hasJustInjected = useRef(false);
+  const inject = (faults: readonly Fault[]) => {
+    setSelection(undefined);
+    hasJustInjected.current = true;
+    onChange?.({
+      ...config,
+      interventions: [...config.interventions, ...faults.map((fault) => ({ ...fault, atUs: time }))],
+    });
+  };
+  const extendAfterInjection = useEffectEvent(() => {
+    if (hasJustInjected.current && extendedConfig) onChange?.(extendedConfig, { replace: true });
+    hasJustInjected.current = false;
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Each new playback may be the result of an injection.
+  useLayoutEffect(() => extendAfterInjection(), [playback]);
+  const continueRun = (extended: RunConfig) => {
+    onChange?.(extended);
+    // The button is about to disappear, and would take the focus with it.
+    root.current?.focus({ preventScroll: true });
+  };
+
+  const viewProps = { model, palette, timeUs: time, onSeek: seek, onSelect: select };
+  const cluster = hasCluster && <Cluster {...viewProps} canInject={onChange !== undefined} />;
+  const nodeTable = hasNodeState && <NodeTable {...viewProps} />;
+  const timeline = (
+    <Timeline
+      {...viewProps}
+      selectedMessage={selection?.kind === 'message' ? selection.message : undefined}
+    />
+  );
+  const rings = playback.keyOwnership && <KeyRings ownership={playback.keyOwnership} palette={palette} />;
+  const transcript = playback.transcript && (
+    <TranscriptTable {...viewProps} transcript={playback.transcript} />
+  );
+  const tabs = [
+    ...(isCompact && transcript ? [{ id: 'transcript', label: 'Transcript', content: transcript }] : []),
+    ...(isCompact && rings ? [{ id: 'keys', label: 'Keys', content: rings }] : []),
+    ...(isCompact && (cluster || nodeTable)
+      ? [
+          {
+            id: 'cluster',
+            label: cluster ? 'Cluster' : 'State',
+            content: (
+              <div className="cluster-and-state">
+                {cluster}
+                {nodeTable}
+              </div>
+            ),
+          },
+        ]
+      : []),
+    ...(isCompact ? [{ id: 'timeline', label: 'Timeline', content: timeline }] : []),
+    { id: 'events', label: 'Events', content: <EventLog {...viewProps} /> },
+    { id: 'checks', label: 'Checks', content: <Checks model={model} onSeek={seek} /> },
+    ...(isCompact || playback.metrics.length === 0
+      ? []
+      : [{ id: 'metrics', label: 'Metrics', content: <Metrics playback={playback} /> }]),
+  ].map((one) => ({ ...one, content: one.id === tab && one.content }));
+  const details = (
+    <section className="pane details" aria-label="Details">
+      <Tabs label="Details of the run" tabs={tabs} selectedId={tab} onSelect={setTab} />
+    </section>
+  );
+
+  return (
+    <div className="run-player" ref={root} tabIndex={-1} data-compact={isCompact}>
+      <div className="frame">
+        <div className="outcome">
+          <strong aria-live="polite">{playback.headline}</strong>
+          <OutcomeBadge model={model} onSeek={seek} />
+          {onChange && (
+            <InjectedFaults
+              model={model}
+              onSeek={seek}
+              onChange={(interventions) => onChange({ ...config, interventions })}
+            />
+          )}
+          {extendedConfig && (
+            <button type="button" onClick={() => continueRun(extendedConfig)}>
+              <FastForward /> Extend the run to see the reaction
+            </button>
+          )}
+          {renderActions?.(time)}
+        </div>
+        {onChange && controls.length > 0 && (
+          <RunControls
+            controls={controls}
+            onChange={(settings) => onChange({ ...config, settings: { ...config.settings, ...settings } })}
+          />
+        )}
+        {playback.truncationReason && (
+          <p className="callout warning">
+            This run is too long to show in full: {playback.truncationReason}.
+          </p>
+        )}
+        <div className="controls">
+          <Transport model={model} playhead={playhead} />
+          <Narration model={model} playhead={playhead} />
+        </div>
+        {isCompact ? (
+          details
+        ) : (
+          <div className="panes" data-mostly-charts={isMostlyCharts}>
+            {rings}
+            {transcript}
+            {cluster}
+            {nodeTable}
+            {timeline}
+            {details}
+          </div>
+        )}
+      </div>
+      {selection && (
+        <Inspector
+          model={model}
+          selection={selection}
+          timeUs={time}
+          onInject={onChange && inject}
+          onSeek={seek}
+          onClose={() => setSelection(undefined)}
+        />
+      )}
+    </div>
+  );
+}
+
+/** Says what has just happened. During playback it leaves out messages, which go by too fast to read. */
+function Narration({
+  model,
+  playhead: { time, isPlaying },
+}: {
+  readonly model: RunModel;
+  readonly playhead: Playhead;
+}) {
+  const story = useMemo(
+    () => model.steps.filter((event) => !['send', 'deliver', 'drop'].includes(event.kind)),
+    [model],
+  );
+  const [notable, latest, moment] = [
+    findLatest(story, time),
+    findLatest(model.steps, time),
+    findLatest(model.keyMoments, time),
+  ];
+  const event = isPlaying || notable?.at === latest?.at ? notable : latest;
+  const isKeyMoment = moment && moment.at >= (event?.at ?? 0);
+  const text =
+    time === 0 || !(event || moment)
+      ? model.playback.summary
+      : isKeyMoment
+        ? moment.text
+        : event && model.describe(event);
+  return (
+    <p className="narration" aria-live={isPlaying ? 'off' : 'polite'} title={text}>
+      {text}
+    </p>
+  );
+}
+
+/** Handles Space and the arrow keys, except where the focused control needs them. Attach the ref to the player. */
+function useShortcuts(playhead: Playhead, isGlobal = false) {
+  const root = useRef<HTMLDivElement>(null);
+  const handleKey = useEffectEvent((event: KeyboardEvent) => {
+    const { key, target } = event;
+    if (!(target instanceof Element) || !(isGlobal || root.current?.contains(target))) return;
+    if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (target.closest('input:not(.scrubber input), select, textarea, dialog, [role=dialog], [role=tab]'))
+      return;
+    const direction = key === 'ArrowLeft' ? -1 : key === 'ArrowRight' ? 1 : undefined;
+    if (direction) (event.shiftKey ? playhead.jumpToKeyMoment : playhead.step)(direction);
+    else if (key === ' ' && !target.closest('button, summary')) playhead.togglePlaying();
+    else return;
+    event.preventDefault();
+  });
+  useEffect(() => {
+    const listener = (event: KeyboardEvent) => handleKey(event);
+    addEventListener('keydown', listener);
+    return () => removeEventListener('keydown', listener);
+  }, []);
+  return root;
+}

@@ -1,0 +1,195 @@
+import { Dices } from 'lucide-react';
+import { type ReactNode, useId, useState } from 'react';
+import { capitalize } from '../../src/lib/text.ts';
+import type { RunConfig } from '../../src/sim/run-types.ts';
+import type { ScenarioDescription } from '../../src/sim/scenario-description.ts';
+
+interface RunSettingsFormProps {
+  readonly scenario: ScenarioDescription;
+  readonly config: RunConfig;
+  /** The value of each parameter that affects the run. */
+  readonly settings: Readonly<Record<string, string>>;
+  onChange(config: RunConfig): void;
+}
+
+/** The controls for the seed, the variant and the parameters. Each change reruns the simulation. */
+export function RunSettingsForm({ scenario, config, settings, onChange }: RunSettingsFormProps) {
+  const mutant = config.mutant === undefined ? undefined : scenario.mutants[config.mutant];
+  return (
+    <>
+      <Field label="Seed" hint="The same seed always gives the same run.">
+        {(props) => (
+          <>
+            <TextInput
+              {...props}
+              inputMode="numeric"
+              value={String(config.seed)}
+              onCommit={(text) => onChange({ ...config, seed: Number(text) })}
+            />
+            <button
+              type="button"
+              onClick={() => onChange({ ...config, seed: Math.floor(Math.random() * 10_000) })}
+            >
+              <Dices /> Random
+            </button>
+          </>
+        )}
+      </Field>
+      {Object.keys(scenario.mutants).length > 0 && (
+        <Field
+          label="Variant"
+          hint={
+            mutant
+              ? `${mutant.description} (Can violate: ${mutant.breaks}.)`
+              : 'A buggy variant leaves out one rule.'
+          }
+        >
+          {(props) => (
+            <select
+              {...props}
+              value={config.mutant ?? ''}
+              onChange={({ target }) => onChange({ ...config, mutant: target.value || undefined })}
+            >
+              <option value="">Correct version</option>
+              {Object.keys(scenario.mutants).map((name) => (
+                <option key={name}>{name}</option>
+              ))}
+            </select>
+          )}
+        </Field>
+      )}
+      {Object.entries(settings).map(([name, value]) => {
+        const definition = scenario.params[name];
+        const onCommit = (text: string) =>
+          onChange({ ...config, settings: { ...config.settings, [name]: text.replaceAll(' ', '') } });
+        return definition && <ParamField key={name} {...{ name, definition, value, onCommit }} />;
+      })}
+      <button
+        type="button"
+        disabled={Object.keys(config.settings).length === 0}
+        onClick={() => onChange({ ...config, settings: {} })}
+      >
+        Reset the parameters
+      </button>
+    </>
+  );
+}
+
+interface SettingControlProps {
+  readonly id: string;
+  readonly 'aria-describedby': string;
+}
+
+function Field({
+  label,
+  hint,
+  children,
+}: {
+  label: string;
+  hint: string;
+  children(props: SettingControlProps): ReactNode;
+}) {
+  const id = useId();
+  return (
+    <div className="setting">
+      <label htmlFor={id}>{label}</label>
+      <div>{children({ id, 'aria-describedby': `${id}-hint` })}</div>
+      <p className="hint" id={`${id}-hint`}>
+        {hint}
+      </p>
+    </div>
+  );
+}
+
+interface SettingValueProps {
+  readonly value: string;
+  onCommit(text: string): void;
+}
+
+/** Reports its text on Enter or when it loses the focus, because half-typed values are usually invalid. */
+function TextInput({
+  value,
+  onCommit,
+  ...props
+}: SettingValueProps & SettingControlProps & { readonly inputMode?: 'numeric' | 'decimal' }) {
+  const [draft, setDraft] = useState<string>();
+  const commit = () => {
+    if (draft !== undefined && draft !== value) onCommit(draft);
+    setDraft(undefined);
+  };
+  return (
+    <input
+      {...props}
+      value={draft ?? value}
+      maxLength={200}
+      spellCheck={false}
+      autoCapitalize="off"
+      onChange={({ target }) => setDraft(target.value)}
+      onBlur={commit}
+      onKeyDown={({ key }) => key === 'Enter' && commit()}
+    />
+  );
+}
+
+const SYNTAX_HINTS: Readonly<Record<string, string>> = {
+  distribution: 'For example, fixed:10, uniform:5:15 or exp:10.',
+  arrivals: 'For example, poisson:100.',
+  skew: 'For example, uniform or zipf:1.',
+};
+
+/** A slider is useful only if each of its positions is a sensible value. */
+const MAX_SLIDER_STEPS = 100;
+
+function ParamField({
+  name,
+  definition,
+  value,
+  onCommit,
+}: SettingValueProps & { name: string; definition: ScenarioDescription['params'][string] }) {
+  const { type, description, unit, min, max, choices } = definition;
+  const [dragged, setDragged] = useState<string>();
+  const hasRange = min !== undefined && max !== undefined;
+  const step = type === 'int' ? 1 : 0.01;
+  const hint = [
+    capitalize(description).replace(/\.?$/, '.'),
+    hasRange ? `From ${min} to ${max}.` : SYNTAX_HINTS[type],
+  ].join(' ');
+  const release = () => {
+    if (dragged !== undefined) onCommit(dragged);
+    setDragged(undefined);
+  };
+  return (
+    <Field label={unit && unit !== name ? `${name} (${unit})` : name} hint={hint}>
+      {(props) =>
+        choices ? (
+          <select {...props} value={value} onChange={({ target }) => onCommit(target.value)}>
+            {[...new Set([...choices, value])].map((choice) => (
+              <option key={choice}>{choice}</option>
+            ))}
+          </select>
+        ) : (
+          <>
+            <TextInput
+              {...props}
+              inputMode={hasRange && min >= 0 ? 'decimal' : undefined}
+              value={dragged ?? value}
+              onCommit={onCommit}
+            />
+            {hasRange && (max - min) / step <= MAX_SLIDER_STEPS && (
+              <input
+                type="range"
+                aria-label={`${name} slider`}
+                {...{ min, max, step }}
+                value={dragged ?? value}
+                onChange={({ target }) => setDragged(target.value)}
+                onPointerUp={release}
+                onKeyUp={release}
+                onBlur={release}
+              />
+            )}
+          </>
+        )
+      }
+    </Field>
+  );
+}

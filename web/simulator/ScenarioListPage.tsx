@@ -1,0 +1,123 @@
+import './simulator.css';
+import { Play, Server } from 'lucide-react';
+import { useState } from 'react';
+import { Link } from 'wouter';
+import { formatRecordingButtonLabel } from '../../src/content/recordings/browser.ts';
+import { capitalize } from '../../src/lib/text.ts';
+import type { ScenarioCatalogEntry } from '../../src/sim/scenario-description.ts';
+import { Page } from '../components/Page.tsx';
+import { SCENARIO_CATALOG } from './catalog.ts';
+import { useRecordings } from './recordings.ts';
+
+/** The topics in the order of the page. Any other topic follows them, under its id. */
+const TOPIC_TITLES: Readonly<Record<string, string>> = {
+  consensus: 'Consensus',
+  consistency: 'Replication and consistency',
+  clocks: 'Clocks and ordering',
+  state: 'Sharding and distributed state',
+  storage: 'Storage and data',
+  patterns: 'Resilience patterns',
+  networking: 'Networking and APIs',
+  aws: 'AWS services',
+};
+const PRESETS_PER_CARD = 3;
+
+export default function ScenarioListPage() {
+  const [query, setQuery] = useState('');
+  const matches = (text: string) => text.toLowerCase().includes(query.trim().toLowerCase());
+  const found = SCENARIO_CATALOG.filter(({ id, title, summary, presets }) =>
+    [id, title, summary, ...Object.values(presets).map((preset) => preset.title)].some(matches),
+  );
+  const topics = new Set([...Object.keys(TOPIC_TITLES), ...found.map(({ topic }) => topic)]);
+  return (
+    <Page
+      title="Simulate"
+      className="scenario-list"
+      description={
+        <>
+          Watch a protocol run, then crash its nodes, cut its links and see which guarantees hold.{' '}
+          <Link href="/simulate/raft">Start with Raft.</Link>
+        </>
+      }
+      actions={
+        <input
+          type="search"
+          aria-label="Search the simulations"
+          placeholder="Search"
+          value={query}
+          onChange={({ target }) => setQuery(target.value)}
+        />
+      }
+    >
+      {[...topics].map((topic) => {
+        const scenarios = found.filter((scenario) => scenario.topic === topic);
+        return (
+          scenarios.length > 0 && (
+            <section key={topic} className="stack">
+              <h2>{TOPIC_TITLES[topic] ?? capitalize(topic)}</h2>
+              <ul className="card-grid">
+                {scenarios.map((scenario) => (
+                  <ScenarioCard key={scenario.id} scenario={scenario} matches={matches} />
+                ))}
+              </ul>
+            </section>
+          )
+        );
+      })}
+      {found.length === 0 && <p role="status">No simulation matches “{query}”.</p>}
+    </Page>
+  );
+}
+
+function ScenarioCard({
+  scenario,
+  matches,
+}: {
+  readonly scenario: ScenarioCatalogEntry;
+  matches(text: string): boolean;
+}) {
+  const { id, title, summary } = scenario;
+  const recordings = useRecordings()
+    .filter((recording) => recording.scenario === id)
+    .filter(({ product }, i, all) => all.findIndex((other) => other.product === product) === i);
+  const presets = Object.entries(scenario.presets).sort(
+    ([, a], [, b]) => Number(matches(b.title)) - Number(matches(a.title)),
+  );
+  return (
+    <li className="card stack">
+      <h3>
+        <Link href={`/simulate/${id}`}>{title}</Link>
+      </h3>
+      <p className="hint">{summary}</p>
+      <p className="presets">
+        {presets.slice(0, PRESETS_PER_CARD).map(([name, preset]) => (
+          <Link
+            key={name}
+            className="badge info"
+            href={`/simulate/${id}?preset=${name}`}
+            title={preset.description}
+          >
+            <Play /> {preset.title}
+          </Link>
+        ))}
+        {presets.length > PRESETS_PER_CARD && (
+          <span className="hint">and {presets.length - PRESETS_PER_CARD} more</span>
+        )}
+      </p>
+      {recordings.length > 0 && (
+        <p className="presets">
+          {recordings.map((recording) => (
+            <Link
+              key={recording.id}
+              className="badge"
+              href={`/simulate/${id}?preset=${recording.preset}`}
+              title={`This preset has a recording: ${recording.title}`}
+            >
+              <Server /> {formatRecordingButtonLabel(recording)}
+            </Link>
+          ))}
+        </p>
+      )}
+    </li>
+  );
+}

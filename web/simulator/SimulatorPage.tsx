@@ -1,0 +1,182 @@
+import './simulator.css';
+import { BookOpen, ChevronLeft, Server, Share2, SlidersHorizontal } from 'lucide-react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { Link, useLocation, useParams } from 'wouter';
+import { useSearch } from 'wouter/use-browser-location';
+import type { RecordingSummary } from '../../src/content/recordings/api.ts';
+import { findMatchingRecordings, formatRecordingButtonLabel } from '../../src/content/recordings/browser.ts';
+import type { RunConfig } from '../../src/sim/run-types.ts';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Loading, useDocumentTitle } from '../components/Page.tsx';
+import { useMediaQuery } from '../lib/media-query.ts';
+import { findCatalogEntry } from './catalog.ts';
+import { RecordingDialog } from './RecordingDialog.tsx';
+import { RunPlayer } from './RunPlayer.tsx';
+import { RunSettingsForm } from './RunSettingsForm.tsx';
+import { useRecordings } from './recordings.ts';
+import { formatRunUrl, parseRunUrl } from './run-url.ts';
+import { ShareDialog } from './ShareDialog.tsx';
+import type { Playhead } from './usePlayhead.ts';
+import { useSimulation } from './useSimulation.ts';
+
+/** Browsers limit how often a page may change its address. */
+const SAVE_POSITION_INTERVAL_MS = 300;
+
+export default function SimulatorPage() {
+  const { scenario = '' } = useParams();
+  return <Simulator key={scenario} id={scenario} />;
+}
+
+/** The address is the only record of the run, so reloading, sharing and the Back button need no code of their own. */
+function Simulator({ id }: { readonly id: string }) {
+  const [path, navigate] = useLocation();
+  const search = useSearch();
+  const url = parseRunUrl(id, search);
+  const simulation = useSimulation(url.request);
+  const { scenario, playback, settings, isRunning } = simulation;
+  const error = url.error ?? simulation.error;
+  const entry = findCatalogEntry(id);
+  const prefersStillness = useMediaQuery('(prefers-reduced-motion: reduce)');
+  const playhead = useRef<Playhead>(null);
+  const [showsSettings, setShowsSettings] = useState(false);
+  const [sharedPath, setSharedPath] = useState<string>();
+  const recordings = useRecordings();
+  const [shownRecording, setShownRecording] = useState<RecordingSummary>();
+  useDocumentTitle(entry?.title ?? 'Simulator');
+
+  const savePosition = () => {
+    const time = playhead.current?.time;
+    if (time === undefined || isRunning || error || !location.pathname.endsWith(path)) return;
+    if (time === (url.atUs ?? 0)) return;
+    // The other settings stay as they were typed, because rewriting them would run the simulation again.
+    const pairs = search.split(/[?&]/).filter((pair) => pair && !pair.startsWith('t='));
+    navigate(`${path}?${[...pairs, `t=${time / 1000}`].join('&')}`, { replace: true });
+  };
+  const savePositionOnTimer = useEffectEvent(savePosition);
+  useEffect(() => {
+    const timer = setInterval(() => savePositionOnTimer(), SAVE_POSITION_INTERVAL_MS);
+    const restorePosition = () => playhead.current?.seek(parseRunUrl(id, location.search).atUs ?? 0);
+    addEventListener('popstate', restorePosition);
+    return () => {
+      clearInterval(timer);
+      removeEventListener('popstate', restorePosition);
+    };
+  }, [id]);
+
+  const changeRun = (config: RunConfig, { replace = false } = {}) => {
+    savePosition();
+    navigate(formatRunUrl(config, playhead.current?.time), { replace });
+  };
+  const choosePreset = (preset: string) => {
+    savePosition();
+    playhead.current?.seek(0);
+    navigate(`${path}?preset=${preset}`);
+  };
+
+  return (
+    <div className="simulator-page">
+      <header className="toolbar">
+        <Link href="/simulate" className="button ghost" aria-label="All simulations" title="All simulations">
+          <ChevronLeft />
+        </Link>
+        <h1>{entry?.title ?? 'Simulator'}</h1>
+        {entry && (
+          <>
+            <select
+              aria-label="Preset"
+              value={playback?.config.preset ?? ''}
+              onChange={({ target }) => choosePreset(target.value)}
+            >
+              {!playback && <option value="">Choose a preset</option>}
+              {Object.entries(entry.presets).map(([name, { title }]) => (
+                <option key={name} value={name}>
+                  {title}
+                </option>
+              ))}
+            </select>
+            {playback?.config.mutant && (
+              <span className="badge warning">Buggy variant: {playback.config.mutant}</span>
+            )}
+            <div className="toolbar">
+              {playback &&
+                findMatchingRecordings(recordings, playback.config).map((recording) => (
+                  <button key={recording.id} type="button" onClick={() => setShownRecording(recording)}>
+                    <Server /> <span>{formatRecordingButtonLabel(recording)}</span>
+                  </button>
+                ))}
+              <Link href={`/learn/${id}`} className="button ghost">
+                <BookOpen /> <span>Lesson</span>
+              </Link>
+              <button
+                type="button"
+                disabled={!playback}
+                aria-pressed={showsSettings}
+                onClick={() => setShowsSettings(!showsSettings)}
+              >
+                <SlidersHorizontal /> <span>Parameters</span>
+              </button>
+              <button
+                type="button"
+                disabled={!playback}
+                onClick={() =>
+                  playback && setSharedPath(formatRunUrl(playback.config, playhead.current?.time))
+                }
+              >
+                <Share2 /> <span>Share</span>
+              </button>
+            </div>
+          </>
+        )}
+      </header>
+      {error && (
+        <div className="problem stack">
+          <ErrorMessage error={error} onRetry={simulation.retry} />
+          <p>
+            {playback ? (
+              <Link href={formatRunUrl(playback.config)}>Keep the last valid run, which is shown below</Link>
+            ) : (
+              <Link href={entry ? path : '/simulate'}>
+                {entry ? 'Start from the default run' : 'See all simulations'}
+              </Link>
+            )}
+          </p>
+        </div>
+      )}
+      <div className="workspace" aria-busy={isRunning}>
+        {showsSettings && scenario && playback && settings && (
+          <aside aria-label="Parameters">
+            <RunSettingsForm
+              scenario={scenario}
+              config={playback.config}
+              settings={settings}
+              onChange={changeRun}
+            />
+          </aside>
+        )}
+        {playback ? (
+          <RunPlayer
+            ref={playhead}
+            playback={playback}
+            initialTimeUs={url.atUs ?? 0}
+            shouldAutoplay={url.atUs === undefined && !prefersStillness}
+            hasGlobalShortcuts
+            extendedConfig={simulation.extendedConfig}
+            onChange={changeRun}
+          />
+        ) : (
+          !error && <Loading />
+        )}
+      </div>
+      {shownRecording && (
+        <RecordingDialog initial={shownRecording} onClose={() => setShownRecording(undefined)} />
+      )}
+      {sharedPath && (
+        <ShareDialog
+          path={sharedPath}
+          command={simulation.command}
+          onClose={() => setSharedPath(undefined)}
+        />
+      )}
+    </div>
+  );
+}

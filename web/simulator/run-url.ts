@@ -1,0 +1,50 @@
+/** Converts between a run and its address, `/simulate/<scenario>?preset=…&seed=…&<param>=…&inject=…&t=…`. */
+
+import { InvalidInputError } from '../../src/lib/errors.ts';
+import { createInvalidSeedError } from '../../src/sim/run-config.ts';
+import { formatRunPath } from '../../src/sim/run-path.ts';
+import type { RunConfig } from '../../src/sim/run-types.ts';
+import { findCatalogEntry } from './catalog.ts';
+import type { RunSettings } from './worker-messages.ts';
+
+/** This leaves room for the 50 faults that a run can have. */
+const MAX_QUERY_LENGTH = 4000;
+
+/** It has either `request` or `error`. */
+export interface ParsedRunUrl {
+  /** Pass it to `useSimulation`, which checks the preset, the parameters and the faults as chat does. */
+  readonly request?: RunSettings;
+  /** The playhead's position, in µs. */
+  readonly atUs?: number;
+  readonly error?: Error;
+}
+
+/** @param search The query string, still percent-encoded as in `location.search`. The leading `?` is optional. */
+export function parseRunUrl(scenario: string, search: string): ParsedRunUrl {
+  if (search.length > MAX_QUERY_LENGTH)
+    return { error: new InvalidInputError('This address is too long. Remove some of its settings.') };
+  // A plus sign is part of a fault such as `clock:n1+250:300`, and no setting needs a space.
+  const { preset, seed, t, ...settings } = Object.fromEntries(
+    new URLSearchParams(search.replaceAll('+', '%2B')),
+  );
+  if (seed !== undefined && !/^\d{1,16}$/.test(seed)) return { error: createInvalidSeedError(seed) };
+  if (t !== undefined && !/^\d{1,12}(\.\d+)?$/.test(t))
+    return {
+      error: new InvalidInputError(
+        `t must be a time in milliseconds, such as 430; got \`${t.slice(0, 20)}\`.`,
+      ),
+    };
+  return {
+    request: {
+      scenario,
+      ...(preset && { preset }),
+      ...(seed !== undefined && { seed: Number(seed) }),
+      settings,
+    },
+    ...(t !== undefined && { atUs: Math.round(Number(t) * 1000) }),
+  };
+}
+
+/** Returns the app path that reproduces a run, with the playhead at `atUs`. */
+export const formatRunUrl = (config: RunConfig, atUs?: number): string =>
+  formatRunPath(config, { atUs, presets: findCatalogEntry(config.scenario)?.presets });

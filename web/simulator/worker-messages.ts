@@ -1,0 +1,37 @@
+/** The messages between the page and the simulator's Web Worker. */
+import type { Playback } from '../../src/sim/playback.ts';
+import type { RunConfig } from '../../src/sim/run-types.ts';
+import type { ScenarioDescription } from '../../src/sim/scenario-description.ts';
+
+/** A run as a user asks for it. Whatever is left out comes from the preset. */
+export interface RunSettings {
+  readonly scenario: string;
+  readonly preset?: string;
+  readonly seed?: number;
+  /** Parameter values as typed in chat, including `variant`, `faults` and `inject`. */
+  readonly settings?: Readonly<Record<string, string>>;
+}
+
+export type RunRequest = RunConfig | RunSettings;
+
+export interface CompletedRun {
+  /** Its `config` is the request with every default filled in. */
+  readonly playback: Playback;
+  /** The chat command that reproduces the run, such as `/simulate raft preset=leader-crash seed=7`. */
+  readonly command: string | undefined;
+  /** A longer version of the run, if it ends before the system has reacted to what the user injected. */
+  readonly extendedConfig: RunConfig | undefined;
+  /** The value of each parameter that affects this run, as a user would type it. */
+  readonly settings: Readonly<Record<string, string>>;
+}
+
+/** A run has either `run` or `error`. `scenario` is missing only if the scenario could not be loaded. */
+export interface RunResponse {
+  readonly scenario?: ScenarioDescription;
+  readonly run?: CompletedRun;
+  /** A message for the user. */
+  readonly error?: string;
+}
+
+/** The worker stops a run after this long and suggests a shorter one. */
+export const RUN_TIME_LIMIT_MS = 5_000;

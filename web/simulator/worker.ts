@@ -1,0 +1,67 @@
+/** The Web Worker that runs simulations. It answers each `RunRequest` with a `RunResponse`. */
+
+import { InvalidInputError } from '../../src/lib/errors.ts';
+import { RunAbortedError } from '../../src/sim/budget.ts';
+import { recordPlayback } from '../../src/sim/playback-recorder.ts';
+import {
+  createRunConfig,
+  formatSimulateCommandArgs,
+  listEffectiveSettings,
+} from '../../src/sim/run-config.ts';
+import { extendRunPastReaction } from '../../src/sim/run-extension.ts';
+import type { Scenario } from '../../src/sim/scenario.ts';
+import { describeScenario } from '../../src/sim/scenario-description.ts';
+import { reportLoaded } from '../lib/workers.ts';
+import {
+  type CompletedRun,
+  RUN_TIME_LIMIT_MS,
+  type RunRequest,
+  type RunResponse,
+} from './worker-messages.ts';
+
+/** The page is blocked while it receives a playback. The recorder's own limits keep nearly every run far below this. */
+const MAX_PLAYBACK_CHARACTERS = 16_000_000;
+
+addEventListener('message', async ({ data }: MessageEvent<RunRequest>) => postMessage(await respond(data)));
+
+async function respond(request: RunRequest): Promise<RunResponse> {
+  // The bundler turns every file that matches this pattern into a chunk of its own.
+  const module: { default: Scenario } | undefined = await import(
+    `../../../../scenarios/${request.scenario}/scenario.ts`
+  ).catch(() => undefined);
+  if (!module) return {};
+  reportLoaded();
+  const scenario = describeScenario(module.default);
+  try {
+    return { scenario, run: runScenario(module.default, request) };
+  } catch (error) {
+    return { scenario, error: describeError(error) };
+  }
+}
+
+function runScenario(scenario: Scenario, request: RunRequest): CompletedRun {
+  const config =
+    'interventions' in request
+      ? request
+      : createRunConfig(scenario, request.preset, { seed: request.seed, settings: request.settings });
+  const deadline = performance.now() + RUN_TIME_LIMIT_MS;
+  const options = { shouldAbort: () => performance.now() > deadline };
+  const playback = recordPlayback(scenario, config, options);
+  if (JSON.stringify(playback).length > MAX_PLAYBACK_CHARACTERS)
+    throw new InvalidInputError('This run is too large to show. Try a shorter run or fewer nodes.');
+  const args = formatSimulateCommandArgs(scenario, playback.config);
+  return {
+    playback,
+    command: args && `/simulate ${args}`,
+    extendedConfig: extendRunPastReaction(scenario, playback.config, options),
+    settings: listEffectiveSettings(scenario, playback.config),
+  };
+}
+
+function describeError(error: unknown): string {
+  if (error instanceof RunAbortedError)
+    return `This run needs more than ${RUN_TIME_LIMIT_MS / 1000} seconds to simulate. ${error.message}.`;
+  if (error instanceof InvalidInputError) return error.message;
+  console.error(error);
+  return 'The simulator failed on this run. Try another seed or other settings.';
+}
