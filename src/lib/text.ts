@@ -77,3 +77,7 @@ export function splitNameAndLearnerId(displayName: string): [name: string, numbe
   const [number = ''] = / #\d+$/.exec(displayName) ?? [];
   return [displayName.slice(0, displayName.length - number.length), number];
 }
+
+/** Formats the user's text as inline code of at most 60 characters. */
+export const formatTruncatedInlineCode = (text: string): string =>
+  `\`${text.length > 60 ? `${text.slice(0, 59)}…` : text}\``;

@@ -5,6 +5,7 @@
 
 import { InvalidInputError } from '../../lib/errors.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
+import { formatTruncatedInlineCode } from '../../lib/text.ts';
 import {
   type Design,
   type DesignComponent,
@@ -17,7 +18,6 @@ import { parseDesignSettingValue, SettingValueParseError } from '../model/values
 import { isCallImplicitlyAsync } from '../text/build.ts';
 import { createDesignCall, DESIGN_CALL_SETTINGS, getCallSettingValues } from '../text/call.ts';
 import { formatComponentDefinition } from '../text/component.ts';
-import { formatTruncatedInlineCode } from '../text/diagnostic.ts';
 import { formatDesign } from '../text/format.ts';
 import { formatComponentKind } from '../text/kind-names.ts';
 import { parseReplicaSource } from '../text/labels.ts';

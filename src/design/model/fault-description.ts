@@ -1,6 +1,7 @@
 import { formatCountWithNoun } from '../../lib/format.ts';
 import type { DesignFault } from './design.ts';
-import { formatDesignDuration, formatFractionAsPercent, formatZoneOrRegion } from './format.ts';
+import { formatDesignDuration, formatFractionAsPercent } from './format.ts';
+import { formatZoneOrRegion } from './wording.ts';
 
 /** Returns a sentence such as `At 40 s, shop goes down for 10 s.` */
 export function describeDesignFault({ atMs, durationMs, effect }: DesignFault): string {

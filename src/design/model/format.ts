@@ -1,4 +1,4 @@
-/** Formats the numbers in design reports. */
+/** Formats the quantities in a report on a design. */
 
 /** Formats milliseconds as `0.4 ms`, `212 ms`, `1.2 s` or `3 min`. */
 export function formatDesignDuration(ms: number): string {
@@ -40,12 +40,3 @@ export const formatRequestRate = (perSecond: number): string =>
   `${perSecond.toLocaleString('en-US', { maximumSignificantDigits: perSecond < 10 ? 2 : 3 })}/s`;
 
 export const formatRoundedCount = (n: number): string => Math.round(n).toLocaleString('en-US');
-
-/** Checks whether a location is a Region. A component in a Region is spread over that Region's zones. */
-export const isRegionLocation = (zone: string): boolean => /^region\s/i.test(zone);
-/** Returns text such as `zone a` or `Region eu-west-1`. */
-export const formatZoneOrRegion = (zone: string): string => (isRegionLocation(zone) ? zone : `zone ${zone}`);
-
-/** A clause that ends each message about something that only the judge can check. */
-export const JUDGE_ADVICE =
-  'submit a design to a problem’s judge with `/design submit` or `quorum design judge PROBLEM FILE`';

@@ -1,7 +1,7 @@
 /** Lists a design's zones and Regions, and decides where each component runs and how far apart Regions are. */
 import type { Design, DesignComponent } from './design.ts';
-import { isRegionLocation } from './format.ts';
 import { componentKinds } from './kinds/index.ts';
+import { isRegionLocation } from './wording.ts';
 
 /** Returns the Region that a component names, such as `Region us-east-1`, which `zone us-east-1a` implies. */
 function getNamedRegion({ zone }: DesignComponent): string | undefined {

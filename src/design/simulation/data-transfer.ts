@@ -6,9 +6,9 @@
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import { type AwsPriceId, DEFAULT_RESPONSE_KB } from '../model/cost.ts';
 import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
-import { isRegionLocation } from '../model/format.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import type { QueueingStationSpec } from '../model/mechanisms/station.ts';
+import { isRegionLocation } from '../model/wording.ts';
 import type { DesignRunMetrics } from './metrics.ts';
 import { compileDesignForEngine } from './plan.ts';
 

@@ -2,8 +2,8 @@
 
 import { InvalidInputError } from '../../lib/errors.ts';
 import type { DesignFault } from '../model/design.ts';
-import { isRegionLocation } from '../model/format.ts';
 import { findComponentsInRegion, listFailureDomains, listZonesPaddedWithDefaults } from '../model/regions.ts';
+import { isRegionLocation } from '../model/wording.ts';
 import type { FailureScope, InstanceFleet } from './fleet.ts';
 import { INSTANCE_DOWN } from './instances.ts';
 import type { DesignEngineKernel } from './kernel.ts';

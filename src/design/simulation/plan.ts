@@ -8,7 +8,6 @@ import {
   getDesignComponent,
   type RequestOperation,
 } from '../model/design.ts';
-import { JUDGE_ADVICE } from '../model/format.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import {
   type LoadBalancingPolicy,
@@ -19,6 +18,7 @@ import {
 import { OPERATION_READ, OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../model/mechanisms/visits.ts';
 import { isPushCall, listRequestCalls } from '../model/pushes.ts';
 import { assignRegions } from '../model/regions.ts';
+import { JUDGE_ADVICE } from '../model/wording.ts';
 import { getPromotionMs, isReplicationCall } from '../model/write-paths.ts';
 import { estimateUsualTraffic, findLabeledOperation } from './usual-traffic.ts';
 

@@ -2,7 +2,7 @@
 
 import { sumBy } from 'es-toolkit/math';
 import { getOrThrow } from '../../lib/invariants.ts';
-import { computeEditDistance, findClosestMatch } from '../../lib/text.ts';
+import { computeEditDistance, findClosestMatch, formatTruncatedInlineCode } from '../../lib/text.ts';
 import type {
   Design,
   DesignCall,
@@ -12,8 +12,8 @@ import type {
   DesignTarget,
 } from '../model/design.ts';
 import { describeDesignFault } from '../model/fault-description.ts';
-import { JUDGE_ADVICE } from '../model/format.ts';
 import { componentKinds } from '../model/kinds/index.ts';
+import { JUDGE_ADVICE } from '../model/wording.ts';
 import {
   createDesignCall,
   DESIGN_CALL_SETTINGS,
@@ -22,7 +22,7 @@ import {
 } from './call.ts';
 import { type LaterComponentLine, parseDesignComponent } from './component.ts';
 import { findUnknownComponentType, isSettingOfAnyKind, resolveComponentType } from './component-type.ts';
-import { type DesignDiagnostic, formatTruncatedInlineCode } from './diagnostic.ts';
+import type { DesignDiagnostic } from './diagnostic.ts';
 import {
   applyImpliedCalls,
   inferFilterCalls,

@@ -1,9 +1,8 @@
 /** Decides a component's type from what its line says, from its name or from its settings. */
 
-import { computeEditDistance } from '../../lib/text.ts';
+import { computeEditDistance, formatTruncatedInlineCode } from '../../lib/text.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
-import { formatTruncatedInlineCode } from './diagnostic.ts';
 import { recognizeTerm } from './import/vocabulary.ts';
 import {
   COMPONENT_KIND_NAMES,

@@ -2,14 +2,15 @@
 
 import { formatCountWithNoun, joinWithOr } from '../../lib/format.ts';
 import { requireDefined } from '../../lib/invariants.ts';
+import { formatTruncatedInlineCode } from '../../lib/text.ts';
 import type { DesignComponent, DesignDoubt, DesignSettingValue } from '../model/design.ts';
-import { formatZoneOrRegion } from '../model/format.ts';
 import type { ComponentKind, ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
 import { type ComponentKindId, componentKinds, listKindAssumptions } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
 import { formatDesignSettingValue } from '../model/values.ts';
+import { formatZoneOrRegion } from '../model/wording.ts';
 import { resolveComponentType } from './component-type.ts';
-import { type DesignDiagnostic, formatTruncatedInlineCode } from './diagnostic.ts';
+import type { DesignDiagnostic } from './diagnostic.ts';
 import { findComponentKindByAlias, formatComponentKind } from './kind-names.ts';
 import { isComponentDescription, parseReplicaSource } from './labels.ts';
 import {

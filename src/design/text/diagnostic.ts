@@ -14,10 +14,6 @@ export interface DesignDiagnostic {
   readonly suggestion?: string;
 }
 
-/** Formats the user's text as inline code of at most 60 characters. */
-export const formatTruncatedInlineCode = (text: string): string =>
-  `\`${text.length > 60 ? `${text.slice(0, 59)}…` : text}\``;
-
 /** A problem that can be found in a design without running it. */
 export interface DesignStaticCheckIssue {
   /** The line number, starting at 1. It is absent if the problem concerns the whole design. */

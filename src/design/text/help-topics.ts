@@ -1,9 +1,8 @@
 /** Serves the notation reference one topic at a time, for chat, the command line and assistants. */
 
 import { InvalidInputError } from '../../lib/errors.ts';
-import { findClosestMatch } from '../../lib/text.ts';
+import { findClosestMatch, formatTruncatedInlineCode } from '../../lib/text.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
-import { formatTruncatedInlineCode } from './diagnostic.ts';
 import { COMPONENT_KIND_NAMES, findComponentKindByAlias, formatComponentKind } from './kind-names.ts';
 import { buildDesignNotationMarkdown } from './reference.ts';
 

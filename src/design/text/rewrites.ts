@@ -1,6 +1,6 @@
+import { formatTruncatedInlineCode } from '../../lib/text.ts';
 import { formatDesignDuration } from '../model/format.ts';
 import type { ComponentKind } from '../model/kind.ts';
-import { formatTruncatedInlineCode } from './diagnostic.ts';
 import { isValidSettingPhrase } from './phrases.ts';
 
 /** Longer text is not matched against the patterns, which bounds the time that they can take. */

@@ -2,9 +2,9 @@ import { InvalidInputError } from '../../lib/errors.ts';
 import { getElementOrThrow } from '../../lib/invariants.ts';
 import type { Design, DesignComponent, DesignFault } from '../model/design.ts';
 import { DESIGN_FAULT_OPTIONS } from '../model/fault-description.ts';
-import { formatZoneOrRegion } from '../model/format.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { listFailureDomains } from '../model/regions.ts';
+import { formatZoneOrRegion } from '../model/wording.ts';
 import { MAX_FAULT_SECONDS } from '../text/stated-faults.ts';
 import { chooseSimulationSeconds } from './trial.ts';
 

@@ -3,9 +3,10 @@
 import { sumBy } from 'es-toolkit/math';
 import { getElementOrThrow, isNonEmpty } from '../../lib/invariants.ts';
 import { type Design, type DesignCall, type DesignComponent, getDesignComponent } from '../model/design.ts';
-import { formatDesignDuration, isRegionLocation } from '../model/format.ts';
+import { formatDesignDuration } from '../model/format.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { listRequestCalls } from '../model/pushes.ts';
+import { isRegionLocation } from '../model/wording.ts';
 import { getStorageType } from '../model/write-paths.ts';
 import { describeCallCycle, findEndlessCallCycle } from '../simulation/plan.ts';
 import { estimateUsualTraffic, findLabeledOperation } from '../simulation/usual-traffic.ts';

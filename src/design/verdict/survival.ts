@@ -7,8 +7,9 @@ import {
   isFailureTarget,
   type LossScope,
 } from '../model/design.ts';
-import { formatDesignDuration, formatFractionAsPercent, formatZoneOrRegion } from '../model/format.ts';
+import { formatDesignDuration, formatFractionAsPercent } from '../model/format.ts';
 import { listHostingRegions, listZonesPaddedWithDefaults } from '../model/regions.ts';
+import { formatZoneOrRegion } from '../model/wording.ts';
 import { isReplicationCall } from '../model/write-paths.ts';
 import { findFailedInstances } from '../simulation/fault-injector.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';

@@ -1,5 +1,6 @@
 import { sum } from 'es-toolkit/math';
 import { getElementOrThrow } from '../../lib/invariants.ts';
+import { formatTruncatedInlineCode } from '../../lib/text.ts';
 import {
   type Design,
   type DesignDoubt,
@@ -14,10 +15,9 @@ import {
   formatFractionAsPercent,
   formatRequestRate,
   formatRoundedCount,
-  JUDGE_ADVICE,
 } from '../model/format.ts';
+import { JUDGE_ADVICE } from '../model/wording.ts';
 import type { DesignClientMetrics, DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
-import { formatTruncatedInlineCode } from '../text/diagnostic.ts';
 import { isCorrectnessRule } from '../text/targets.ts';
 import { canDoubtAffectTarget } from './doubts.ts';
 import { describeDataLosses, findDurabilityDoubt, listDataLosses } from './durability.ts';

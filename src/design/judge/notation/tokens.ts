@@ -1,7 +1,6 @@
 /** Splits a design into nested lines of tokens, and reads the tokens of one line. */
 import { joinWithOr } from '../../../lib/format.ts';
-import { findClosestMatch } from '../../../lib/text.ts';
-import { formatTruncatedInlineCode } from '../../text/diagnostic.ts';
+import { findClosestMatch, formatTruncatedInlineCode } from '../../../lib/text.ts';
 
 export interface Token {
   /** A `name` starts with a colon, which `value` leaves out. */

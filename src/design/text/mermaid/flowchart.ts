@@ -1,6 +1,7 @@
 /** Reads a Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html). */
+
+import { formatTruncatedInlineCode } from '../../../lib/text.ts';
 import type { ComponentKindId } from '../../model/kinds/index.ts';
-import { formatTruncatedInlineCode } from '../diagnostic.ts';
 import {
   checkDiagramSize,
   type NumberedLine,

@@ -5,7 +5,7 @@ import {
   getDesignComponent,
   isFailureTarget,
 } from '../../model/design.ts';
-import { isRegionLocation } from '../../model/format.ts';
+import { isRegionLocation } from '../../model/wording.ts';
 import { isCallImplicitlyAsync } from '../../text/build.ts';
 import { withCallsReplaced, withComponentSettings } from '../../text/model-changes.ts';
 import { computeStaleReadRate } from '../targets.ts';
