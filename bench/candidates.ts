@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { getProblemCatalog, type InterviewLevel, type Problem } from '../src/content/problems/index.ts';
 import { OPTION_LETTERS } from '../src/content/questions/index.ts';
 import { requireJudgedTarget } from '../src/design/examples/judged-targets.ts';
-import { judgeDesign } from '../src/design/judge/judge.ts';
-import { readFlowDesign } from '../src/design/judge/notation/read.ts';
-import { probeDesign } from '../src/design/judge/probes.ts';
-import { createBrief } from '../src/design/judge/problem/brief.ts';
+import { judgeDesign } from '../packages/judge/src/judge.ts';
+import { readFlowDesign } from '../packages/judge/src/notation/read.ts';
+import { probeDesign } from '../packages/judge/src/probes.ts';
+import { createBrief } from '../packages/judge/src/problem/brief.ts';
 import {
   findOpenEstimate,
   formatOpenQuestion,
@@ -28,7 +28,7 @@ import { scoreInterview } from '../src/features/interview/score.ts';
 import { applyInterviewMove, type InterviewMove } from '../src/features/interview/state-machine.ts';
 import { isOnFollowUp } from '../src/features/interview/submissions.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
-import { requireDefined } from '../src/lib/invariants.ts';
+import { requireDefined } from '../packages/util/src/invariants.ts';
 import { FakeWorkers } from '../tests/support/workers.ts';
 
 export interface SimulatedCandidate {

@@ -9,7 +9,7 @@ import {
   type PublishedSolutionMatch,
 } from '../src/grader/published.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../src/lib/invariants.ts';
+import { getElementOrThrow } from '../packages/util/src/invariants.ts';
 import { JAVA_DISGUISES, TYPESCRIPT_DISGUISES } from './disguises.ts';
 import type { BenchmarkResult } from './result.ts';
 

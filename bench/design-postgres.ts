@@ -8,7 +8,7 @@ import { mean } from 'es-toolkit/math';
 import pg from 'pg';
 import { simulateDesign } from '../src/design/simulation/index.ts';
 import { parseRunnableDesign } from '../src/design/verdict/evaluate.ts';
-import { getElementOrThrow } from '../src/lib/invariants.ts';
+import { getElementOrThrow } from '../packages/util/src/invariants.ts';
 import { getServerFolder, postgresBinFolder, startPostgresServer } from '../tests/support/postgres-server.ts';
 import type { BenchmarkResult } from './result.ts';
 

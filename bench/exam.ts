@@ -31,8 +31,8 @@ import {
 } from '../src/features/exam/item-selection.ts';
 import { buildExamItemPool, type ExamItem } from '../src/features/exam/items.ts';
 import { loadScenarios, projectRoot } from '../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../src/lib/invariants.ts';
-import { createRandomStream, sampleStandardNormal } from '../src/sim/random.ts';
+import { getElementOrThrow } from '../packages/util/src/invariants.ts';
+import { createRandomStream, sampleStandardNormal } from '../packages/sim/src/random.ts';
 import type { BenchmarkResult } from './result.ts';
 
 const EXAMINEES = 1000;

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
 import { checkHistory, parseHistoryFile } from '../src/histories/index.ts';
-import type { HistoryOperation } from '../src/sim/history.ts';
+import type { HistoryOperation } from '../packages/sim/src/history.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from './synthetic-history.ts';
 

@@ -1,4 +1,4 @@
-import { checkLinearizability, createSequentialSpec } from '../src/sim/history.ts';
+import { checkLinearizability, createSequentialSpec } from '../packages/sim/src/history.ts';
 import { benchmarkRecordings } from './history-recordings.ts';
 import type { BenchmarkResult } from './result.ts';
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from './synthetic-history.ts';

@@ -1,6 +1,6 @@
 import { Command } from '@commander-js/extra-typings';
 import { EXIT_FAILURE, parseChoice, runCliProgram } from '../src/cli/command-line.ts';
-import { requireDefined } from '../src/lib/invariants.ts';
+import { requireDefined } from '../packages/util/src/invariants.ts';
 import { LOAD_BENCHMARKS } from './load.ts';
 import type { BenchmarkResult } from './result.ts';
 

@@ -1,6 +1,6 @@
 /** Translates as much of the judge's notation into PostgreSQL's SQL as the replayed designs use. */
 import pg from 'pg';
-import { listColumns, listStatements } from '../src/design/judge/notation/names.ts';
+import { listColumns, listStatements } from '../packages/judge/src/notation/names.ts';
 import {
   type Condition,
   type Expression,
@@ -9,8 +9,8 @@ import {
   listAssignments,
   type Table,
   type TableStatement,
-} from '../src/design/judge/notation/syntax.ts';
-import { type Fields, START_TIME, type Value } from '../src/design/judge/problem/specification.ts';
+} from '../packages/judge/src/notation/syntax.ts';
+import { type Fields, START_TIME, type Value } from '../packages/judge/src/problem/specification.ts';
 
 const translateValue = (value: Value | undefined): string =>
   typeof value === 'string' ? pg.escapeLiteral(value) : String(value ?? 'NULL');

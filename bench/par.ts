@@ -10,7 +10,7 @@ import {
   listBreakItVariants,
 } from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import { findShortestFaultSequence, findViolationCausedByMutant } from '../src/sim/explorer/faults.ts';
+import { findShortestFaultSequence, findViolationCausedByMutant } from '../packages/sim/src/explorer/faults.ts';
 import type { BenchmarkResult } from './result.ts';
 
 /** Searches for the best solution with at most as many moves as the task's recorded par. */

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../src/lib/invariants.ts';
+import { getElementOrThrow } from '../packages/util/src/invariants.ts';
 
 /** One measurement in the output of a benchmark. */
 export interface BenchmarkResult {

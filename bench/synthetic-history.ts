@@ -1,7 +1,7 @@
-import { getElementOrThrow } from '../src/lib/invariants.ts';
-import { createSequentialSpec, type HistoryOperation, type SequentialSpecName } from '../src/sim/history.ts';
-import { createRandomStream } from '../src/sim/random.ts';
-import type { OperationValue } from '../src/sim/trace.ts';
+import { getElementOrThrow } from '../packages/util/src/invariants.ts';
+import { createSequentialSpec, type HistoryOperation, type SequentialSpecName } from '../packages/sim/src/history.ts';
+import { createRandomStream } from '../packages/sim/src/random.ts';
+import type { OperationValue } from '../packages/sim/src/trace.ts';
 
 /** By default, there is one key, every written value is unique and every outcome is known. */
 export interface SyntheticHistoryOptions {

@@ -1,6 +1,6 @@
 /** Generates transaction histories by running a small multiversion database, which can have safeguards removed. */
-import type { MicroOperation, Transaction, TransactionModel } from '../src/sim/history.ts';
-import { createRandomStream } from '../src/sim/random.ts';
+import type { MicroOperation, Transaction, TransactionModel } from '../packages/sim/src/history.ts';
+import { createRandomStream } from '../packages/sim/src/random.ts';
 
 /** With no flaws, the database is strictly serializable. */
 export type DatabaseFlaw =

@@ -1,6 +1,6 @@
-import { simulate } from '../src/sim/run.ts';
-import { createRunConfig } from '../src/sim/run-config.ts';
-import type { RunConfig, Scenario, SimulationRun } from '../src/sim/scenario.ts';
+import { simulate } from '../packages/sim/src/run.ts';
+import { createRunConfig } from '../packages/sim/src/run-config.ts';
+import type { RunConfig, Scenario, SimulationRun } from '../packages/sim/src/scenario.ts';
 
 /**
  * Pairs a simulated metric with its closed-form value and a tolerance. The tests and the printed benchmark

@@ -2,8 +2,8 @@ import { sum } from 'es-toolkit/math';
 import { simulateDesign } from '../src/design/simulation/index.ts';
 import type { DesignRunMetrics } from '../src/design/simulation/metrics.ts';
 import { parseRunnableDesign } from '../src/design/verdict/evaluate.ts';
-import { getElementOrThrow, requireDefined } from '../src/lib/invariants.ts';
-import { parseKeyDistribution } from '../src/sim/keys.ts';
+import { getElementOrThrow, requireDefined } from '../packages/util/src/invariants.ts';
+import { parseKeyDistribution } from '../packages/sim/src/keys.ts';
 import {
   computeErlangB,
   computeJacksonNetworkLatency,

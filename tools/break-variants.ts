@@ -12,7 +12,7 @@ import {
   listBreakItVariants,
 } from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import { simulate } from '../src/sim/run.ts';
+import { simulate } from '../packages/sim/src/run.ts';
 
 const VARIANT_COUNT = 12;
 const CANDIDATE_SEEDS = Array.from({ length: 100 }, (_, i) => 101 + i);

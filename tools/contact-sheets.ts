@@ -13,8 +13,8 @@ import { parseArgs } from 'node:util';
 import sharp, { type OverlayOptions } from 'sharp';
 import { loadScenarios } from '../src/infra/content-loader.ts';
 import { renderTimeline } from '../src/infra/render/render.ts';
-import { chooseRunsToCompare } from '../src/sim/compare.ts';
-import { createComparisonBaseConfig, parseRunSettingPairs } from '../src/sim/run-config.ts';
+import { chooseRunsToCompare } from '../packages/sim/src/compare.ts';
+import { createComparisonBaseConfig, parseRunSettingPairs } from '../packages/sim/src/run-config.ts';
 
 const CHAT_WIDTH_PX = 550;
 const GAP_PX = 10;

@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import Database from 'better-sqlite3';
-import { DAY_MS } from '../src/lib/durations.ts';
+import { DAY_MS } from '../packages/util/src/durations.ts';
 import { findFreePort } from '../tests/support/process.ts';
 import { WebUser } from '../tests/support/web-user.ts';
 import { PROJECT_ROOT, resolveSubcommand, withCheckout } from './checkout.ts';

@@ -9,8 +9,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { parseSync, type Span, type TSType, type TSTypeLiteral, Visitor } from 'oxc-parser';
-import { truncate } from '../src/lib/text.ts';
-import { createRandomStream, shuffleList } from '../src/sim/random.ts';
+import { truncate } from '../packages/util/src/text.ts';
+import { createRandomStream, shuffleList } from '../packages/sim/src/random.ts';
 
 const NAME_COUNT = 100;
 const FIELD_COUNT = 100;

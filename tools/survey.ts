@@ -15,8 +15,8 @@ import { generateReferenceDesignQuestion } from '../src/design/examples/generate
 import { loadDesignLibrary } from '../src/design/examples/library.ts';
 import surveyed from '../src/features/exam/generators.json' with { type: 'json' };
 import { loadScenarios, projectRoot } from '../src/infra/content-loader.ts';
-import { requireDefined } from '../src/lib/invariants.ts';
-import { generateRunQuestion } from '../src/sim/question-generation.ts';
+import { requireDefined } from '../packages/util/src/invariants.ts';
+import { generateRunQuestion } from '../packages/sim/src/question-generation.ts';
 
 const SAMPLE_SIZE = 6;
 const MAX_SEEDS = 40;

@@ -16,7 +16,7 @@ import { buildCommandEvent, createHeadlessBot } from '../bench/grading-bot.ts';
 import type { Command } from '../src/bot/command.ts';
 import { type ChatEvent, type MessageBlock, toPlainText } from '../src/chat/index.ts';
 import { loadCommands } from '../src/infra/content-loader.ts';
-import { createRandomStream, shuffleList } from '../src/sim/random.ts';
+import { createRandomStream, shuffleList } from '../packages/sim/src/random.ts';
 
 const SENTENCE_COUNT = 60;
 const QUESTION_COUNT = 40;

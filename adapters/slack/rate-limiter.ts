@@ -3,7 +3,7 @@ import { LRUCache } from 'lru-cache';
 import { assertLeaseHeld } from '../../src/chat/lease.ts';
 import { recordMeasurement, trackPlatformCall } from '../../src/chat/metrics.ts';
 import { createKeyedQueue } from '../../src/chat/ordering.ts';
-import { MINUTE_MS } from '../../src/lib/durations.ts';
+import { MINUTE_MS } from '../../packages/util/src/durations.ts';
 import { retry } from '../../src/lib/retry.ts';
 import { SLACK_LIMITS } from './limits.ts';
 

@@ -5,7 +5,7 @@ import { MAX_FORM_FIELD_LENGTH } from '../../adapters/web/limits.ts';
 import type { CommandOptionSpec } from '../../src/chat/adapter.ts';
 import type { FileConstraints } from '../../src/chat/attachments.ts';
 import type { Form } from '../../src/chat/index.ts';
-import { requireDefined } from '../../src/lib/invariants.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import { type FuzzedBot, FuzzSession, fillForm, getActionName, type Outcome, type Step } from './session.ts';
 
 export interface FuzzTarget {

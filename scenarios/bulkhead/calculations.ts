@@ -1,5 +1,5 @@
-import { requireDefined } from '../../src/lib/invariants.ts';
-import type { NumericQuestionGenerator } from '../../src/sim/scenario.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
+import type { NumericQuestionGenerator } from '../../packages/sim/src/scenario.ts';
 import type { BulkheadParams } from './params.ts';
 
 const rejectedShareUnderOverload: NumericQuestionGenerator<BulkheadParams> = {

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
+import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
 
 /** The structured data attached to this scenario's trace notes. */
 type BulkheadEventData =

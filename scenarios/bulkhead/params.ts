@@ -1,4 +1,4 @@
-import { fractionParam } from '../../src/sim/network-params.ts';
+import { fractionParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
@@ -6,7 +6,7 @@ import {
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 export const bulkheadParams = {
   servers: intParam({

@@ -1,5 +1,5 @@
-import { flushPercentileSamples } from '../../src/sim/load.ts';
-import { describeDurationDistribution } from '../../src/sim/params.ts';
+import { flushPercentileSamples } from '../../packages/sim/src/load.ts';
+import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
 import {
   addTraceNote,
   type Protocol,
@@ -7,7 +7,7 @@ import {
   recordSample,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { logEvent } from './event-data.ts';
 import { type BulkheadParams, CATALOG_DEPENDENCY_INDEX, REPORTS_DEPENDENCY_INDEX } from './params.ts';
 import { type BulkheadRules, BulkheadService } from './service.ts';

@@ -1,5 +1,5 @@
-import { formatUsAsSeconds } from '../../src/lib/format.ts';
-import type { QuestionGenerator } from '../../src/sim/scenario.ts';
+import { formatUsAsSeconds } from '../../packages/util/src/format.ts';
+import type { QuestionGenerator } from '../../packages/sim/src/scenario.ts';
 import { findEvents } from './event-data.ts';
 import type { BulkheadParams } from './params.ts';
 

@@ -1,11 +1,11 @@
-import { formatPercent, formatThousands } from '../../src/lib/format.ts';
-import { PERCENTILE_SERIES } from '../../src/sim/load.ts';
+import { formatPercent, formatThousands } from '../../packages/util/src/format.ts';
+import { PERCENTILE_SERIES } from '../../packages/sim/src/load.ts';
 import {
   defineScenario,
   type LiveSimulationState,
   type PropertyMonitor,
   type SimulationRun,
-} from '../../src/sim/scenario.ts';
+} from '../../packages/sim/src/scenario.ts';
 import { bulkheadCalculations } from './calculations.ts';
 import { type BulkheadParams, bulkheadParams, estimateBulkheadCallCount } from './params.ts';
 import { createBulkheadProtocol } from './protocol.ts';

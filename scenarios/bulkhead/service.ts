@@ -1,7 +1,7 @@
-import { requireDefined } from '../../src/lib/invariants.ts';
-import { CompletionTimeHeap, LatencyHistogram, TimeWeightedAverage } from '../../src/sim/load.ts';
-import type { NodeContext } from '../../src/sim/protocol.ts';
-import { createRandomStream } from '../../src/sim/random.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
+import { CompletionTimeHeap, LatencyHistogram, TimeWeightedAverage } from '../../packages/sim/src/load.ts';
+import type { NodeContext } from '../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../packages/sim/src/random.ts';
 import { BulkheadAuditor } from './auditor.ts';
 import { BulkheadCallQueue } from './call-queue.ts';
 import {

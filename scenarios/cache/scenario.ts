@@ -1,8 +1,8 @@
-import { formatPercent } from '../../src/lib/format.ts';
-import { exemptWipedDisks } from '../../src/sim/exemptions.ts';
-import { describeNodesByRole } from '../../src/sim/node-description.ts';
-import { NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { mergeVariantsIntoScenario } from '../../src/sim/scenario-group.ts';
+import { formatPercent } from '../../packages/util/src/format.ts';
+import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { describeNodesByRole } from '../../packages/sim/src/node-description.ts';
+import { NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
 import type { EvictionStates } from './eviction/protocol.ts';
 import { evictionVariant } from './eviction/scenario.ts';
 import type { SingleKeyStates } from './single-key/roles.ts';

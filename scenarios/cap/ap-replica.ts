@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   type LatestAttemptByClient,
   type OperationRejection,
@@ -7,7 +7,7 @@ import {
   recordAttemptIfNew,
   sendRejection,
   sendResponse,
-} from '../../src/sim/client.ts';
+} from '../../packages/sim/src/client.ts';
 import {
   addTraceNote,
   broadcast,
@@ -16,8 +16,8 @@ import {
   type ProtocolEffect,
   saveToDisk,
   setTimer,
-} from '../../src/sim/protocol.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
+} from '../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 import { logEvent, setReplicaDataLabel } from './event-data.ts';
 import type { CapParams } from './params.ts';
 

@@ -7,7 +7,7 @@ import {
   sendRejection,
   sendResponse,
   sendUnknownOutcome,
-} from '../../src/sim/client.ts';
+} from '../../packages/sim/src/client.ts';
 import {
   addTraceNote,
   broadcast,
@@ -17,8 +17,8 @@ import {
   saveToDisk,
   scheduleUncancelableTimer,
   send,
-} from '../../src/sim/protocol.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
+} from '../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 import { setReplicaDataLabel } from './event-data.ts';
 import type { CapParams } from './params.ts';
 

@@ -1,5 +1,5 @@
-import { setStateLabel } from '../../src/sim/protocol.ts';
-import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
+import { setStateLabel } from '../../packages/sim/src/protocol.ts';
+import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
 
 /** Structured data attached to the CAP scenario's trace events. */
 type CapEventData =

@@ -1,7 +1,7 @@
-import { countMessages } from '../../src/sim/counters.ts';
-import { highlightLostOperations } from '../../src/sim/evidence.ts';
-import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
-import { OUTCOME_METRIC_NAMES, PendingOperationTracker } from '../../src/sim/trace-queries.ts';
+import { countMessages } from '../../packages/sim/src/counters.ts';
+import { highlightLostOperations } from '../../packages/sim/src/evidence.ts';
+import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
+import { OUTCOME_METRIC_NAMES, PendingOperationTracker } from '../../packages/sim/src/trace-queries.ts';
 import type { CapParams } from './params.ts';
 import { AcknowledgedWriteTracker, formatCapReplicaData } from './properties.ts';
 import type { CapStates } from './roles.ts';

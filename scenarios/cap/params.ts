@@ -1,11 +1,11 @@
-import { fractionParam, LOSS_PARAM, latencyParam } from '../../src/sim/network-params.ts';
+import { fractionParam, LOSS_PARAM, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   choiceParam,
   distributionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 export const capParams = {
   mode: choiceParam({

@@ -1,8 +1,8 @@
-import { createRetryingClient, describeRetryingClient, GET_AND_PUT } from '../../src/sim/client.ts';
-import { describeNodesByRole, listAssignments } from '../../src/sim/node-description.ts';
-import type { NodeContext } from '../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
-import { pickRandomElement } from '../../src/sim/selection.ts';
+import { createRetryingClient, describeRetryingClient, GET_AND_PUT } from '../../packages/sim/src/client.ts';
+import { describeNodesByRole, listAssignments } from '../../packages/sim/src/node-description.ts';
+import type { NodeContext } from '../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import { pickRandomElement } from '../../packages/sim/src/selection.ts';
 import { createApReplicaProtocol } from './ap-replica.ts';
 import { createCpReplicaProtocol } from './cp-replica.ts';
 import type { CapParams } from './params.ts';

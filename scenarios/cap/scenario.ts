@@ -1,8 +1,8 @@
-import { exemptWipedDisks } from '../../src/sim/exemptions.ts';
-import { CLIENT_MESSAGE_STYLES, RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
-import { getNetworkConfig } from '../../src/sim/network-params.ts';
-import { describeDurationDistribution } from '../../src/sim/params.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
+import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { CLIENT_MESSAGE_STYLES, RESPONSE_STYLE } from '../../packages/sim/src/message-styles.ts';
+import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
+import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
+import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
 import { capMetrics, createCapMetricsCollector } from './metrics.ts';
 import { capMutants } from './mutants.ts';
 import { capParams } from './params.ts';

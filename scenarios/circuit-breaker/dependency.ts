@@ -5,7 +5,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import type { CircuitBreakerParams } from './params.ts';
 import type { CircuitBreakerMessage } from './protocol.ts';
 

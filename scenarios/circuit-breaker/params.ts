@@ -1,4 +1,4 @@
-import { fractionParam, latencyParam } from '../../src/sim/network-params.ts';
+import { fractionParam, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
@@ -6,7 +6,7 @@ import {
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 /**
  * The defaults are smaller than resilience4j's so that the breaker opens and closes within one short

@@ -1,6 +1,6 @@
-import { getClockRateRatio } from '../../src/sim/exemptions.ts';
-import type { CorrectnessProperty, PropertyMonitor } from '../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
+import { getClockRateRatio } from '../../packages/sim/src/exemptions.ts';
+import type { CorrectnessProperty, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
 import type { CircuitBreakerParams } from './params.ts';
 import { type BreakerCallerState, type BreakerCallOutcome, hasReachedFailureOrSlowRate } from './protocol.ts';
 import type { CircuitBreakerStates } from './roles.ts';

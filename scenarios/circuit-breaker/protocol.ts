@@ -8,9 +8,9 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
-import { createRandomStream } from '../../src/sim/random.ts';
-import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../packages/sim/src/random.ts';
+import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
 import type { CircuitBreakerParams } from './params.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { sum } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import { pickRandom } from '../../src/sim/random.ts';
-import type { NumericQuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { pickRandom } from '../../packages/sim/src/random.ts';
+import type { NumericQuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
 import { type CausalEvent, HappensBeforeOracle } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import { formatClockTimestamp } from './timestamps.ts';

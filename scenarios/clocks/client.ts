@@ -7,8 +7,8 @@ import {
   recordReturn,
   send,
   setTimer,
-} from '../../src/sim/protocol.ts';
-import { pickRandomElement } from '../../src/sim/selection.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { pickRandomElement } from '../../packages/sim/src/selection.ts';
 import type { ClocksParams } from './params.ts';
 import type { LwwRegisterMessage } from './register.ts';
 import { type ClockTimestamp, formatClockTimestamp, isTimestampBefore } from './timestamps.ts';

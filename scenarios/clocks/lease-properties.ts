@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { getClockRateRatio } from '../../src/sim/exemptions.ts';
-import type { CorrectnessProperty, Exemption } from '../../src/sim/scenario.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { getClockRateRatio } from '../../packages/sim/src/exemptions.ts';
+import type { CorrectnessProperty, Exemption } from '../../packages/sim/src/scenario.ts';
 import { listNonClientNodes, WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import type { ClocksStates } from './roles.ts';

@@ -1,4 +1,4 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -9,7 +9,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { toEventData } from './event-data.ts';
 import {
   applyNtpOffset,

@@ -1,6 +1,6 @@
-import { highlightLostOperations } from '../../src/sim/evidence.ts';
-import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
-import { PendingOperationTracker } from '../../src/sim/trace-queries.ts';
+import { highlightLostOperations } from '../../packages/sim/src/evidence.ts';
+import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
+import { PendingOperationTracker } from '../../packages/sim/src/trace-queries.ts';
 import {
   CAUSALITY_EVENT_KINDS,
   HappensBeforeOracle,

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import type { Mutant } from '../../src/sim/scenario.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import type { Mutant } from '../../packages/sim/src/scenario.ts';
 import { createLeaseHolderProtocol, LEASE_HOLDER_RULES } from './lease.ts';
 import type { clocksParams } from './params.ts';
 import {

@@ -1,4 +1,4 @@
-import type { NodeContext } from '../../src/sim/protocol.ts';
+import type { NodeContext } from '../../packages/sim/src/protocol.ts';
 import type { ClocksParams } from './params.ts';
 
 /**

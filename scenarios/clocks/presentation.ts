@@ -1,8 +1,8 @@
-import { formatCountWithNoun } from '../../src/lib/format.ts';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import type { SimulationRun } from '../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
-import { getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import { getEventsOfKind, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents, matchEvent } from './event-data.ts';
 import type { ClocksParams } from './params.ts';
 import { REFUSED_EVENT_LABEL } from './process.ts';

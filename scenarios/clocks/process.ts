@@ -7,8 +7,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
-import { pickRandomElement } from '../../src/sim/selection.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { pickRandomElement } from '../../packages/sim/src/selection.ts';
 import { toEventData } from './event-data.ts';
 import type { ClocksParams } from './params.ts';
 import {

@@ -1,8 +1,8 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { getElementOrThrow, getOrThrow, requireDefined } from '../../src/lib/invariants.ts';
-import { pickRandom } from '../../src/sim/random.ts';
-import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { getElementOrThrow, getOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import { pickRandom } from '../../packages/sim/src/random.ts';
+import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 import { findEvents, matchEvent } from './event-data.ts';
 import { type CausalEvent, HappensBeforeOracle, WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';

@@ -3,9 +3,9 @@ import type {
   Exemption,
   PlannedFault,
   PropertyMonitor,
-} from '../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
+} from '../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 import type { ClocksParams } from './params.ts';
 import type { ClocksStates } from './roles.ts';
 import { type ClockTimestamp, isTimestampBefore, parseClockTimestamp } from './timestamps.ts';

@@ -1,4 +1,4 @@
-import { requireDefined } from '../../src/lib/invariants.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   broadcast,
@@ -10,7 +10,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { toEventData } from './event-data.ts';
 import type { ClocksParams } from './params.ts';
 import { getLocalClockInputs } from './process.ts';

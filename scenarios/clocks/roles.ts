@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { describeNodesByRole } from '../../src/sim/node-description.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { describeNodesByRole } from '../../packages/sim/src/node-description.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
 import { lwwClientProtocol } from './client.ts';
 import { createLeaseHolderProtocol, leaseServerProtocol, ntpServerProtocol } from './lease.ts';
 import type { ClocksParams } from './params.ts';

@@ -1,6 +1,6 @@
-import { exemptWipedDisks } from '../../src/sim/exemptions.ts';
-import { getNetworkConfig } from '../../src/sim/network-params.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
+import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
+import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
 import { clocksCalculations } from './calculations.ts';
 import { clocksMetrics, createClocksMetricsCollector } from './metrics.ts';
 import { clocksMutants } from './mutants.ts';

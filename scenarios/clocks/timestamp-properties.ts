@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import type { CorrectnessProperty, PropertyMonitor } from '../../src/sim/scenario.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import type { CorrectnessProperty, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
 import {
   CAUSALITY_EVENT_KINDS,
   type CausalEvent,

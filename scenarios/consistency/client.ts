@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -9,8 +9,8 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
+} from '../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 import { logEvent } from './event-data.ts';
 import { type ConsistencyParams, doesClientSwitchReplicas } from './params.ts';
 import {

@@ -7,8 +7,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
+} from '../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 import { mergeDependencyVectors } from './client.ts';
 import { logEvent, toEventData } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';

@@ -7,7 +7,7 @@ import {
   saveToDisk,
   send,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import type { ConsistencyParams } from './params.ts';
 import {
   isLaterLamportStamp,

@@ -1,4 +1,4 @@
-import type { PlannedFault, ScenarioPreset } from '../../src/sim/scenario.ts';
+import type { PlannedFault, ScenarioPreset } from '../../packages/sim/src/scenario.ts';
 import type { consistencyParams } from './params.ts';
 
 type Presets = Readonly<Record<string, ScenarioPreset<typeof consistencyParams>>>;

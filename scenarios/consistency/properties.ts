@@ -1,6 +1,6 @@
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import { type ConsistencyModel, createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+import { type ConsistencyModel, createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
 import type { LazyReplicaState } from './lazy-replica.ts';
 import type { MajorityReplicaState } from './majority-replica.ts';
 import { type ConsistencyModelName, type ConsistencyParams, GUARANTEES_BY_LEVEL } from './params.ts';

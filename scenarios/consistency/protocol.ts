@@ -1,5 +1,5 @@
-import { setStateLabel } from '../../src/sim/protocol.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
+import { setStateLabel } from '../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 
 /**
  * One key-value store with three replication protocols. All of them share the client protocol:

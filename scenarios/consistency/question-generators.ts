@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
-import { getCompletedOperations, getFaultEvents } from '../../src/sim/trace-queries.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import { getCompletedOperations, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';
 

@@ -4,8 +4,8 @@ import {
   formatAssignment,
   listAssignments,
   type NodeDescription,
-} from '../../src/sim/node-description.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
+} from '../../packages/sim/src/node-description.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
 import { type SessionClientState, sessionClientProtocol } from './client.ts';
 import { createLazyReplicaProtocol } from './lazy-replica.ts';
 import { createMajorityReplicaProtocol } from './majority-replica.ts';

@@ -1,6 +1,6 @@
-import { exemptWipedDisks } from '../../src/sim/exemptions.ts';
-import { REQUEST_STYLE } from '../../src/sim/message-styles.ts';
-import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
+import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { REQUEST_STYLE } from '../../packages/sim/src/message-styles.ts';
+import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
 import { consistencyMetrics, createConsistencyMetricsCollector } from './metrics.ts';
 import { consistencyMutants } from './mutants.ts';
 import {

@@ -6,9 +6,9 @@ import {
   scheduleUncancelableTimer,
   send,
   setTimer,
-} from '../../src/sim/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 import { logEvent } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';
 import {

@@ -1,7 +1,7 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import type { NodeContext } from '../../src/sim/protocol.ts';
-import { pickRandomElement } from '../../src/sim/selection.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import type { NodeContext } from '../../packages/sim/src/protocol.ts';
+import { pickRandomElement } from '../../packages/sim/src/selection.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 import type { ConsistencyParams } from './params.ts';
 
 /** The get or put that a client will issue next, chosen from what it has read so far. */

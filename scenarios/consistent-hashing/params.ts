@@ -1,11 +1,11 @@
-import { latencyParam } from '../../src/sim/network-params.ts';
+import { latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   choiceParam,
   distributionParam,
   intParam,
   keyDistributionParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 import { changeParam } from './placement/changes.ts';
 
 const mode = choiceParam({

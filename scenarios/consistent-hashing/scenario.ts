@@ -1,8 +1,8 @@
-import { describeRetryingClient } from '../../src/sim/client.ts';
-import { exemptWipedDisks } from '../../src/sim/exemptions.ts';
-import { describeNodesByRole, listAssignments } from '../../src/sim/node-description.ts';
-import { NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { mergeVariantsIntoScenario } from '../../src/sim/scenario-group.ts';
+import { describeRetryingClient } from '../../packages/sim/src/client.ts';
+import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { describeNodesByRole, listAssignments } from '../../packages/sim/src/node-description.ts';
+import { NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
 import type { PlacementStates } from './placement/protocol.ts';
 import { placementVariant } from './placement/scenario.ts';
 import type { ReshardingStates } from './resharding/protocol.ts';

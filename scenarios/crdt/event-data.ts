@@ -1,5 +1,5 @@
-import type { TraceEvent } from '../../src/sim/trace.ts';
-import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
+import type { TraceEvent } from '../../packages/sim/src/trace.ts';
+import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
 
 /**
  * Structured data attached to a state event: the value that a replica shows after a local update or a merge.

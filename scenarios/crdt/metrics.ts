@@ -1,5 +1,5 @@
-import { countMessages } from '../../src/sim/counters.ts';
-import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
+import { countMessages } from '../../packages/sim/src/counters.ts';
+import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
 import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
 import {

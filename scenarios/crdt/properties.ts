@@ -1,12 +1,12 @@
 import { sumBy } from 'es-toolkit/math';
-import { requireDefined } from '../../src/lib/invariants.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
   PropertyMonitor,
   PureMonitorReducer,
-} from '../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
+} from '../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
 import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
 import type { CrdtReplicaState } from './protocol.ts';

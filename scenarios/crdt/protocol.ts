@@ -5,7 +5,7 @@ import {
   type OperationResponse,
   sendRejection,
   sendResponse,
-} from '../../src/sim/client.ts';
+} from '../../packages/sim/src/client.ts';
 import {
   addTraceNote,
   type NodeContext,
@@ -16,8 +16,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
-import { pickRoundRobin } from '../../src/sim/selection.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
 import {
   CRDT_DEFINITIONS,
   type CrdtDefinition,
@@ -39,7 +39,7 @@ import type { CrdtParams } from './params.ts';
  *
  *   State   replica → replica   Carries the full state, or with sync=delta only what the receiver lacks.
  *   Digest  replica → replica   With sync=delta, carries only the version vector when nothing is new.
- *   Request, Answer, Refusal    Carry inc, dec, add, remove, write, and read (see src/sim/client.ts).
+ *   Request, Answer, Refusal    Carry inc, dec, add, remove, write, and read (see packages/sim/src/client.ts).
  *
  * An update is persisted before it is acknowledged or gossiped. A replica that restarts with an empty disk
  * takes a new identity, because slots and tags of the old one may still be in flight.

@@ -1,5 +1,5 @@
-import type { SimulationRun } from '../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
+import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 import { getDisplayedCrdtValue } from './event-data.ts';
 import type { CrdtParams } from './params.ts';
 import { LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';

@@ -1,8 +1,8 @@
-import { createRetryingClient, describeRetryingClient } from '../../src/sim/client.ts';
-import { describeNodesByRole, listAssignments } from '../../src/sim/node-description.ts';
-import type { NodeContext } from '../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
-import { pickRandomElement } from '../../src/sim/selection.ts';
+import { createRetryingClient, describeRetryingClient } from '../../packages/sim/src/client.ts';
+import { describeNodesByRole, listAssignments } from '../../packages/sim/src/node-description.ts';
+import type { NodeContext } from '../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import { pickRandomElement } from '../../packages/sim/src/selection.ts';
 import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
 import { createCrdtReplicaProtocol } from './protocol.ts';

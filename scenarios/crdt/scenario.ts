@@ -1,6 +1,6 @@
-import { CLIENT_MESSAGE_STYLES } from '../../src/sim/message-styles.ts';
-import { getNetworkConfig } from '../../src/sim/network-params.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../packages/sim/src/message-styles.ts';
+import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
+import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
 import { crdtCalculations } from './calculations.ts';
 import { crdtMetrics, createCrdtMetricsCollector } from './metrics.ts';
 import { crdtMutants } from './mutants.ts';

@@ -1,5 +1,5 @@
-import { latencyParam } from '../../src/sim/network-params.ts';
-import { booleanParam, distributionParam, intParam, type ParamValues } from '../../src/sim/params.ts';
+import { latencyParam } from '../../packages/sim/src/network-params.ts';
+import { booleanParam, distributionParam, intParam, type ParamValues } from '../../packages/sim/src/params.ts';
 
 const defineDuration = (what: string, defaultMs: number, min: number) =>
   intParam({ description: what, unit: 'ms', default: defaultMs, min, max: 300_000 });

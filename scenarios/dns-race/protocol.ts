@@ -3,7 +3,7 @@
  * plans. Clients resolve the record.
  */
 
-import { requireDefined } from '../../src/lib/invariants.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -15,9 +15,9 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
-import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
+} from '../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
 import type { DnsRaceParams } from './params.ts';
 
 type DnsRaceMessage =

@@ -1,14 +1,14 @@
-import { formatUsAsSeconds } from '../../src/lib/format.ts';
-import { rejectWipedDisks } from '../../src/sim/exemptions.ts';
-import { getNetworkConfig } from '../../src/sim/network-params.ts';
-import { describeNodesByRole } from '../../src/sim/node-description.ts';
+import { formatUsAsSeconds } from '../../packages/util/src/format.ts';
+import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
+import { describeNodesByRole } from '../../packages/sim/src/node-description.ts';
 import {
   defineScenario,
   NON_BYZANTINE_FAULTS,
   type PropertyMonitor,
   type SimulationRun,
-} from '../../src/sim/scenario.ts';
-import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
+} from '../../packages/sim/src/scenario.ts';
+import { getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
 import { dnsRaceParams } from './params.ts';
 import {
   createDnsServiceProtocol,

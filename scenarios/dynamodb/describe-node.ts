@@ -7,8 +7,8 @@ import {
   getCommitStatus,
   listAssignments,
   type NodeDescription,
-} from '../../src/sim/node-description.ts';
-import { formatOperationCall } from '../../src/sim/summary.ts';
+} from '../../packages/sim/src/node-description.ts';
+import { formatOperationCall } from '../../packages/sim/src/summary.ts';
 import type { TableCapacityStates } from './capacity/protocol.ts';
 import type { DynamoDbAppState } from './copies/app.ts';
 import type { GsiState } from './copies/index/protocol.ts';

@@ -1,4 +1,4 @@
-import { choiceParam } from '../../src/sim/params.ts';
+import { choiceParam } from '../../packages/sim/src/params.ts';
 
 /**
  * Selects the DynamoDB scenario to run: `capacity`, or one of the four that the `copies` parameter chooses

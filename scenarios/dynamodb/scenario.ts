@@ -1,6 +1,6 @@
-import { rejectWipedDisks } from '../../src/sim/exemptions.ts';
-import { NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { mergeVariantsIntoScenario } from '../../src/sim/scenario-group.ts';
+import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
 import { tableCapacityScenario } from './capacity/scenario.ts';
 import { gsiLagScenario } from './copies/index/scenario.ts';
 import { mrecGlobalTableScenario } from './copies/mrec/scenario.ts';

@@ -1,4 +1,4 @@
-import type { PureMonitorReducer, StateChange, ViolationMessage } from '../../src/sim/scenario.ts';
+import type { PureMonitorReducer, StateChange, ViolationMessage } from '../../packages/sim/src/scenario.ts';
 import {
   type AccountAggregate,
   applyAccountEvent,

@@ -10,7 +10,7 @@ import {
   saveToDisk,
   send,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import {
   type AccountCommand,
   type AccountEventType,

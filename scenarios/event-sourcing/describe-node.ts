@@ -5,7 +5,7 @@ import {
   describeNodesByRole,
   listAssignments,
   type NodeDescription,
-} from '../../src/sim/node-description.ts';
+} from '../../packages/sim/src/node-description.ts';
 import type { ProjectionState } from './projection-state.ts';
 import type { EventSourcingStates } from './roles.ts';
 

@@ -1,4 +1,4 @@
-import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -7,7 +7,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import {
   type AccountAggregate,
   type AccountCommand,

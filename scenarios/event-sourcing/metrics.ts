@@ -1,7 +1,7 @@
 import { sum, sumBy } from 'es-toolkit/math';
-import { countMessages } from '../../src/sim/counters.ts';
-import type { MetricsCollector } from '../../src/sim/scenario.ts';
-import { computeMean } from '../../src/sim/trace-queries.ts';
+import { countMessages } from '../../packages/sim/src/counters.ts';
+import type { MetricsCollector } from '../../packages/sim/src/scenario.ts';
+import { computeMean } from '../../packages/sim/src/trace-queries.ts';
 import type { AccountCommandResult, BalanceRead } from './client.ts';
 import { getBalanceDeltaCents, type StoredAccountEvent, upcastEvent } from './domain.ts';
 import { BALANCE_PROJECTION_NODE, MAIL_PROVIDER_NODE } from './protocol.ts';

@@ -1,11 +1,11 @@
-import { createNetworkParams, fractionParam } from '../../src/sim/network-params.ts';
+import { createNetworkParams, fractionParam } from '../../packages/sim/src/network-params.ts';
 import {
   booleanParam,
   distributionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 export const eventSourcingParams = {
   clients: intParam({

@@ -1,7 +1,7 @@
-import { formatCountWithNoun } from '../../src/lib/format.ts';
-import { RESPONSE_STYLE } from '../../src/sim/message-styles.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { RESPONSE_STYLE } from '../../packages/sim/src/message-styles.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 import { formatCentsAsEuros } from './domain.ts';
 import { findEvents } from './event-data.ts';
 import type { EventSourcingParams } from './params.ts';

@@ -1,6 +1,6 @@
-import { exemptWipedDisks } from '../../src/sim/exemptions.ts';
-import { getNetworkConfig } from '../../src/sim/network-params.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
+import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
+import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
 import { describeNode } from './describe-node.ts';
 import { createEventSourcingMetricsCollector, eventSourcingMetrics } from './metrics.ts';
 import { mutants } from './mutants.ts';

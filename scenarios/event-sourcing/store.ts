@@ -1,5 +1,5 @@
 import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import {
   addTraceNote,
   type NodeContext,
@@ -10,7 +10,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import {
   type AccountAggregate,
   createInitialEventLog,

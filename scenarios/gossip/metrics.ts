@@ -1,4 +1,4 @@
-import type { MetricDefinition } from '../../src/sim/scenario.ts';
+import type { MetricDefinition } from '../../packages/sim/src/scenario.ts';
 
 /** The metrics that rumor spreading and SWIM both report, each with its own definition. */
 export const sharedGossipMetrics = {

@@ -1,5 +1,5 @@
-import { createNetworkParams } from '../../src/sim/network-params.ts';
-import { choiceParam, intParam, numberParam } from '../../src/sim/params.ts';
+import { createNetworkParams } from '../../packages/sim/src/network-params.ts';
+import { choiceParam, intParam, numberParam } from '../../packages/sim/src/params.ts';
 
 /** The node and network parameters that rumor spreading and SWIM share. */
 export const sharedGossipParams = {

@@ -1,6 +1,6 @@
 /** A client runs one transaction. It sends a statement on each of its turns, unless it is still waiting for a result. */
 
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -12,7 +12,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { getTurnOrder, type IsolationParams, TURN_MS } from './params.ts';
 import { DATABASE_ID, type IsolationMessage, logEvent } from './protocol.ts';
 import { formatResult, type SqlStatement, type StatementResult } from './sql.ts';

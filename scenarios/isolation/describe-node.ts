@@ -1,6 +1,6 @@
 /** What the live simulator shows about each node. */
 
-import { describeList, describeNodesByRole } from '../../src/sim/node-description.ts';
+import { describeList, describeNodesByRole } from '../../packages/sim/src/node-description.ts';
 import {
   type Database,
   getVersion,

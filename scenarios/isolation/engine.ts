@@ -3,7 +3,7 @@
  * no read uncommitted, so that level follows the textbook: it is read committed, except that reads see every write.
  */
 
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   AbortError,
   type Database,

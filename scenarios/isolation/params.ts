@@ -1,5 +1,5 @@
-import { InvalidInputError } from '../../src/lib/errors.ts';
-import { choiceParam, intParam, type ParamDefinition, type ParamValues } from '../../src/sim/params.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { choiceParam, intParam, type ParamDefinition, type ParamValues } from '../../packages/sim/src/params.ts';
 import { ISOLATION_LEVELS } from './database.ts';
 import { type IsolationWorkload, WORKLOADS } from './workloads.ts';
 

@@ -1,7 +1,7 @@
-import { capitalize } from '../../src/lib/text.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../src/sim/scenario.ts';
-import { getFaultEvents } from '../../src/sim/trace-queries.ts';
-import type { Transcript, TranscriptEntry } from '../../src/sim/transcript.ts';
+import { capitalize } from '../../packages/util/src/text.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import { getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+import type { Transcript, TranscriptEntry } from '../../packages/sim/src/transcript.ts';
 import { ANOMALY_METRICS } from './metrics.ts';
 import { type IsolationParams, TURN_MS } from './params.ts';
 import { CHECKS } from './properties.ts';

@@ -1,6 +1,6 @@
-import { canDelayProgress, exemptWipedDisks } from '../../src/sim/exemptions.ts';
-import type { IsolationLevel as CheckerLevel } from '../../src/sim/history.ts';
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../src/sim/scenario.ts';
+import { canDelayProgress, exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import type { IsolationLevel as CheckerLevel } from '../../packages/sim/src/history.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
 import {
   type Database,
   findTransaction,

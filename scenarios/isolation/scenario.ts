@@ -1,6 +1,6 @@
-import { createChoiceControl } from '../../src/sim/controls.ts';
-import { parseDistribution } from '../../src/sim/random.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
+import { createChoiceControl } from '../../packages/sim/src/controls.ts';
+import { parseDistribution } from '../../packages/sim/src/random.ts';
+import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
 import { describeNode } from './describe-node.ts';
 import { createMetricsCollector, metrics } from './metrics.ts';
 import { getTurnOrder, isolationParams, TURN_MS } from './params.ts';

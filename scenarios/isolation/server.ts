@@ -11,7 +11,7 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import {
   copyDatabase,
   createDatabase,

@@ -1,6 +1,6 @@
-import { latencyParam } from '../../src/sim/network-params.ts';
-import { choiceParam, intParam, numberParam } from '../../src/sim/params.ts';
-import { US_PER_MS } from '../../src/sim/protocol.ts';
+import { latencyParam } from '../../packages/sim/src/network-params.ts';
+import { choiceParam, intParam, numberParam } from '../../packages/sim/src/params.ts';
+import { US_PER_MS } from '../../packages/sim/src/protocol.ts';
 
 /**
  * The parameters that both variants share. Kafka's timeouts last tens of seconds, so they are shortened here

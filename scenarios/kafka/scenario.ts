@@ -1,5 +1,5 @@
-import { NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
-import { mergeVariantsIntoScenario } from '../../src/sim/scenario-group.ts';
+import { NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
 import { consumersVariant } from './consumers/scenario.ts';
 import { describeNode } from './describe-node.ts';
 import { unmodeledWipe } from './faults.ts';

@@ -1,12 +1,12 @@
 /** What the live simulator shows about each node. */
 
 import { sumBy } from 'es-toolkit/math';
-import { formatUsAsMs } from '../../src/lib/format.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
 import {
   describeNodesByRole,
   listAssignments,
   type NodeDescription,
-} from '../../src/sim/node-description.ts';
+} from '../../packages/sim/src/node-description.ts';
 import type { StreamConsumerState } from './load/consumer.ts';
 import type { ProducerFleetState } from './load/producers.ts';
 import type { KinesisLoadStates } from './load/roles.ts';

@@ -1,5 +1,5 @@
-import { KINESIS_ASSUMPTIONS, KINESIS_LIMITS } from '../../src/sim/aws/kinesis.ts';
-import { latencyParam } from '../../src/sim/network-params.ts';
+import { KINESIS_ASSUMPTIONS, KINESIS_LIMITS } from '../../packages/sim/src/aws/kinesis.ts';
+import { latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
@@ -8,7 +8,7 @@ import {
   keyDistributionParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 export const describeKinesisQuota = (name: keyof typeof KINESIS_LIMITS): string =>
   `${KINESIS_LIMITS[name].description} (${KINESIS_LIMITS[name].source})`;

@@ -2,8 +2,8 @@ import type {
   MetricChartDefinition,
   MetricDefinition,
   ScenarioDisplayConfig,
-} from '../../src/sim/scenario.ts';
-import { pickRoundRobin } from '../../src/sim/selection.ts';
+} from '../../packages/sim/src/scenario.ts';
+import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
 
 /** Chart colors, assigned to shards in rotation. */
 

@@ -1,10 +1,10 @@
-import { withDurableState } from '../../src/sim/durable.ts';
+import { withDurableState } from '../../packages/sim/src/durable.ts';
 import {
   type HandlerResult,
   type Protocol,
   type ProtocolEffect,
   setStateLabel,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import type { LambdaFunctionParams } from './params.ts';
 
 interface DeadLetterQueueState {

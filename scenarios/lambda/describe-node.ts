@@ -1,7 +1,7 @@
 /** What the live simulator shows about each node. */
 
-import type { LambdaEnvironmentPool } from '../../src/sim/aws/environments.ts';
-import { describeList, describeNodesByRole, type NodeDescription } from '../../src/sim/node-description.ts';
+import type { LambdaEnvironmentPool } from '../../packages/sim/src/aws/environments.ts';
+import { describeList, describeNodesByRole, type NodeDescription } from '../../packages/sim/src/node-description.ts';
 import type { QueuedAsyncEvent } from './events/queue.ts';
 import type { AsyncInvocationStates } from './events/roles.ts';
 import type { EventSourceMappingStates } from './records/roles.ts';

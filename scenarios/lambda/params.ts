@@ -1,5 +1,5 @@
-import { LAMBDA_ASSUMPTIONS, LAMBDA_LIMITS } from '../../src/sim/aws/lambda.ts';
-import { fractionParam } from '../../src/sim/network-params.ts';
+import { LAMBDA_ASSUMPTIONS, LAMBDA_LIMITS } from '../../packages/sim/src/aws/lambda.ts';
+import { fractionParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
@@ -8,7 +8,7 @@ import {
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 export const describeLambdaLimit = (name: keyof typeof LAMBDA_LIMITS): string =>
   `${LAMBDA_LIMITS[name].description} (${LAMBDA_LIMITS[name].source})`;

@@ -1,5 +1,5 @@
-import type { NodeContext } from '../../src/sim/protocol.ts';
-import { createRandomStream } from '../../src/sim/random.ts';
+import type { NodeContext } from '../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../packages/sim/src/random.ts';
 import type { LambdaFunctionParams } from './params.ts';
 
 /**

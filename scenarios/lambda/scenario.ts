@@ -1,5 +1,5 @@
-import { rejectWipedDisks } from '../../src/sim/exemptions.ts';
-import { mergeVariantsIntoScenario } from '../../src/sim/scenario-group.ts';
+import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
 import { describeNode } from './describe-node.ts';
 import { asyncInvocationVariant } from './events/scenario.ts';
 import { eventSourceMappingVariant } from './records/scenario.ts';

@@ -1,5 +1,5 @@
-import { type LambdaThrottleReason, MAIN_LAMBDA_INDEX } from '../../src/sim/aws/environments.ts';
-import { LatencyHistogram, TimeWeightedAverage } from '../../src/sim/load.ts';
+import { type LambdaThrottleReason, MAIN_LAMBDA_INDEX } from '../../packages/sim/src/aws/environments.ts';
+import { LatencyHistogram, TimeWeightedAverage } from '../../packages/sim/src/load.ts';
 import type { LambdaFunctionParams } from './params.ts';
 
 /** Collects the function's statistics, excluding requests that arrive during the warm-up. */

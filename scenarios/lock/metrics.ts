@@ -1,6 +1,6 @@
-import { countMessages } from '../../src/sim/counters.ts';
-import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
-import { computeMean } from '../../src/sim/trace-queries.ts';
+import { countMessages } from '../../packages/sim/src/counters.ts';
+import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
+import { computeMean } from '../../packages/sim/src/trace-queries.ts';
 import { detectLockGrant, detectStorageWrite, LeaseHolderTracker } from './properties.ts';
 import type { LockStates } from './roles.ts';
 

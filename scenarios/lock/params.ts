@@ -1,4 +1,4 @@
-import { createNetworkParams } from '../../src/sim/network-params.ts';
+import { createNetworkParams } from '../../packages/sim/src/network-params.ts';
 import {
   booleanParam,
   choiceParam,
@@ -6,7 +6,7 @@ import {
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 export const params = {
   servers: intParam({

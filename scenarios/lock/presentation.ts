@@ -1,7 +1,7 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { describeDurationDistribution } from '../../src/sim/params.ts';
-import type { SimulationRun } from '../../src/sim/scenario.ts';
-import { getFaultEvents, getViolationHeadline } from '../../src/sim/trace-queries.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
+import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
+import { getFaultEvents, getViolationHeadline } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import { getLeaseDriftMarginFraction, type LockParams } from './params.ts';
 

@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { requireDefined } from '../../src/lib/invariants.ts';
-import { getClockRateRatio } from '../../src/sim/exemptions.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
+import { getClockRateRatio } from '../../packages/sim/src/exemptions.ts';
 import type {
   CorrectnessProperty,
   Exemption,
@@ -8,8 +8,8 @@ import type {
   PureMonitorReducer,
   StateChange,
   ViolationMessage,
-} from '../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
+} from '../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
 import type { LockClientLease } from './client.ts';
 import {
   canDeposedLeaderRenew,

@@ -1,7 +1,7 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
-import { getFaultEvents, getTimeBeforeArrival } from '../../src/sim/trace-queries.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import { getFaultEvents, getTimeBeforeArrival } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import { findLongestHoldOverlap, listLockHoldIntervals } from './presentation.ts';

@@ -8,7 +8,7 @@ import {
   scheduleUncancelableTimer,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { logEvent } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import {

@@ -1,5 +1,5 @@
-import { describeNodesByRole } from '../../src/sim/node-description.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
+import { describeNodesByRole } from '../../packages/sim/src/node-description.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
 import { createLockClientProtocol } from './client.ts';
 import { createLockServerProtocol } from './server.ts';
 import { createFencedStorageProtocol } from './storage.ts';

@@ -1,6 +1,6 @@
-import { exemptWipedDisks } from '../../src/sim/exemptions.ts';
-import { getNetworkConfig } from '../../src/sim/network-params.ts';
-import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
+import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
+import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
 import { createLockClientProtocol, DEFAULT_LOCK_CLIENT_RULES } from './client.ts';
 import { createLockMetricsCollector, metrics } from './metrics.ts';
 import { params } from './params.ts';

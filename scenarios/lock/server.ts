@@ -7,7 +7,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { commitLockChangeAndRespond, enqueueOrRedirectLockRequest } from './grants.ts';
 import type { LockParams } from './params.ts';
 import type { LockMessage, MessageToLockServer } from './protocol.ts';

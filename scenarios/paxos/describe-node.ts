@@ -1,6 +1,6 @@
 /** What the live simulator shows about each node. */
 
-import { describeRetryingClient } from '../../src/sim/client.ts';
+import { describeRetryingClient } from '../../packages/sim/src/client.ts';
 import {
   describeLog,
   describeNodesByRole,
@@ -10,7 +10,7 @@ import {
   listAssignments,
   type NodeDescription,
   type NodeLog,
-} from '../../src/sim/node-description.ts';
+} from '../../packages/sim/src/node-description.ts';
 import type { PaxosStates } from './protocol.ts';
 import type {
   MultiPaxosLeaderState,

@@ -1,11 +1,11 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { requireDefined } from '../../src/lib/invariants.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import {
   type HeadlineEvidence,
   MAX_VISIBLE_LOG_ENTRIES,
   type ReplicaLogsAtMoment,
-} from '../../src/sim/evidence.ts';
-import type { StateChange } from '../../src/sim/scenario.ts';
+} from '../../packages/sim/src/evidence.ts';
+import type { StateChange } from '../../packages/sim/src/scenario.ts';
 import type { PaxosStates } from './protocol.ts';
 import { PAXOS_NO_OP_COMMAND, type PaxosAcceptorDurableState } from './state.ts';
 

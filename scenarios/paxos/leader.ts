@@ -3,7 +3,7 @@ import {
   recordAttemptIfNew,
   sendRejection,
   sendResponse,
-} from '../../src/sim/client.ts';
+} from '../../packages/sim/src/client.ts';
 import {
   addTraceNote,
   broadcast,
@@ -12,7 +12,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { allocateBallot, INITIAL_BALLOT_RESERVATION, persistPaxosStateBeforeEffects } from './disk.ts';
 import { logEvent } from './event-data.ts';
 import {

@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '../../src/sim/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '../../packages/sim/src/protocol.ts';
+import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
 import { logEvent } from './event-data.ts';
 import { getPhase2QuorumSize } from './params.ts';
 import {

@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../src/sim/scenario.ts';
-import type { TraceEvent } from '../../src/sim/trace.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
+import type { TraceEvent } from '../../packages/sim/src/trace.ts';
 import { getPhase1QuorumSize, getPhase2QuorumSize, type PaxosParams } from './params.ts';
 import type { PaxosStates } from './protocol.ts';
 

@@ -1,12 +1,12 @@
-import { defineMessageCountMetric } from '../../src/sim/counters.ts';
-import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../src/sim/scenario.ts';
+import { defineMessageCountMetric } from '../../packages/sim/src/counters.ts';
+import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../packages/sim/src/scenario.ts';
 import {
   computeMean,
   KEY_VALUE_CLIENT_METRICS,
   MetricCounters,
   OUTCOME_METRIC_NAMES,
   PendingOperationTracker,
-} from '../../src/sim/trace-queries.ts';
+} from '../../packages/sim/src/trace-queries.ts';
 import { PaxosLeaderChangeVoteRecorder } from './evidence.ts';
 import { getPhase2QuorumSize, type PaxosParams } from './params.ts';
 import { findHeadlineNoOpSlots } from './presentation.ts';

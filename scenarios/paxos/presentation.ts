@@ -1,9 +1,9 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import { describeDurationDistribution } from '../../src/sim/params.ts';
-import type { SimulationRun } from '../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
-import { getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
+import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import { getEventsOfKind, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import { formatSlotList } from './leader.ts';
 import { getPhase1QuorumSize, getPhase2QuorumSize, type PaxosParams } from './params.ts';

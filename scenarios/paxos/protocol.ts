@@ -1,6 +1,6 @@
-import { createRetryingClient, GET_AND_PUT } from '../../src/sim/client.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
-import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
+import { createRetryingClient, GET_AND_PUT } from '../../packages/sim/src/client.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
 import { createPaxosAcceptor } from './acceptor.ts';
 import { createMultiPaxosLeader } from './leader.ts';
 import { createPaxosLearner } from './learner.ts';

@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../src/sim/scenario.ts';
-import { getEventsOfKind, getTimeBeforeArrival } from '../../src/sim/trace-queries.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '../../packages/sim/src/scenario.ts';
+import { getEventsOfKind, getTimeBeforeArrival } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import type { PaxosParams } from './params.ts';
 import { findAdoptedProposal } from './presentation.ts';

@@ -1,4 +1,4 @@
-import type { StateChange } from '../../src/sim/scenario.ts';
+import type { StateChange } from '../../packages/sim/src/scenario.ts';
 import type { PaxosStates } from './protocol.ts';
 import type {
   MultiPaxosLeaderState,

@@ -1,4 +1,4 @@
-import { send } from '../../src/sim/protocol.ts';
+import { send } from '../../packages/sim/src/protocol.ts';
 import { getPbftQuorumSize } from './params.ts';
 import { createSimulatedSignature, isValidSimulatedSignature } from './signatures.ts';
 import {

@@ -1,5 +1,5 @@
-import { cancelTimer, send } from '../../src/sim/protocol.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
+import { cancelTimer, send } from '../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 import {
   adoptCheckpointAndTrimLog,
   buildStableCheckpoint,

@@ -1,6 +1,6 @@
-import { defineMessageCountMetric } from '../../src/sim/counters.ts';
-import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
-import { computeMean, MetricCounters, PendingOperationTracker } from '../../src/sim/trace-queries.ts';
+import { defineMessageCountMetric } from '../../packages/sim/src/counters.ts';
+import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
+import { computeMean, MetricCounters, PendingOperationTracker } from '../../packages/sim/src/trace-queries.ts';
 import { matchEvent } from './event-data.ts';
 import { ByzantineNodeTracker } from './monitors.ts';
 import type { PbftStates } from './roles.ts';

@@ -1,5 +1,5 @@
-import type { LiveSimulationState, PropertyMonitor, ViolationMessage } from '../../src/sim/scenario.ts';
-import type { TraceEvent } from '../../src/sim/trace.ts';
+import type { LiveSimulationState, PropertyMonitor, ViolationMessage } from '../../packages/sim/src/scenario.ts';
+import type { TraceEvent } from '../../packages/sim/src/trace.ts';
 import { hasEnoughPbftReplicas, type PbftParams } from './params.ts';
 import type { PbftStates } from './roles.ts';
 import type { PbftReplicaState } from './state.ts';

@@ -1,4 +1,4 @@
-import type { Mutant } from '../../src/sim/scenario.ts';
+import type { Mutant } from '../../packages/sim/src/scenario.ts';
 import { createPbftClient } from './client.ts';
 import type { params } from './params.ts';
 import { createPbftReplica } from './protocol.ts';

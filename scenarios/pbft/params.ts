@@ -1,11 +1,11 @@
-import { createNetworkParams, fractionParam } from '../../src/sim/network-params.ts';
+import { createNetworkParams, fractionParam } from '../../packages/sim/src/network-params.ts';
 import {
   booleanParam,
   distributionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 export const params = {
   replicas: intParam({ description: 'number of replicas', default: 4, min: 3, max: 13, unit: 'nodes' }),

@@ -1,6 +1,6 @@
-import type { CorrectnessProperty, Exemption, PlannedFault } from '../../src/sim/scenario.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
-import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
+import type { CorrectnessProperty, Exemption, PlannedFault } from '../../packages/sim/src/scenario.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
+import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
 import { createHonestReplicaMonitor, PbftFaultFreePeriodTracker } from './monitors.ts';
 import { hasEnoughPbftReplicas, type PbftParams } from './params.ts';
 import type { PbftStates } from './roles.ts';

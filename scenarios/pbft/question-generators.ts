@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 import { findEvents, matchEvent } from './event-data.ts';
 import { getPbftQuorumSize, type PbftParams } from './params.ts';
 

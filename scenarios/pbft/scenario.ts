@@ -1,5 +1,5 @@
-import { getNetworkConfig } from '../../src/sim/network-params.ts';
-import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
+import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
+import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
 import { byzantineBehaviors } from './byzantine-behaviors.ts';
 import { describeNode } from './describe-node.ts';
 import { createPbftMetricsCollector, metrics } from './metrics.ts';

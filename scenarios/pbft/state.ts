@@ -1,6 +1,6 @@
-import { type NodeContext, type Protocol, type ProtocolEffect, setTimer } from '../../src/sim/protocol.ts';
-import { pickRoundRobin } from '../../src/sim/selection.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
+import { type NodeContext, type Protocol, type ProtocolEffect, setTimer } from '../../packages/sim/src/protocol.ts';
+import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 import type { PbftParams } from './params.ts';
 import { computeSimulatedDigest } from './signatures.ts';
 

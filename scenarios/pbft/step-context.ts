@@ -1,5 +1,5 @@
-import { broadcast } from '../../src/sim/protocol.ts';
-import type { TraceEventData } from '../../src/sim/trace.ts';
+import { broadcast } from '../../packages/sim/src/protocol.ts';
+import type { TraceEventData } from '../../packages/sim/src/trace.ts';
 import type { PbftRules } from './rules.ts';
 import type { PbftContext, PbftEffects, PbftMessage } from './state.ts';
 

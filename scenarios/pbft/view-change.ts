@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../src/lib/format.ts';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '../../src/sim/protocol.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '../../packages/sim/src/protocol.ts';
 import { adoptCheckpointAndTrimLog, requestStateTransfer } from './checkpoint.ts';
 import { logEvent, toEventData } from './event-data.ts';
 import { startViewChangeTimerIfNeeded } from './execute.ts';

@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import type { NumericQuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
-import { getCompletedOperations, getEventsOfKind } from '../../src/sim/trace-queries.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import type { NumericQuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import { getCompletedOperations, getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
 import type { QuorumParams } from './params.ts';
 
 const toWholeMs = (us: number) => Math.round(us / 1000);

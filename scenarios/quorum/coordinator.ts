@@ -1,4 +1,4 @@
-import { requireDefined } from '../../src/lib/invariants.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   broadcast,
@@ -11,8 +11,8 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
-import { pickRoundRobin } from '../../src/sim/selection.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
 import { logEvent } from './event-data.ts';
 import {
   type CompletedQuorumRead,

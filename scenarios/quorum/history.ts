@@ -1,5 +1,5 @@
-import { getOrThrow } from '../../src/lib/invariants.ts';
-import type { TraceEvent } from '../../src/sim/trace.ts';
+import { getOrThrow } from '../../packages/util/src/invariants.ts';
+import type { TraceEvent } from '../../packages/sim/src/trace.ts';
 
 /**
  * Tracks the clients' operations in real time to detect stale reads. A value is older than another if its

@@ -1,6 +1,6 @@
-import { countMessages } from '../../src/sim/counters.ts';
-import { highlightLostOperations } from '../../src/sim/evidence.ts';
-import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
+import { countMessages } from '../../packages/sim/src/counters.ts';
+import { highlightLostOperations } from '../../packages/sim/src/evidence.ts';
+import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
 import { QuorumStaleReadTracker } from './history.ts';
 import type { QuorumParams } from './params.ts';
 import { listHomeReplicaIds } from './properties.ts';

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import type { Mutant } from '../../src/sim/scenario.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import type { Mutant } from '../../packages/sim/src/scenario.ts';
 import { createQuorumCoordinatorProtocol } from './coordinator.ts';
 import {
   DEFAULT_QUORUM_COORDINATOR_RULES,

@@ -1,8 +1,8 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { describeDurationDistribution } from '../../src/sim/params.ts';
-import type { DistributionSampler } from '../../src/sim/protocol.ts';
-import type { SimulationRun } from '../../src/sim/scenario.ts';
-import { getCompletedOperations, getFaultEvents, getViolationHeadline } from '../../src/sim/trace-queries.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
+import type { DistributionSampler } from '../../packages/sim/src/protocol.ts';
+import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
+import { getCompletedOperations, getFaultEvents, getViolationHeadline } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import { doQuorumsOverlap, type QuorumParams } from './params.ts';
 

@@ -1,5 +1,5 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { requireDefined } from '../../src/lib/invariants.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import type {
   CorrectnessProperty,
   Exemption,
@@ -7,9 +7,9 @@ import type {
   PlannedFault,
   PropertyMonitor,
   PureMonitorReducer,
-} from '../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
+} from '../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
 import { QuorumStaleReadTracker } from './history.ts';
 import { doQuorumsOverlap, doWriteStampsFollowRealTime, type QuorumParams } from './params.ts';
 import {

@@ -7,7 +7,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import type { QuorumParams } from './params.ts';
 import {
   findNewestQuorumVersion,

@@ -1,7 +1,7 @@
-import { exemptWipedDisks } from '../../src/sim/exemptions.ts';
-import type { DistributionSampler } from '../../src/sim/protocol.ts';
-import { parseDistribution } from '../../src/sim/random.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
+import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import type { DistributionSampler } from '../../packages/sim/src/protocol.ts';
+import { parseDistribution } from '../../packages/sim/src/random.ts';
+import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
 import { quorumCalculations } from './calculations.ts';
 import { createQuorumMetricsCollector, quorumMetrics } from './metrics.ts';
 import { quorumMutants } from './mutants.ts';

@@ -1,7 +1,7 @@
 /** What the live simulator shows about each node. */
 
-import { requireDefined } from '../../src/lib/invariants.ts';
-import { describeRetryingClient } from '../../src/sim/client.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
+import { describeRetryingClient } from '../../packages/sim/src/client.ts';
 import {
   describeLog,
   describeNodesByRole,
@@ -9,7 +9,7 @@ import {
   getCommitStatus,
   listAssignments,
   type NodeDescription,
-} from '../../src/sim/node-description.ts';
+} from '../../packages/sim/src/node-description.ts';
 import type { RaftCommand } from './log.ts';
 import type { RaftStates } from './roles.ts';
 import type { RaftServerState } from './server.ts';

@@ -5,7 +5,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { logEvent } from './event-data.ts';
 import { broadcastAppendEntries } from './replication.ts';
 import type { RaftRules } from './rules.ts';

@@ -3,8 +3,8 @@
  * them.
  */
 
-import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
-import type { OperationValue } from '../../src/sim/trace.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 
 export interface RaftLogEntry {
   readonly term: number;

@@ -1,11 +1,11 @@
-import { defineMessageCountMetric } from '../../src/sim/counters.ts';
-import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
+import { defineMessageCountMetric } from '../../packages/sim/src/counters.ts';
+import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
 import {
   KEY_VALUE_CLIENT_METRICS,
   MetricCounters,
   OUTCOME_METRIC_NAMES,
   PendingOperationTracker,
-} from '../../src/sim/trace-queries.ts';
+} from '../../packages/sim/src/trace-queries.ts';
 import { findStaleRead } from './key-events.ts';
 import type { RaftParams } from './params.ts';
 import { findHeadlineLogChangeKind, RaftLogChangeRecorder } from './presentation.ts';

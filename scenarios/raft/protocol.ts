@@ -1,5 +1,5 @@
-import { recordAttemptIfNew } from '../../src/sim/client.ts';
-import { saveToDisk, setStateLabel } from '../../src/sim/protocol.ts';
+import { recordAttemptIfNew } from '../../packages/sim/src/client.ts';
+import { saveToDisk, setStateLabel } from '../../packages/sim/src/protocol.ts';
 import {
   becomeLeaderIfSoleVoter,
   handleRaftElectionTimeout,

@@ -1,6 +1,6 @@
-import { formatUsAsMs, joinWithAnd } from '../../src/lib/format.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../src/sim/scenario.ts';
-import { getCompletedOperations, getEventsOfKind, getFaultEvents } from '../../src/sim/trace-queries.ts';
+import { formatUsAsMs, joinWithAnd } from '../../packages/util/src/format.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '../../packages/sim/src/scenario.ts';
+import { getCompletedOperations, getEventsOfKind, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import type { RaftParams } from './params.ts';
 import { getElectionHistory } from './presentation.ts';

@@ -1,8 +1,8 @@
 /** Log replication: what a leader sends, and how a follower handles it (§3.5, §3.6, §5). */
 
-import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
-import { sendResponse } from '../../src/sim/client.ts';
-import { addTraceNote, scheduleUncancelableTimer, send, setTimer } from '../../src/sim/protocol.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import { sendResponse } from '../../packages/sim/src/client.ts';
+import { addTraceNote, scheduleUncancelableTimer, send, setTimer } from '../../packages/sim/src/protocol.ts';
 import { logEvent } from './event-data.ts';
 import { applyRaftCommand, type RaftCommand, type RaftLog, type RaftLogEntry } from './log.ts';
 import type { RaftRules } from './rules.ts';

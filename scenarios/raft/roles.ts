@@ -1,7 +1,7 @@
-import { createRetryingClient, GET_AND_PUT } from '../../src/sim/client.ts';
-import { parseDistribution } from '../../src/sim/random.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
-import { pickRandomElement } from '../../src/sim/selection.ts';
+import { createRetryingClient, GET_AND_PUT } from '../../packages/sim/src/client.ts';
+import { parseDistribution } from '../../packages/sim/src/random.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import { pickRandomElement } from '../../packages/sim/src/selection.ts';
 import { CURRENT_LEADER_ALIAS } from './leader.ts';
 import type { RaftParams } from './params.ts';
 import { createRaftProtocol } from './protocol.ts';

@@ -1,12 +1,12 @@
-import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
-import { getClockRateRatio } from '../../src/sim/exemptions.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import { getClockRateRatio } from '../../packages/sim/src/exemptions.ts';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
   PropertyMonitor,
   ViolationMessage,
-} from '../../src/sim/scenario.ts';
-import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
+} from '../../packages/sim/src/scenario.ts';
+import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
 import { findLastMatchingLogIndex, isSameRaftLogEntry, type RaftLog, type RaftLogEntry } from './log.ts';
 import type { RaftParams } from './params.ts';
 import type { RaftStates } from './roles.ts';

@@ -6,7 +6,7 @@ import {
   type OperationRequest,
   type OperationResponse,
   sendRejection,
-} from '../../src/sim/client.ts';
+} from '../../packages/sim/src/client.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -16,7 +16,7 @@ import {
   saveToDisk,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import type { RaftLogEntry, RaftPersistentState, RaftSnapshot, RaftStateMachine } from './log.ts';
 import type { RaftParams } from './params.ts';
 import type { RaftRules } from './rules.ts';

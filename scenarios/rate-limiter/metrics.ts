@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import type { MetricDefinition, MetricsCollector } from '../../src/sim/scenario.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
 import { WINDOW_US } from './params.ts';
 import { countEvents, matchEvent } from './protocol.ts';
 

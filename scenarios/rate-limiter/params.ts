@@ -1,14 +1,14 @@
-import { InvalidInputError } from '../../src/lib/errors.ts';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   choiceParam,
   intParam,
   numberParam,
   type ParamDefinition,
   type ParamValues,
-} from '../../src/sim/params.ts';
-import { US_PER_MS } from '../../src/sim/protocol.ts';
-import { type ArrivalProcess, parseArrivals } from '../../src/sim/random.ts';
+} from '../../packages/sim/src/params.ts';
+import { US_PER_MS } from '../../packages/sim/src/protocol.ts';
+import { type ArrivalProcess, parseArrivals } from '../../packages/sim/src/random.ts';
 
 /** Limits are per second, and every window is one second long. */
 export const WINDOW_US = 1_000_000;

@@ -1,5 +1,5 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../src/lib/format.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../src/sim/scenario.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../packages/util/src/format.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '../../packages/sim/src/scenario.ts';
 import { isBucket } from './algorithms.ts';
 import { findBusiestSecond } from './metrics.ts';
 import type { RateLimiterParams } from './params.ts';

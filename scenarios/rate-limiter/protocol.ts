@@ -19,11 +19,11 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
-import { createRandomStream } from '../../src/sim/random.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
-import { pickRoundRobin } from '../../src/sim/selection.ts';
-import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../packages/sim/src/random.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
+import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
 import {
   CORRECT_LIMITER_RULES,
   checkLimit,

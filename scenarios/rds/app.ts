@@ -1,5 +1,5 @@
-import { formatCountWithNoun } from '../../src/lib/format.ts';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type Protocol,
@@ -9,8 +9,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
-import { computeMean } from '../../src/sim/trace-queries.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { computeMean } from '../../packages/sim/src/trace-queries.ts';
 import {
   cacheDnsAnswer,
   connectOrQueryDns,

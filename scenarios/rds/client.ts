@@ -6,7 +6,7 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import {
   cacheDnsAnswer,
   connectOrQueryDns,

@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
 import {
   broadcast,
   type Protocol,
@@ -7,7 +7,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { getInitialEndpoints } from './dns.ts';
 import {
   CONTROL_PLANE_RETRY_DELAY_US,

@@ -7,7 +7,7 @@ import {
   getCommitStatus,
   type NodeDescription,
   type NodeLog,
-} from '../../src/sim/node-description.ts';
+} from '../../packages/sim/src/node-description.ts';
 import type { EndpointDnsState } from './dns.ts';
 import type { RdsControlPlaneState } from './failover.ts';
 import type { DbInstanceState } from './instance.ts';

@@ -1,5 +1,5 @@
-import { send, US_PER_MS } from '../../src/sim/protocol.ts';
-import { pickRoundRobin } from '../../src/sim/selection.ts';
+import { send, US_PER_MS } from '../../packages/sim/src/protocol.ts';
+import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
 import {
   DNS_NODE,
   RDS_PROXY_NODE,

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   broadcast,
@@ -7,8 +7,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
-import { pickRoundRobin } from '../../src/sim/selection.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
 import { logEvent } from './event-data.ts';
 import type { WriteAheadLog } from './log.ts';
 import { listReadReplicas, listWriterCandidates, type RdsParams } from './params.ts';

@@ -1,7 +1,7 @@
-import { formatCountWithNoun, formatUsAsSeconds } from '../../src/lib/format.ts';
-import { RDS_LIMITS } from '../../src/sim/aws/rds.ts';
-import type { SimulationRun } from '../../src/sim/scenario.ts';
-import { getFaultEvents, getViolationHeadline } from '../../src/sim/trace-queries.ts';
+import { formatCountWithNoun, formatUsAsSeconds } from '../../packages/util/src/format.ts';
+import { RDS_LIMITS } from '../../packages/sim/src/aws/rds.ts';
+import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
+import { getFaultEvents, getViolationHeadline } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import { listAuroraStorageNodes, type RdsParams } from './params.ts';
 

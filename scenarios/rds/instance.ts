@@ -1,5 +1,5 @@
-import { RDS_LIMITS } from '../../src/sim/aws/rds.ts';
-import { setStateLabel } from '../../src/sim/protocol.ts';
+import { RDS_LIMITS } from '../../packages/sim/src/aws/rds.ts';
+import { setStateLabel } from '../../packages/sim/src/protocol.ts';
 import {
   DEFAULT_LOG_REPLICATION_RULES,
   type LogReplicationRules,

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import type { RdsMessage, WalRecord } from './protocol.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { RDS_ASSUMPTIONS, RDS_LIMITS } from '../../src/sim/aws/rds.ts';
-import { LOSS_PARAM, latencyParam } from '../../src/sim/network-params.ts';
+import { RDS_ASSUMPTIONS, RDS_LIMITS } from '../../packages/sim/src/aws/rds.ts';
+import { LOSS_PARAM, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
@@ -8,7 +8,7 @@ import {
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 export const rdsParams = {
   mode: choiceParam({

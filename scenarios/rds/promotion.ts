@@ -1,4 +1,4 @@
-import { RDS_LIMITS } from '../../src/sim/aws/rds.ts';
+import { RDS_LIMITS } from '../../packages/sim/src/aws/rds.ts';
 import {
   addTraceNote,
   broadcast,
@@ -7,7 +7,7 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import {
   type DbInstanceHandlerResult,
   type DbInstanceRules,

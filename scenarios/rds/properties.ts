@@ -1,15 +1,15 @@
 import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../src/lib/format.ts';
-import { getElementOrThrow, isNonEmpty } from '../../src/lib/invariants.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { getElementOrThrow, isNonEmpty } from '../../packages/util/src/invariants.ts';
 import type {
   CorrectnessProperty,
   Exemption,
   LiveSimulationState,
   PureMonitorReducer,
   StateChange,
-} from '../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
-import { createHistoryConsistencyMonitor } from '../../src/sim/trace-queries.ts';
+} from '../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
 import type { DbInstanceState } from './instance.ts';
 import type { WriteAheadLog } from './log.ts';
 import {

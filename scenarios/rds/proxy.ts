@@ -1,4 +1,4 @@
-import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import {
   addTraceNote,
   broadcast,
@@ -8,7 +8,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { listWriterCandidates, type RdsParams } from './params.ts';
 import type { RdsMessage, RdsNodeContext, RdsNodeEffects, RdsNodeStep } from './protocol.ts';
 

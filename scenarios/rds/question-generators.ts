@@ -1,8 +1,8 @@
 import { sumBy } from 'es-toolkit/math';
-import { formatUsAsSeconds } from '../../src/lib/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
-import { getCompletedOperations, getFaultEvents } from '../../src/sim/trace-queries.ts';
+import { formatUsAsSeconds } from '../../packages/util/src/format.ts';
+import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import { getCompletedOperations, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents, matchEvent } from './event-data.ts';
 import { getReplicaLagAt, listLongestOutagePerApp } from './headline.ts';
 import type { RdsParams } from './params.ts';

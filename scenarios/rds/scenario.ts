@@ -1,12 +1,12 @@
-import { rejectWipedDisks } from '../../src/sim/exemptions.ts';
-import { REJECTION_STYLE } from '../../src/sim/message-styles.ts';
-import { getNetworkConfig } from '../../src/sim/network-params.ts';
+import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { REJECTION_STYLE } from '../../packages/sim/src/message-styles.ts';
+import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
 import {
   defineScenario,
   type LiveSimulationState,
   type MessageStyle,
   NON_BYZANTINE_FAULTS,
-} from '../../src/sim/scenario.ts';
+} from '../../packages/sim/src/scenario.ts';
 import { describeNode } from './describe-node.ts';
 import { findRdsHighlightSpan, formatRdsAssumptionsFooter, formatRdsHeadline } from './headline.ts';
 import { createRdsMetricsCollector, rdsMetrics } from './metrics.ts';

@@ -1,11 +1,11 @@
 /** What the live simulator shows about each node. */
 
-import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import {
   describeNodesByRole,
   listAssignments,
   type NodeDescription,
-} from '../../src/sim/node-description.ts';
+} from '../../packages/sim/src/node-description.ts';
 import type { BucketLoadStates } from './load/protocol.ts';
 import type { MultipartStates } from './multipart/roles.ts';
 import type { ObjectMetadataByKey } from './region/messages.ts';

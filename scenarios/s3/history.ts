@@ -1,12 +1,12 @@
-import { requireDefined } from '../../src/lib/invariants.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import {
   type Counterexample,
   checkLinearizability,
   createSequentialSpec,
   type HistoryOperation,
-} from '../../src/sim/history.ts';
-import type { PropertyMonitor } from '../../src/sim/scenario.ts';
-import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../src/sim/trace.ts';
+} from '../../packages/sim/src/history.ts';
+import type { PropertyMonitor } from '../../packages/sim/src/scenario.ts';
+import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 import { formatRoundedDuration, S3_EMPTY_LISTING, S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from './values.ts';
 
 /**

@@ -1,11 +1,11 @@
-import { latencyParam } from '../../src/sim/network-params.ts';
+import { latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   choiceParam,
   distributionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 /** The client parameters that all S3 scenarios share. */
 export const s3ClientParams = {

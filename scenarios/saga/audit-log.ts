@@ -1,5 +1,5 @@
 import { sumBy } from 'es-toolkit/math';
-import type { StateChange } from '../../src/sim/scenario.ts';
+import type { StateChange } from '../../packages/sim/src/scenario.ts';
 import type { SagaLedgerEntry } from './ledger.ts';
 import { formatSagaStepTitle, SAGA_STEPS, type SagaResult } from './plan.ts';
 import type { SagaStates } from './roles.ts';

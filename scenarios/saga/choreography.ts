@@ -8,7 +8,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import {
   CORRECT_SAGA_LEDGER_RULES,
   compensateSagaStep,

@@ -8,7 +8,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import type { SagaParams } from './params.ts';
 import type { SagaCustomerMessage, SagaResult } from './plan.ts';
 

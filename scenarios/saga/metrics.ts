@@ -1,4 +1,4 @@
-import type { MetricDefinition } from '../../src/sim/scenario.ts';
+import type { MetricDefinition } from '../../packages/sim/src/scenario.ts';
 
 export const metrics: Readonly<Record<string, MetricDefinition>> = {
   orders_done: {

@@ -9,7 +9,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { MAX_SAGA_ORDERS, type SagaParams } from './params.ts';
 import {
   formatSagaStepTitle,

@@ -5,9 +5,9 @@ import type {
   MetricsCollector,
   StateChange,
   ViolationMessage,
-} from '../../src/sim/scenario.ts';
-import type { TraceEvent } from '../../src/sim/trace.ts';
-import { computeMean } from '../../src/sim/trace-queries.ts';
+} from '../../packages/sim/src/scenario.ts';
+import type { TraceEvent } from '../../packages/sim/src/trace.ts';
+import { computeMean } from '../../packages/sim/src/trace-queries.ts';
 import {
   countNetSagaStepExecutions,
   describeUncompensatedSteps,

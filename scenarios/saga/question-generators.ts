@@ -1,7 +1,7 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
-import { getTimeBeforeArrival } from '../../src/sim/trace-queries.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import { getTimeBeforeArrival } from '../../packages/sim/src/trace-queries.ts';
 import type { SagaParams } from './params.ts';
 import { formatSagaStepTitle, SAGA_STEPS } from './plan.ts';
 

@@ -3,8 +3,8 @@ import {
   describeNodesByRole,
   listAssignments,
   type NodeLog,
-} from '../../src/sim/node-description.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
+} from '../../packages/sim/src/node-description.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
 import {
   CORRECT_CHOREOGRAPHY_RULES,
   createChoreographedServiceProtocol,

@@ -7,7 +7,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { logEvent } from './event-data.ts';
 import {
   compensateSagaStep,

@@ -7,8 +7,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
 import { logEvent, toEventData } from './event-data.ts';
 import type { SqsMessageBody, SqsProtocolMessage, SqsReceiptHandle } from './messages.ts';
 import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../src/sim/trace-queries.ts';
+import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
 
 /** Structured data that the queue and the consumers attach to trace events. `key` identifies the message. */
 type SqsEventData =

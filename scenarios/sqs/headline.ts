@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../src/lib/format.ts';
-import type { SimulationRun } from '../../src/sim/scenario.ts';
-import { getFaultEvents } from '../../src/sim/trace-queries.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
+import { getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents, matchEvent } from './event-data.ts';
 import { formatRoundedSeconds } from './messages.ts';
 import { isFairQueue, type SqsParams } from './params.ts';

@@ -1,5 +1,5 @@
-import { SQS_ASSUMPTIONS, SQS_DEFAULTS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '../../src/sim/aws/sqs.ts';
-import { LOSS_PARAM, latencyParam } from '../../src/sim/network-params.ts';
+import { SQS_ASSUMPTIONS, SQS_DEFAULTS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '../../packages/sim/src/aws/sqs.ts';
+import { LOSS_PARAM, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
@@ -8,7 +8,7 @@ import {
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 /** Longer runs take more time to simulate without showing anything new. */
 const MAX_RUN_LENGTH_MS = 4 * 3_600_000;

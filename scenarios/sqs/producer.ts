@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type NodeContext,
@@ -6,8 +6,8 @@ import {
   saveToDisk,
   send,
   setTimer,
-} from '../../src/sim/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
 import type { SqsMessageBody, SqsProtocolMessage } from './messages.ts';
 import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
 

@@ -1,5 +1,5 @@
-import type { QuestionGenerator } from '../../src/sim/scenario.ts';
-import { getFaultEvents } from '../../src/sim/trace-queries.ts';
+import type { QuestionGenerator } from '../../packages/sim/src/scenario.ts';
+import { getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import { formatRoundedSeconds } from './messages.ts';
 import type { SqsParams } from './params.ts';

@@ -10,7 +10,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { logEvent, toEventData } from './event-data.ts';
 import { selectFairQueueCandidates, updateNoisyTenants } from './fair.ts';
 import type { SqsProtocolMessage, SqsReceiptHandle } from './messages.ts';

@@ -1,7 +1,7 @@
-import { rejectWipedDisks } from '../../src/sim/exemptions.ts';
-import { REJECTION_STYLE } from '../../src/sim/message-styles.ts';
-import { getNetworkConfig } from '../../src/sim/network-params.ts';
-import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../src/sim/scenario.ts';
+import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
+import { REJECTION_STYLE } from '../../packages/sim/src/message-styles.ts';
+import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
+import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
 import { findHighlightSpan, findLastActivityUs, formatHeadline } from './headline.ts';
 import { formatRoundedSeconds } from './messages.ts';
 import { createMetricsCollector, sqsMetrics } from './metrics.ts';

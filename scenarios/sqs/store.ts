@@ -1,5 +1,5 @@
-import { formatCountWithNoun } from '../../src/lib/format.ts';
-import { addTraceNote, type Protocol, saveToDisk, send, setStateLabel } from '../../src/sim/protocol.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { addTraceNote, type Protocol, saveToDisk, send, setStateLabel } from '../../packages/sim/src/protocol.ts';
 import type { SqsProtocolMessage } from './messages.ts';
 import type { SqsParams } from './params.ts';
 

@@ -1,6 +1,6 @@
-import { requireDefined } from '../../src/lib/invariants.ts';
-import type { NumericQuestionGenerator } from '../../src/sim/scenario.ts';
-import { getEventsOfKind } from '../../src/sim/trace-queries.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
+import type { NumericQuestionGenerator } from '../../packages/sim/src/scenario.ts';
+import { getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
 import type { TimeoutRetryParams } from './params.ts';
 
 const retryAmplification: NumericQuestionGenerator<TimeoutRetryParams> = {

@@ -1,5 +1,5 @@
-import { formatCountWithNoun } from '../../src/lib/format.ts';
-import { computeBackoffMs } from '../../src/sim/backoff.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { computeBackoffMs } from '../../packages/sim/src/backoff.ts';
 import {
   addTraceNote,
   type Protocol,
@@ -9,8 +9,8 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../src/sim/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../src/sim/selection.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
 import type { TimeoutRetryParams } from './params.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { fractionParam, latencyParam } from '../../src/sim/network-params.ts';
+import { fractionParam, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
@@ -7,7 +7,7 @@ import {
   intParam,
   numberParam,
   type ParamValues,
-} from '../../src/sim/params.ts';
+} from '../../packages/sim/src/params.ts';
 
 export const timeoutRetryParams = {
   workload: choiceParam({

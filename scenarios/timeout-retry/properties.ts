@@ -1,5 +1,5 @@
-import { canDelayProgress } from '../../src/sim/exemptions.ts';
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../src/sim/scenario.ts';
+import { canDelayProgress } from '../../packages/sim/src/exemptions.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
 import type { TimeoutRetryParams } from './params.ts';
 import type { TimeoutRetryStates } from './roles.ts';
 

@@ -1,7 +1,7 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import { computeBackoffMs, getBackoffRangeMs } from '../../src/sim/backoff.ts';
-import { flushPercentileSamples, LatencyHistogram } from '../../src/sim/load.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { computeBackoffMs, getBackoffRangeMs } from '../../packages/sim/src/backoff.ts';
+import { flushPercentileSamples, LatencyHistogram } from '../../packages/sim/src/load.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -12,8 +12,8 @@ import {
   scheduleUncancelableTimer,
   setStateLabel,
   setTimer,
-} from '../../src/sim/protocol.ts';
-import { createRandomStream } from '../../src/sim/random.ts';
+} from '../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../packages/sim/src/random.ts';
 import {
   getAttemptNumberAtRetryingLayer,
   getMaxAttemptsPerRequest,

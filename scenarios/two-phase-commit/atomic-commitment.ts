@@ -3,7 +3,7 @@ import type {
   PureMonitorReducer,
   StateChange,
   ViolationMessage,
-} from '../../src/sim/scenario.ts';
+} from '../../packages/sim/src/scenario.ts';
 import type { CommitParticipantState } from './branches.ts';
 import type { CommitCoordinatorState } from './coordinator.ts';
 import type { TwoPhaseCommitParams } from './params.ts';

@@ -5,7 +5,7 @@ import {
   sendRejection,
   sendResponse,
   sendUnknownOutcome,
-} from '../../src/sim/client.ts';
+} from '../../packages/sim/src/client.ts';
 import {
   addTraceNote,
   broadcast,
@@ -16,7 +16,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import { logEvent } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import {

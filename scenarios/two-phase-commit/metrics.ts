@@ -1,7 +1,7 @@
-import { getOrThrow } from '../../src/lib/invariants.ts';
-import { countMessages } from '../../src/sim/counters.ts';
-import type { MetricDefinition, MetricsCollector, StateChange } from '../../src/sim/scenario.ts';
-import { computeMean } from '../../src/sim/trace-queries.ts';
+import { getOrThrow } from '../../packages/util/src/invariants.ts';
+import { countMessages } from '../../packages/sim/src/counters.ts';
+import type { MetricDefinition, MetricsCollector, StateChange } from '../../packages/sim/src/scenario.ts';
+import { computeMean } from '../../packages/sim/src/trace-queries.ts';
 import { InDoubtTracker } from './properties.ts';
 import { COMMIT_PROTOCOL_MESSAGE_TYPES, COORDINATOR_NODE_ID } from './protocol.ts';
 import type { TwoPhaseCommitStates } from './roles.ts';

@@ -5,7 +5,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 import {
   abortBranchDurably,
   abortTransactionBranch,

@@ -1,8 +1,8 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { describeDurationDistribution } from '../../src/sim/params.ts';
-import type { SimulationRun } from '../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../src/sim/trace.ts';
-import { getEventsOfKind, getFaultEvents, getViolationHeadline } from '../../src/sim/trace-queries.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
+import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import { getEventsOfKind, getFaultEvents, getViolationHeadline } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { COMMIT_PROTOCOL_MESSAGE_TYPES, COORDINATOR_NODE_ID } from './protocol.ts';

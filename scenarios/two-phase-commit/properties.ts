@@ -1,7 +1,7 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { getOrThrow } from '../../src/lib/invariants.ts';
-import type { CorrectnessProperty, StateChange, ViolationMessage } from '../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../src/sim/stable-period.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { getOrThrow } from '../../packages/util/src/invariants.ts';
+import type { CorrectnessProperty, StateChange, ViolationMessage } from '../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
 import { atomicCommitmentProperties, type CommitDecision } from './atomic-commitment.ts';
 import type { TransactionBranchStage } from './branches.ts';
 import type { TwoPhaseCommitParams } from './params.ts';

@@ -1,10 +1,10 @@
-import type { ClientMessage } from '../../src/sim/client.ts';
+import type { ClientMessage } from '../../packages/sim/src/client.ts';
 import {
   type ProtocolEffect,
   type ProtocolMessage,
   saveToDisk,
   scheduleUncancelableTimer,
-} from '../../src/sim/protocol.ts';
+} from '../../packages/sim/src/protocol.ts';
 
 /**
  * Two-phase commit, following Gray, "Notes on Data Base Operating Systems" (1978), section 5.8.3, and

@@ -1,7 +1,7 @@
-import { formatUsAsMs } from '../../src/lib/format.ts';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../src/sim/scenario.ts';
-import { getEventsOfKind, getFaultEvents, getTimeBeforeArrival } from '../../src/sim/trace-queries.ts';
+import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '../../packages/sim/src/scenario.ts';
+import { getEventsOfKind, getFaultEvents, getTimeBeforeArrival } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { listStateEvents } from './presentation.ts';

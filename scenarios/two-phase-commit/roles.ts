@@ -1,8 +1,8 @@
-import { createRetryingClient, describeRetryingClient } from '../../src/sim/client.ts';
-import { describeList, describeNodesByRole, type NodeLogEntry } from '../../src/sim/node-description.ts';
-import type { NodeContext } from '../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../src/sim/scenario.ts';
-import { pickRoundRobin } from '../../src/sim/selection.ts';
+import { createRetryingClient, describeRetryingClient } from '../../packages/sim/src/client.ts';
+import { describeList, describeNodesByRole, type NodeLogEntry } from '../../packages/sim/src/node-description.ts';
+import type { NodeContext } from '../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
 import { createCommitCoordinatorProtocol } from './coordinator.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { createCommitParticipantProtocol } from './participant.ts';

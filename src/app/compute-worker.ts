@@ -16,7 +16,7 @@ import { loadScenarios } from '../infra/content-loader.ts';
 import { renderJobHandlers } from '../infra/render/worker.ts';
 import { createWorkerJobDispatcher } from '../infra/workers/dispatcher.ts';
 import type { JobTimeoutResponse } from '../infra/workers/messages.ts';
-import { formatVirtualDuration, RunAbortedError } from '../sim/budget.ts';
+import { formatVirtualDuration, RunAbortedError } from '../../packages/sim/src/budget.ts';
 
 // The scenarios load before the thread accepts work, so that the first job's budget does not pay for them.
 const simulations = await loadScenarios();

@@ -11,7 +11,7 @@ import type { createCertificateHttpHandler } from '../features/exam/index.ts';
 import { importAndDeleteLegacyWebFiles } from '../infra/db/legacy-web-import.ts';
 import { readPackageManifest } from '../infra/installation.ts';
 import { type AppConfig, parseShardRange } from '../lib/config.ts';
-import { requireDefined } from '../lib/invariants.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import type { AppCore } from './create-core.ts';
 import type { Monitoring } from './monitoring.ts';
 

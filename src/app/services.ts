@@ -22,7 +22,7 @@ import type { LanguageModel } from '../infra/llm/index.ts';
 import type { InterviewerModel } from '../infra/llm/interviewer-model.ts';
 import type { SpeechRecognizer } from '../infra/speech/index.ts';
 import type { WorkerPool } from '../infra/workers/pool.ts';
-import type { ScenarioRegistry } from '../sim/run.ts';
+import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
 import type { Store } from './store/index.ts';
 
 /** Everything that any command may ask for. A new feature adds its services interface here. */

@@ -7,7 +7,7 @@ import { type ChatEvent, getAccountKey, getChatEventKey, toPlainText } from '../
 import { recordMeasurement } from '../chat/metrics.ts';
 import { runAsRequester, runWithCurrentChatEvent } from '../chat/request-context.ts';
 import { BusyError } from '../chat/user-error.ts';
-import { InvalidInputError } from '../lib/errors.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import { createInFlightCounter } from './admission.ts';
 import {
   type AuthorizationPolicy,

@@ -9,7 +9,7 @@ import {
   text,
 } from '../chat/index.ts';
 import { recordMeasurement } from '../chat/metrics.ts';
-import { InvalidInputError } from '../lib/errors.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import { type RequestContext, UserError } from './command.ts';
 import type { BotServices } from './services.ts';
 

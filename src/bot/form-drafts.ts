@@ -14,8 +14,8 @@ import {
   type PlatformIdentity,
   toPlatformIdentity,
 } from '../infra/db/index.ts';
-import { HOUR_MS } from '../lib/durations.ts';
-import { InvalidInputError } from '../lib/errors.ts';
+import { HOUR_MS } from '../../packages/util/src/durations.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import type { RequestContext } from './command.ts';
 
 interface CachedText {

@@ -6,7 +6,7 @@
 import type { ChatEvent, Form, FormField, Platform } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { UserError } from '../chat/user-error.ts';
-import { formatThousands } from '../lib/format.ts';
+import { formatThousands } from '../../packages/util/src/format.ts';
 
 /** The limit of a text field that declares none. */
 const DEFAULT_MAX_LENGTH = 4000;

@@ -19,7 +19,7 @@ import {
   runAsRequester,
 } from '../chat/request-context.ts';
 import type { DeliveryRepository } from '../infra/db/index.ts';
-import { formatCountWithNoun } from '../lib/format.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import type { ButtonPressEvent } from './route.ts';
 
 /** Warns users before a slow request starts, and lets them cancel it. */

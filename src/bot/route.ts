@@ -12,7 +12,7 @@ import {
   toPlainText,
 } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
-import { findClosestMatch } from '../lib/text.ts';
+import { findClosestMatch } from '../../packages/util/src/text.ts';
 import { splitActionId } from './action-id.ts';
 import { parseArgumentLine, readFirstToken, validateCommandOptions } from './argument-parser.ts';
 import {

@@ -16,7 +16,7 @@ import {
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { postOnce } from '../chat/post-once.ts';
 import type { SavedReply } from '../infra/db/index.ts';
-import { DAY_MS } from '../lib/durations.ts';
+import { DAY_MS } from '../../packages/util/src/durations.ts';
 import { assertCanReadChannel, isRequestFromChannel } from './access.ts';
 import { bindActionHandlers } from './action-handlers.ts';
 import { defineActions } from './action-id.ts';

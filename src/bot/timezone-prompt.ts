@@ -2,9 +2,9 @@
 
 import { footnote, type MessageBlock, text } from '../chat/index.ts';
 import type { Learner, LearnerRepository } from '../infra/db/index.ts';
-import { MINUTE_MS } from '../lib/durations.ts';
-import { InvalidInputError } from '../lib/errors.ts';
-import { getElementOrThrow } from '../lib/invariants.ts';
+import { MINUTE_MS } from '../../packages/util/src/durations.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   findCityTimeZones,
   getIsoWeekday,

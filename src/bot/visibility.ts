@@ -12,7 +12,7 @@ import {
 } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { getWorkspaceScope } from '../infra/db/index.ts';
-import { MINUTE_MS } from '../lib/durations.ts';
+import { MINUTE_MS } from '../../packages/util/src/durations.ts';
 import type { Command, RequestContext } from './command.ts';
 import type { RouteMatch } from './route.ts';
 import { buildPublicBlocks, createShareButton } from './saved-replies.ts';

@@ -1,6 +1,6 @@
 /** Makes display names distinguishable. Users can choose any name, so no permission depends on one. */
 import { createRequire } from 'node:module';
-import { splitNameAndLearnerId, truncateAtWord } from '../lib/text.ts';
+import { splitNameAndLearnerId, truncateAtWord } from '../../packages/util/src/text.ts';
 
 let confusables: Readonly<Record<string, string>> | undefined;
 

@@ -11,7 +11,7 @@ import {
   verifyCertificateFile,
 } from '../features/exam/cli.ts';
 import { getDataFolder } from '../lib/config.ts';
-import { tryParseJson } from '../lib/text.ts';
+import { tryParseJson } from '../../packages/util/src/text.ts';
 import {
   describeReadError,
   EXIT_FAILURE,

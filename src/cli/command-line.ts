@@ -4,9 +4,9 @@ import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { CommanderError, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { assertSupportedNodeVersion, ConfigError } from '../lib/config.ts';
-import { InvalidInputError } from '../lib/errors.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import { setOwnerOnlyUmask } from '../lib/file-permissions.ts';
-import { capitalize, findClosestMatch } from '../lib/text.ts';
+import { capitalize, findClosestMatch } from '../../packages/util/src/text.ts';
 
 /** A guarantee, target or grade failed. */
 export const EXIT_FAILURE = 1;

@@ -4,11 +4,11 @@ import type { Command } from '@commander-js/extra-typings';
 import { buildSequenceView } from '../design/diagram/sequence.ts';
 import { layoutSequence } from '../design/diagram/sequence-layout.ts';
 import { listJudgedTitles, requireJudgedTarget } from '../design/examples/judged-targets.ts';
-import { judgeDesign } from '../design/judge/judge.ts';
-import { createBrief, createStarter, listBriefSections } from '../design/judge/problem/brief.ts';
-import type { Specification } from '../design/judge/problem/specification.ts';
-import { formatNotationError, formatVerdict, formatVerdictTitle } from '../design/judge/report.ts';
-import type { Verdict } from '../design/judge/verdict.ts';
+import { judgeDesign } from '../../packages/judge/src/judge.ts';
+import { createBrief, createStarter, listBriefSections } from '../../packages/judge/src/problem/brief.ts';
+import type { Specification } from '../../packages/judge/src/problem/specification.ts';
+import { formatNotationError, formatVerdict, formatVerdictTitle } from '../../packages/judge/src/report.ts';
+import type { Verdict } from '../../packages/judge/src/verdict.ts';
 import { convertSvgToPng, renderLayoutSvg } from '../infra/render/render.ts';
 import { describeReadError, EXIT_FAILURE, parseInteger, UsageError, writeOutput } from './command-line.ts';
 

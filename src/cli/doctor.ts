@@ -11,7 +11,7 @@ import {
 import type { Platform } from '../chat/index.ts';
 import { createLogger } from '../infra/ops/log.ts';
 import { type AppConfig, parseShardRange, readConfig } from '../lib/config.ts';
-import { formatCountWithNoun } from '../lib/format.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { EXIT_FAILURE, writeOutput } from './command-line.ts';
 import { type PlatformDiagnostics, runDiagnostics } from './doctor/index.ts';
 

@@ -15,7 +15,7 @@ import {
 } from '../grader/self-test.ts';
 import { encodeLocalGradeToken, hasAllRuns } from '../grader/submission-code.ts';
 import { configureFonts } from '../infra/render/fonts.ts';
-import { getElementOrThrow } from '../lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,

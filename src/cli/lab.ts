@@ -9,10 +9,10 @@ import type { LabOptions } from '../lab/lab.ts';
 import { LabError } from '../lab/lab-error.ts';
 import { type LabReport, renderLabDiagram, runExperiment } from '../lab/report.ts';
 import { findServer } from '../lab/servers.ts';
-import { formatCountWithNoun } from '../lib/format.ts';
-import { getOrThrow } from '../lib/invariants.ts';
-import { simulate } from '../sim/run.ts';
-import { createRunConfig } from '../sim/run-config.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { getOrThrow } from '../../packages/util/src/invariants.ts';
+import { simulate } from '../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../packages/sim/src/run-config.ts';
 import {
   createChoiceOption,
   createIntegerOption,

@@ -13,8 +13,8 @@ import {
   type MaelstromSettings,
 } from '../grader/maelstrom/settings.ts';
 import type { MaelstromWorkload } from '../grader/maelstrom/workload.ts';
-import { ISOLATION_LEVELS } from '../sim/history.ts';
-import { parseDistribution } from '../sim/random.ts';
+import { ISOLATION_LEVELS } from '../../packages/sim/src/history.ts';
+import { parseDistribution } from '../../packages/sim/src/random.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,

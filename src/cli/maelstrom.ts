@@ -11,7 +11,7 @@ import {
   recordMaelstromRun,
 } from '../grader/maelstrom/index.ts';
 import type { MaelstromSettings } from '../grader/maelstrom/settings.ts';
-import { formatCountWithNoun, formatThousands } from '../lib/format.ts';
+import { formatCountWithNoun, formatThousands } from '../../packages/util/src/format.ts';
 import {
   EXIT_FAILURE,
   enterCallerDirectory,

@@ -5,7 +5,7 @@ import { formatUtcDateTime } from '../chat/index.ts';
 import { type DeadLetterJob, openPostgresQueue } from '../infra/cluster/postgres-queue.ts';
 import { isPostgresUrl } from '../infra/db/index.ts';
 import { UNCLAIMED_DELIVERY_OWNER } from '../infra/db/repositories/deliveries.ts';
-import { formatCountWithNoun } from '../lib/format.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { sanitizeForTerminal, UsageError, writeOutput } from './command-line.ts';
 import { readDatabaseUrl, withConfiguredStore } from './configured-store.ts';
 import { formatQuorumCommand } from './shell-commands.ts';

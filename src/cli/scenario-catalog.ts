@@ -1,6 +1,6 @@
 /** The output of `quorum simulate --list` and `--describe`. */
-import type { ScenarioRegistry } from '../sim/run.ts';
-import type { Scenario } from '../sim/scenario.ts';
+import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
+import type { Scenario } from '../../packages/sim/src/scenario.ts';
 
 /** Lists every scenario with its presets, as JSON if `format` is `json` and otherwise as text. */
 export function formatScenarioCatalog(simulations: ScenarioRegistry, format: string): string {

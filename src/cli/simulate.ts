@@ -3,12 +3,12 @@ import type { Command } from '@commander-js/extra-typings';
 import { loadScenarios } from '../infra/content-loader.ts';
 import { renderTimelineGif } from '../infra/render/gif.ts';
 import { renderTimeline } from '../infra/render/render.ts';
-import { chooseRunsToCompare } from '../sim/compare.ts';
-import { DEFAULT_MODEL_CHECK_BOUNDS, exploreStateSpace } from '../sim/explore.ts';
-import { type AggregateVerdict, simulateSeeds } from '../sim/multi-seed.ts';
-import { simulate } from '../sim/run.ts';
-import { createComparisonBaseConfig, parseRunSettingPairs } from '../sim/run-config.ts';
-import type { RunConfig, Scenario, SimulationRun } from '../sim/scenario.ts';
+import { chooseRunsToCompare } from '../../packages/sim/src/compare.ts';
+import { DEFAULT_MODEL_CHECK_BOUNDS, exploreStateSpace } from '../../packages/sim/src/explore.ts';
+import { type AggregateVerdict, simulateSeeds } from '../../packages/sim/src/multi-seed.ts';
+import { simulate } from '../../packages/sim/src/run.ts';
+import { createComparisonBaseConfig, parseRunSettingPairs } from '../../packages/sim/src/run-config.ts';
+import type { RunConfig, Scenario, SimulationRun } from '../../packages/sim/src/scenario.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,

@@ -1,6 +1,6 @@
 import { isNode, LineCounter, parseDocument } from 'yaml';
 import type { z } from 'zod';
-import { getElementOrThrow } from '../lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import { ContentFileError } from './body.ts';
 
 /**

@@ -9,7 +9,7 @@ export {
   isBlankDesign,
 } from './edit/index.ts';
 export { isImportedDiagram } from './edit/rewrite.ts';
-export { COMPONENT_SIZES } from './judge/catalog.ts';
+export { COMPONENT_SIZES } from '../../packages/judge/src/catalog.ts';
 export {
   type Draft,
   draftCaches,
@@ -20,7 +20,7 @@ export {
   draftTriggers,
   type PatternDraft,
   updateDefaultName,
-} from './judge/forms/drafts.ts';
+} from '../../packages/judge/src/forms/drafts.ts';
 export {
   addDeclaration,
   addMissingConsumers,
@@ -33,13 +33,13 @@ export {
   removeEntry,
   replaceEntry,
   wrapInTransaction,
-} from './judge/forms/edit.ts';
-export { type FormContext, type FormField, type FormPart, LineForm } from './judge/forms/form.ts';
-export { describePart } from './judge/forms/part-descriptions.ts';
-export { formatPhrases, type Phrase } from './judge/forms/phrases.ts';
-export { listCompletions } from './judge/notation/complete.ts';
-export { NOTATION_HELP } from './judge/notation/help.ts';
-export { readFlowDesign } from './judge/notation/read.ts';
+} from '../../packages/judge/src/forms/edit.ts';
+export { type FormContext, type FormField, type FormPart, LineForm } from '../../packages/judge/src/forms/form.ts';
+export { describePart } from '../../packages/judge/src/forms/part-descriptions.ts';
+export { formatPhrases, type Phrase } from '../../packages/judge/src/forms/phrases.ts';
+export { listCompletions } from '../../packages/judge/src/notation/complete.ts';
+export { NOTATION_HELP } from '../../packages/judge/src/notation/help.ts';
+export { readFlowDesign } from '../../packages/judge/src/notation/read.ts';
 export {
   COMPONENT_TYPES,
   type ComponentType,
@@ -47,10 +47,10 @@ export {
   type FlowDesign,
   flattenStatements,
   type NotationError,
-} from './judge/notation/syntax.ts';
-export { type Brief, listBriefSections } from './judge/problem/brief.ts';
-export { formatHeadroom, formatVerdictTitle, shouldShowCost, summarizeVerdict } from './judge/report.ts';
-export { type RowChange, TEST_NAMES, type TestName, type Verdict } from './judge/verdict.ts';
+} from '../../packages/judge/src/notation/syntax.ts';
+export { type Brief, listBriefSections } from '../../packages/judge/src/problem/brief.ts';
+export { formatHeadroom, formatVerdictTitle, shouldShowCost, summarizeVerdict } from '../../packages/judge/src/report.ts';
+export { type RowChange, TEST_NAMES, type TestName, type Verdict } from '../../packages/judge/src/verdict.ts';
 export type { Design, DesignCall, DesignComponent, DesignSettingValue } from './model/design.ts';
 export { DESIGN_FAULT_OPTIONS } from './model/fault-description.ts';
 export type { ComponentSetting, ComponentSettingDefinitions } from './model/kind.ts';

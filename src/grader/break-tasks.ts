@@ -8,15 +8,15 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { parseYamlContent } from '../content/yaml.ts';
 import { projectRoot } from '../infra/content-loader.ts';
-import { InvalidInputError } from '../lib/errors.ts';
-import { getElementOrThrow } from '../lib/invariants.ts';
-import { findClosestMatch } from '../lib/text.ts';
-import type { FaultPuzzle } from '../sim/explorer/faults.ts';
-import { FAULT_OPTION_KINDS, type FaultOption } from '../sim/fault-options.ts';
-import { createRandomStream, shuffleList } from '../sim/random.ts';
-import type { ScenarioRegistry } from '../sim/run.ts';
-import { createRunConfig } from '../sim/run-config.ts';
-import type { Scenario } from '../sim/scenario.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { findClosestMatch } from '../../packages/util/src/text.ts';
+import type { FaultPuzzle } from '../../packages/sim/src/explorer/faults.ts';
+import { FAULT_OPTION_KINDS, type FaultOption } from '../../packages/sim/src/fault-options.ts';
+import { createRandomStream, shuffleList } from '../../packages/sim/src/random.ts';
+import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../packages/sim/src/run-config.ts';
+import type { Scenario } from '../../packages/sim/src/scenario.ts';
 
 /** The best possible solution, as found by `npm run bench -- par`. */
 const parSchema = z.strictObject({ moves: z.int().min(1), failsAtUs: z.int(), answer: z.string() });

@@ -1,6 +1,6 @@
-import { requireDefined } from '../lib/invariants.ts';
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../sim/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../sim/trace.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
+import type { TraceEvent, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 import type { NetworkAndDiskParams } from './scenario-helpers.ts';
 import {
   type ClientCallObserver,

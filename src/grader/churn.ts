@@ -2,10 +2,10 @@
  * Random fault schedules. A handwritten schedule finds the bug that it was written for, and churn finds the
  * others, as in the MIT 6.5840 tests. Every fault ends by `untilMs`, so liveness can be checked after that.
  */
-import { getOrThrow, requireDefined } from '../lib/invariants.ts';
-import { createRandomStream, pickRandom } from '../sim/random.ts';
-import type { PlannedFault } from '../sim/scenario.ts';
-import type { MessageEffect } from '../sim/trace.ts';
+import { getOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import { createRandomStream, pickRandom } from '../../packages/sim/src/random.ts';
+import type { PlannedFault } from '../../packages/sim/src/scenario.ts';
+import type { MessageEffect } from '../../packages/sim/src/trace.ts';
 import { planCrashAndRestart } from './scenario-helpers.ts';
 
 /** An inclusive range of milliseconds. */

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../lib/invariants.ts';
-import type { LiveSimulationState, PropertyVerdict, SimulationRun } from '../sim/scenario.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import type { LiveSimulationState, PropertyVerdict, SimulationRun } from '../../packages/sim/src/scenario.ts';
 import {
   type ChurnFault,
   type ChurnModel,

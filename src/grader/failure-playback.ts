@@ -1,9 +1,9 @@
 /** Records a submission's failing run for the web app's player. */
-import type { NodeDescription } from '../sim/node-description.ts';
-import type { Playback } from '../sim/playback.ts';
-import { PlaybackRecorder } from '../sim/playback-recorder.ts';
-import type { ProtocolMessage } from '../sim/protocol.ts';
-import type { RunConfig } from '../sim/scenario.ts';
+import type { NodeDescription } from '../../packages/sim/src/node-description.ts';
+import type { Playback } from '../../packages/sim/src/playback.ts';
+import { PlaybackRecorder } from '../../packages/sim/src/playback-recorder.ts';
+import type { ProtocolMessage } from '../../packages/sim/src/protocol.ts';
+import type { RunConfig } from '../../packages/sim/src/scenario.ts';
 import type { SubmissionJudge } from './judge.ts';
 import { assignMessageStyles, withSubmissionPresentation } from './presentation.ts';
 import { SubmittedProgramError } from './program.ts';

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
-import { InvalidInputError } from '../lib/errors.ts';
-import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
-import { findMinimalFailingSubset } from '../sim/fuzz.ts';
-import { type SimulationOptions, simulateIncrementally } from '../sim/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../sim/run-config.ts';
-import type { InjectedFault, PropertyVerdict, RunConfig, Scenario, SimulationRun } from '../sim/scenario.ts';
-import type { TraceEvent } from '../sim/trace.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import { findMinimalFailingSubset } from '../../packages/sim/src/fuzz.ts';
+import { type SimulationOptions, simulateIncrementally } from '../../packages/sim/src/run.ts';
+import { createRunConfig, validateAndResolveRunConfig } from '../../packages/sim/src/run-config.ts';
+import type { InjectedFault, PropertyVerdict, RunConfig, Scenario, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { TraceEvent } from '../../packages/sim/src/trace.ts';
 import { generateChurn, planAudit } from './churn.ts';
 import type { FailureDiagnosis } from './diagnosis.ts';
 import { type ActionCounts, addSubmissionToScenario, type ExerciseGraderDefinition } from './exercise.ts';

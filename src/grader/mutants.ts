@@ -1,6 +1,6 @@
 import { ContentFileError } from '../content/body.ts';
-import { getElementOrThrow } from '../lib/invariants.ts';
-import { findClosestMatch } from '../lib/text.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { findClosestMatch } from '../../packages/util/src/text.ts';
 
 /** The reference solution with a few lines changed to introduce a classic bug. */
 export interface SolutionMutant {

@@ -1,10 +1,10 @@
 /** What nodes tell the grader with `node.report`, so that it can check an invariant at the moment that it breaks. */
 
 import { z } from 'zod';
-import { getElementOrThrow } from '../lib/invariants.ts';
-import { truncate } from '../lib/text.ts';
-import type { TraceEvent } from '../sim/trace.ts';
-import { createScenarioEventHelpers } from '../sim/trace-queries.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { truncate } from '../../packages/util/src/text.ts';
+import type { TraceEvent } from '../../packages/sim/src/trace.ts';
+import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
 import { type SubmissionNodeAction, SubmittedProgramError } from './program.ts';
 
 /** The report that an exercise's brief defines. */

@@ -4,10 +4,10 @@ import type {
   LiveSimulationState,
   PropertyMonitor,
   ViolationMessage,
-} from '../sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../sim/stable-period.ts';
-import { formatOperationCall } from '../sim/summary.ts';
-import { createHistoryConsistencyMonitor } from '../sim/trace-queries.ts';
+} from '../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+import { formatOperationCall } from '../../packages/sim/src/summary.ts';
+import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
 import { isNetworkReliableAndFast, type NetworkAndDiskParams } from './scenario-helpers.ts';
 import { createClientCallMonitor } from './script.ts';
 import type { SubmissionNodeState, SubmissionStates } from './submission-adapter.ts';

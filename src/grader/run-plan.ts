@@ -1,8 +1,8 @@
 /** Decides which runs a submission gets. */
 
 import { createHash } from 'node:crypto';
-import { InvalidInputError } from '../lib/errors.ts';
-import { findClosestMatch } from '../lib/text.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { findClosestMatch } from '../../packages/util/src/text.ts';
 
 /** The number of runs in a full grade, across all stages. */
 export const FULL_RUN_COUNT = 1000;

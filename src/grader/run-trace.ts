@@ -1,16 +1,16 @@
 /** The trace that a learner reads to debug a run: its messages, timers, faults and printed output, in order. */
 
 import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../lib/format.ts';
-import { truncate } from '../lib/text.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { truncate } from '../../packages/util/src/text.ts';
 import type {
   LiveSimulationState,
   PropertyMonitor,
   PropertyVerdict,
   SimulationRun,
-} from '../sim/scenario.ts';
-import { describeFaultEvent, formatOperationCall } from '../sim/summary.ts';
-import type { TraceEvent, TraceEventOfKind } from '../sim/trace.ts';
+} from '../../packages/sim/src/scenario.ts';
+import { describeFaultEvent, formatOperationCall } from '../../packages/sim/src/summary.ts';
+import type { TraceEvent, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 import { matchApplyEvent } from './applied-entries.ts';
 import { describeNodeReport } from './node-reports.ts';
 import type { SubmissionNodeAction, SubmissionNodeEvent, SubmittedProgramError } from './program.ts';

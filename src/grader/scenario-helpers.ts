@@ -1,10 +1,10 @@
-import { getElementOrThrow } from '../lib/invariants.ts';
-import { truncate } from '../lib/text.ts';
-import { createNetworkParams, getNetworkConfig } from '../sim/network-params.ts';
-import { distributionParam, numberParam, type ParamValues } from '../sim/params.ts';
-import { type NodeContext, US_PER_MS } from '../sim/protocol.ts';
-import { parseDistribution } from '../sim/random.ts';
-import type { Actor, NetworkConfig, PlannedFault, SimulationRun } from '../sim/scenario.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { truncate } from '../../packages/util/src/text.ts';
+import { createNetworkParams, getNetworkConfig } from '../../packages/sim/src/network-params.ts';
+import { distributionParam, numberParam, type ParamValues } from '../../packages/sim/src/params.ts';
+import { type NodeContext, US_PER_MS } from '../../packages/sim/src/protocol.ts';
+import { parseDistribution } from '../../packages/sim/src/random.ts';
+import type { Actor, NetworkConfig, PlannedFault, SimulationRun } from '../../packages/sim/src/scenario.ts';
 
 /**
  * This file has what the exercises' scenarios share: network and disk parameters, fault

@@ -1,5 +1,5 @@
-import { getOrThrow } from '../lib/invariants.ts';
-import type { ClientMessage, ClientOperationCall } from '../sim/client.ts';
+import { getOrThrow } from '../../packages/util/src/invariants.ts';
+import type { ClientMessage, ClientOperationCall } from '../../packages/sim/src/client.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -10,9 +10,9 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../sim/protocol.ts';
-import type { LiveSimulationState, PropertyMonitor, ViolationMessage } from '../sim/scenario.ts';
-import type { OperationValue, TraceEventOfKind } from '../sim/trace.ts';
+} from '../../packages/sim/src/protocol.ts';
+import type { LiveSimulationState, PropertyMonitor, ViolationMessage } from '../../packages/sim/src/scenario.ts';
+import type { OperationValue, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 
 /**
  * A client written as sequential code, for when the next request depends on the last response. Unlike the

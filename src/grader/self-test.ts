@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import { type ExerciseGraderDefinition, getMaxSubmissionNodeCount } from './exercise.ts';
 import { createNativeProgram } from './javascript/native.ts';
 import { SubmissionJudge } from './judge.ts';

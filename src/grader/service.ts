@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
-import type { AnyProtocol } from '../sim/scenario.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import type { AnyProtocol } from '../../packages/sim/src/scenario.ts';
 import { SubmittedProgramError } from './program.ts';
 
 /**

@@ -4,10 +4,10 @@ import { isBackgroundStyle, type MessageArrowView } from '../infra/render/timeli
 import { getOperationStyle } from '../infra/render/timeline/operations.ts';
 import { buildTimelineView, type TimelineView } from '../infra/render/timeline/view.ts';
 import { getTimelineWindowUs } from '../infra/render/timeline/window.ts';
-import { formatCountWithNoun } from '../lib/format.ts';
-import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
-import type { SimulationRun } from '../sim/scenario.ts';
-import { describeFaultEvent, formatVirtualTime, summarizeRun } from '../sim/summary.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
+import { describeFaultEvent, formatVirtualTime, summarizeRun } from '../../packages/sim/src/summary.ts';
 import type { ExerciseGraderDefinition } from './exercise.ts';
 import { withSubmissionPresentation } from './presentation.ts';
 import type { FailureStory } from './tasks.ts';

@@ -1,11 +1,11 @@
-import { requireDefined } from '../lib/invariants.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import {
   type ClientMessage,
   type LatestAttemptByClient,
   recordAttemptIfNew,
   sendRejection,
   sendResponse,
-} from '../sim/client.ts';
+} from '../../packages/sim/src/client.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -18,8 +18,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../sim/protocol.ts';
-import type { AnyProtocol } from '../sim/scenario.ts';
+} from '../../packages/sim/src/protocol.ts';
+import type { AnyProtocol } from '../../packages/sim/src/scenario.ts';
 import { logAppliedEntries } from './applied-entries.ts';
 import {
   logNodeReport,

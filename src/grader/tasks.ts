@@ -1,8 +1,8 @@
 /** The messages between the main thread and a grading thread. */
 import type { TimelineView } from '../infra/render/timeline/view.ts';
-import type { Playback } from '../sim/playback.ts';
-import type { RunConfig } from '../sim/scenario.ts';
-import type { RunSummary } from '../sim/summary.ts';
+import type { Playback } from '../../packages/sim/src/playback.ts';
+import type { RunConfig } from '../../packages/sim/src/scenario.ts';
+import type { RunSummary } from '../../packages/sim/src/summary.ts';
 import type { FailureDiagnosis } from './diagnosis.ts';
 import type { SeedGradingResult } from './judge.ts';
 import type { SubmittedCode } from './language.ts';

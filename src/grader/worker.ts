@@ -3,7 +3,7 @@
  */
 import { LRUCache } from 'lru-cache';
 import { isMemoryScarce } from '../infra/workers/memory.ts';
-import { getElementOrThrow, requireDefined } from '../lib/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
 import { CpuStopwatch } from '../lib/stopwatch.ts';
 import { getMaxSubmissionNodeCount } from './exercise.ts';
 import { NONDETERMINISM_MESSAGE, type SeedGradingResult, SubmissionJudge } from './judge.ts';

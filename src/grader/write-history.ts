@@ -1,4 +1,4 @@
-import type { OperationValue, TraceEventOfKind } from '../sim/trace.ts';
+import type { OperationValue, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 import type { CompletedClientCall } from './script.ts';
 
 /**

@@ -2,10 +2,10 @@
 
 import { sumBy } from 'es-toolkit/math';
 import { layoutTimeline } from '../infra/render/timeline/layout.ts';
-import { InvalidInputError } from '../lib/errors.ts';
-import { formatCountWithNoun } from '../lib/format.ts';
-import { isSameOperationValue, type SequentialSpec } from '../sim/histories/models.ts';
-import { formatHistoryOperation, formatJsonValue } from '../sim/histories/operation.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { isSameOperationValue, type SequentialSpec } from '../../packages/sim/src/histories/models.ts';
+import { formatHistoryOperation, formatJsonValue } from '../../packages/sim/src/histories/operation.ts';
 import {
   type Counterexample,
   checkLinearizability,
@@ -14,8 +14,8 @@ import {
   findLostWrites,
   type HistoryOperation,
   type SequentialSpecName,
-} from '../sim/history.ts';
-import type { OperationValue } from '../sim/trace.ts';
+} from '../../packages/sim/src/history.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 import { buildRecordingTimeline } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
 import { type HistoryVerdict, rejectOperation } from './verdict.ts';

@@ -14,7 +14,7 @@ import {
   type TransactionAnomaly,
   type TransactionCheckOptions,
   type TransactionModel,
-} from '../sim/history.ts';
+} from '../../packages/sim/src/history.ts';
 import { buildRecordingTimeline } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
 import { describeRecordingSource } from './recording.ts';

@@ -1,17 +1,17 @@
 /** Chooses the model and the checker for a history. */
 
-import { InvalidInputError } from '../lib/errors.ts';
-import { formatCountWithNoun } from '../lib/format.ts';
-import { findClosestMatch } from '../lib/text.ts';
-import { formatJsonValue } from '../sim/histories/operation.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { findClosestMatch } from '../../packages/util/src/text.ts';
+import { formatJsonValue } from '../../packages/sim/src/histories/operation.ts';
 import {
   type HistoryOperation,
   ISOLATION_LEVELS,
   SEQUENTIAL_SPEC_NAMES,
   TRANSACTION_MODELS,
   type TransactionValue,
-} from '../sim/history.ts';
-import type { OperationValue } from '../sim/trace.ts';
+} from '../../packages/sim/src/history.ts';
+import type { OperationValue } from '../../packages/sim/src/trace.ts';
 import { checkObjectHistory } from './check-objects.ts';
 import { checkTransactionHistory, type IsolationLevelNames } from './check-transactions.ts';
 import type { HistoryFile } from './formats/index.ts';

@@ -12,10 +12,10 @@ import {
 } from '../infra/render/timeline/operations.ts';
 import { MAX_TIMELINE_LANES, type TimelineView } from '../infra/render/timeline/view.ts';
 import type { TimeWindow } from '../infra/render/timeline/window.ts';
-import { formatCountWithNoun } from '../lib/format.ts';
-import { formatHistoryOperation, READ_OPERATION_NAMES } from '../sim/histories/operation.ts';
-import type { ConsistencyResult, HistoryOperation } from '../sim/history.ts';
-import type { StateStyle } from '../sim/scenario.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { formatHistoryOperation, READ_OPERATION_NAMES } from '../../packages/sim/src/histories/operation.ts';
+import type { ConsistencyResult, HistoryOperation } from '../../packages/sim/src/history.ts';
+import type { StateStyle } from '../../packages/sim/src/scenario.ts';
 import { describeRecordingSource, MICROSECONDS_PER_TIME_UNIT, type Recording } from './recording.ts';
 
 /** A period in the recording's own time unit. */

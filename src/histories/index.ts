@@ -1,5 +1,5 @@
 /**
- * Recorded histories: reading them from files, checking them and drawing them. The checkers are in `src/sim`.
+ * Recorded histories: reading them from files, checking them and drawing them. The checkers are in `packages/sim/src`.
  *
  * Start with `recording.ts`. `formats/` reads a file into a recording, `check.ts` checks one, and `diagram.ts` draws one.
  * `jobs.ts` and `worker.ts` check and draw the recordings that ship with Quorum.

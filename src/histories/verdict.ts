@@ -1,7 +1,7 @@
 import type { DiagramLayout } from '../infra/render/diagram-layout.ts';
-import { InvalidInputError } from '../lib/errors.ts';
-import { formatHistoryOperation } from '../sim/histories/operation.ts';
-import type { AnomalyName, HistoryOperation, TimeBudget } from '../sim/history.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { formatHistoryOperation } from '../../packages/sim/src/histories/operation.ts';
+import type { AnomalyName, HistoryOperation, TimeBudget } from '../../packages/sim/src/history.ts';
 import type { RecordingTimelineOptions } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
 

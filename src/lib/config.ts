@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
-import { getElementOrThrow, requireDefined } from './invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
 
 /**
  * The environment is read and validated once. A missing or malformed value stops startup with one line that

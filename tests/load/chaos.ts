@@ -14,7 +14,7 @@ import {
   UsageError,
   writeOutput,
 } from '../../src/cli/command-line.ts';
-import { createRandomStream, pickRandom } from '../../src/sim/random.ts';
+import { createRandomStream, pickRandom } from '../../packages/sim/src/random.ts';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
 import { type AuditFinding, auditEpisodes, formatAuditFindings } from './audit.ts';
 import { TestDeployment } from './deployment.ts';

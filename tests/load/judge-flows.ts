@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import Database from 'better-sqlite3';
-import { pickRandom } from '../../src/sim/random.ts';
+import { pickRandom } from '../../packages/sim/src/random.ts';
 import { getListedDesign } from '../support/interviews.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../support/judged-designs.ts';
 import type { TestDeployment } from './deployment.ts';

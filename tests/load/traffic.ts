@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChatUser } from '../../src/chat/index.ts';
-import { createRandomStream, pickRandom } from '../../src/sim/random.ts';
+import { createRandomStream, pickRandom } from '../../packages/sim/src/random.ts';
 import type { TestDeployment } from './deployment.ts';
 import { chooseAnswerButton, pressButton, QUESTION_PATTERN, typeCommand, VERDICT_PATTERN } from './flows.ts';
 import type {

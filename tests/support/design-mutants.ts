@@ -8,7 +8,7 @@ import { DesignSimulation } from '../../src/design/simulation/index.ts';
 import { DesignEngineKernel } from '../../src/design/simulation/kernel.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../../src/design/simulation/metrics.ts';
 import { compileDesignForEngine } from '../../src/design/simulation/plan.ts';
-import { parseKeyDistribution } from '../../src/sim/keys.ts';
+import { parseKeyDistribution } from '../../packages/sim/src/keys.ts';
 import { createCall, createComponent, createDesign } from './design.ts';
 
 /**

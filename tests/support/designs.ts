@@ -11,7 +11,7 @@ import type {
   DesignFault,
   DesignTarget,
 } from '../../src/design/model/design.ts';
-import { formatDesignDuration } from '../../src/design/model/format.ts';
+import { formatDesignDuration } from '../../packages/util/src/quantities.ts';
 import { simulateDesign } from '../../src/design/simulation/index.ts';
 import type { DesignRunMetrics } from '../../src/design/simulation/metrics.ts';
 import { findRootCauseBottleneck } from '../../src/design/verdict/bottleneck.ts';

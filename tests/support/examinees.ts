@@ -18,7 +18,7 @@ import quiz from '../../src/features/practice/commands/quiz/index.ts';
 import review from '../../src/features/practice/commands/review/index.ts';
 import { createLearningService } from '../../src/features/practice/learning.ts';
 import { loadScenarios } from '../../src/infra/content-loader.ts';
-import { createRandomStream } from '../../src/sim/random.ts';
+import { createRandomStream } from '../../packages/sim/src/random.ts';
 import { PIXEL_PNG } from '../contracts/echo.ts';
 import { FakePlatform } from './daily.ts';
 import { createTestApp, TestUser } from './test-app.ts';

@@ -1,14 +1,14 @@
 import { parseArgs } from 'node:util';
 import { tokenizeArguments } from '../../src/bot/argument-parser.ts';
-import { type ScenarioRegistry, simulate } from '../../src/sim/run.ts';
-import { createRunConfig } from '../../src/sim/run-config.ts';
+import { type ScenarioRegistry, simulate } from '../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../packages/sim/src/run-config.ts';
 import {
   formatRunConfigLine,
   formatVerdict,
   formatVirtualTime,
   TraceNarrator,
-} from '../../src/sim/summary.ts';
-import type { TraceEvent } from '../../src/sim/trace.ts';
+} from '../../packages/sim/src/summary.ts';
+import type { TraceEvent } from '../../packages/sim/src/trace.ts';
 
 /**
  * Reruns the commands in a golden file and returns the file with fresh output. The file consists of comments,

@@ -1,4 +1,4 @@
-import type { SequentialSpecName } from '../../src/sim/history.ts';
+import type { SequentialSpecName } from '../../packages/sim/src/history.ts';
 
 /** Histories with known verdicts, written in the notation of the history checker's tests. */
 export const KNOWN_HISTORIES: readonly {

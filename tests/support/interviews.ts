@@ -11,7 +11,7 @@ import { type ListedDesign, loadJudgedProblem } from '../../src/design/examples/
 import { getChoiceQuestion } from '../../src/features/interview/conversation/questions.ts';
 import type { InterviewState } from '../../src/features/interview/interview.ts';
 import { listExpectedPoints } from '../../src/features/interview/stages.ts';
-import { requireDefined } from '../../src/lib/invariants.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import type { TestUser } from './test-app.ts';
 
 export const getProblem = (id: string): Problem =>

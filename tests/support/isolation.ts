@@ -22,10 +22,10 @@ import {
   shouldRetry,
   WORKLOADS,
 } from '../../scenarios/isolation/workloads.ts';
-import { getElementOrThrow, requireDefined } from '../../src/lib/invariants.ts';
-import { createRandomStream, pickRandom, shuffleList } from '../../src/sim/random.ts';
-import { simulate } from '../../src/sim/run.ts';
-import { createRunConfig } from '../../src/sim/run-config.ts';
+import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import { createRandomStream, pickRandom, shuffleList } from '../../packages/sim/src/random.ts';
+import { simulate } from '../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../packages/sim/src/run-config.ts';
 
 export interface Interleaving {
   readonly name: string;

@@ -6,15 +6,15 @@ import {
   listTutorialIds,
   loadJudgedProblem,
 } from '../../src/design/examples/judged-problems.ts';
-import { findKnownNames, listColumns, listStatements } from '../../src/design/judge/notation/names.ts';
-import { readFlowDesign } from '../../src/design/judge/notation/read.ts';
-import type { Flow } from '../../src/design/judge/notation/syntax.ts';
-import { createBrief } from '../../src/design/judge/problem/brief.ts';
-import type { Specification } from '../../src/design/judge/problem/specification.ts';
-import { compileProgram } from '../../src/design/judge/races/program.ts';
-import { searchForViolation } from '../../src/design/judge/races/search.ts';
-import { createSearchBudget, SearchLimitError } from '../../src/design/judge/races/state.ts';
-import { pickRandom } from '../../src/sim/random.ts';
+import { findKnownNames, listColumns, listStatements } from '../../packages/judge/src/notation/names.ts';
+import { readFlowDesign } from '../../packages/judge/src/notation/read.ts';
+import type { Flow } from '../../packages/judge/src/notation/syntax.ts';
+import { createBrief } from '../../packages/judge/src/problem/brief.ts';
+import type { Specification } from '../../packages/judge/src/problem/specification.ts';
+import { compileProgram } from '../../packages/judge/src/races/program.ts';
+import { searchForViolation } from '../../packages/judge/src/races/search.ts';
+import { createSearchBudget, SearchLimitError } from '../../packages/judge/src/races/state.ts';
+import { pickRandom } from '../../packages/sim/src/random.ts';
 
 export const loadAllJudgedProblems = (): Promise<JudgedProblem[]> =>
   Promise.all(

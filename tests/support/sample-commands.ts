@@ -12,7 +12,7 @@ import {
 } from '../../src/bot/command.ts';
 import { privateReply, reply, text } from '../../src/chat/index.ts';
 import { getCurrentRequester } from '../../src/chat/request-context.ts';
-import { InvalidInputError } from '../../src/lib/errors.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
 
 const modeArgs = z.object({ mode: z.string().optional() });
 const sayActions = defineActions('say', {

@@ -20,7 +20,7 @@ import { createLearningService, type LearningService } from '../../src/features/
 import { createWeekSubmissionListener } from '../../src/features/week/index.ts';
 import { createGradingService } from '../../src/grader/index.ts';
 import type { ChartViews } from '../../src/infra/render/index.ts';
-import { createScenarioRegistry } from '../../src/sim/run.ts';
+import { createScenarioRegistry } from '../../packages/sim/src/run.ts';
 import { openStore } from './engine.ts';
 import { createErrorCollectingLog } from './log.ts';
 import { SAMPLE_QUESTION_SOURCES } from './questions.ts';

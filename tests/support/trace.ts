@@ -3,14 +3,14 @@ import type {
   Scenario,
   ScenarioDisplayConfig,
   SimulationRun,
-} from '../../src/sim/scenario.ts';
+} from '../../packages/sim/src/scenario.ts';
 import type {
   MessageDropReason,
   OperationOutcome,
   OperationValue,
   ResolvedFault,
   TraceEvent,
-} from '../../src/sim/trace.ts';
+} from '../../packages/sim/src/trace.ts';
 
 /**
  * Builds a run by hand, for tests that need an exact trace rather than a protocol's real behavior. Times are

@@ -1,5 +1,5 @@
-import type { SimulationRun } from '../../src/sim/scenario.ts';
-import { formatVerdict } from '../../src/sim/summary.ts';
+import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
+import { formatVerdict } from '../../packages/sim/src/summary.ts';
 
 /** Describes each guaranteed property that a run violated, so that a failing test shows what happened. */
 export const listViolatedGuarantees = (run: SimulationRun): string[] =>

@@ -23,11 +23,11 @@ import type { ChartViews, RenderedImage } from '../../src/infra/render/index.ts'
 import { chartRenderJob, figureRenderJob, timelineViewRenderJob } from '../../src/infra/render/jobs.ts';
 import type { JobBudget, WorkerJobDescriptor } from '../../src/infra/workers/job.ts';
 import type { WorkerPool } from '../../src/infra/workers/pool.ts';
-import { chooseRunsToCompare } from '../../src/sim/compare.ts';
-import { generateRunQuestion } from '../../src/sim/question-generation.ts';
-import type { ScenarioRegistry } from '../../src/sim/run.ts';
-import { extendRunPastReaction } from '../../src/sim/run-extension.ts';
-import { summarizeRun } from '../../src/sim/summary.ts';
+import { chooseRunsToCompare } from '../../packages/sim/src/compare.ts';
+import { generateRunQuestion } from '../../packages/sim/src/question-generation.ts';
+import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
+import { extendRunPastReaction } from '../../packages/sim/src/run-extension.ts';
+import { summarizeRun } from '../../packages/sim/src/summary.ts';
 
 export const PIXEL_PICTURE: RenderedImage = {
   bytes: Buffer.from(

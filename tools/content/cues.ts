@@ -5,7 +5,7 @@
  */
 import { stemmer } from 'stemmer';
 import type { Question } from '../../src/content/questions/question.ts';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 
 /** The visible parts of a question with options, together with its answer key. */
 export interface MultipleChoiceItem {

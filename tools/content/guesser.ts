@@ -6,8 +6,8 @@
  */
 
 import { sum, sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
-import { createRandomStream } from '../../src/sim/random.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { createRandomStream } from '../../packages/sim/src/random.ts';
 import { findOptionCues, type MultipleChoiceItem } from './cues.ts';
 
 /** The guesser's hit rate may exceed chance by at most this much. */

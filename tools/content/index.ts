@@ -31,7 +31,7 @@ import {
 import type { Question } from '../../src/content/questions/question.ts';
 import { loadDesignLibrary } from '../../src/design/examples/library.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import { compareBlindAnswers, formatBlindReviewSheet } from './blind-review.ts';
 import { formatConceptCoverage } from './concepts.ts';
 import { findQuestionCoverageGaps } from './coverage.ts';

@@ -6,10 +6,10 @@ import type { LessonPage } from '../../src/content/lessons/pages.ts';
 import type { QuestionBank } from '../../src/content/questions/bank.ts';
 import { buildQuestionDesignRunConfig } from '../../src/design/examples/question-runs.ts';
 import { parseSimulateCommandLine } from '../../src/features/course/embedded-run.ts';
-import { chooseRunsToCompare } from '../../src/sim/compare.ts';
-import { resolveMarks } from '../../src/sim/marks.ts';
-import type { ScenarioRegistry } from '../../src/sim/run.ts';
-import { validateAndResolveRunConfig } from '../../src/sim/run-config.ts';
+import { chooseRunsToCompare } from '../../packages/sim/src/compare.ts';
+import { resolveMarks } from '../../packages/sim/src/marks.ts';
+import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
+import { validateAndResolveRunConfig } from '../../packages/sim/src/run-config.ts';
 
 interface SimulationContext {
   readonly scenarios: ScenarioRegistry;

@@ -13,7 +13,7 @@ import {
 } from '../../src/content/problems/index.ts';
 import type { QuestionBank } from '../../src/content/questions/index.ts';
 import { findListedDesign } from '../../src/design/examples/judged-problems.ts';
-import type { ScenarioRegistry } from '../../src/sim/run.ts';
+import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
 import type { MultipleChoiceItem } from './cues.ts';
 import { findFigureProblems } from './figures.ts';
 import { checkGuessability } from './report.ts';

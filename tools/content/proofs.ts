@@ -11,8 +11,8 @@ import {
   resolveQuestionRunConfig,
 } from '../../src/content/questions/run-expectations.ts';
 import { simulateQuestionDesign } from '../../src/design/examples/question-runs.ts';
-import { requireDefined } from '../../src/lib/invariants.ts';
-import type { ScenarioRegistry } from '../../src/sim/run.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
+import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
 
 export const hasSimulationProof = ({ run, design }: Question): boolean =>
   run !== undefined || design !== undefined;

@@ -7,7 +7,7 @@ import { describeProposal, formatProposalAsDesign } from '../../src/design/text/
 import { splitLabelIntoLines } from '../../src/design/text/import/sketch.ts';
 import { DESIGN_FILE_EXTENSIONS } from '../../src/design/text/parse.ts';
 import { parseAndCheckDesign } from '../../src/design/verdict/evaluate.ts';
-import { InvalidInputError } from '../../src/lib/errors.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
 
 /** Each line has a file's name, a tab, and the number of corrections that a person counted for it. */
 const CORRECTIONS_FILE = 'corrections.tsv';

@@ -3,7 +3,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { median, partition, sumBy } from 'es-toolkit';
-import { InvalidInputError } from '../../src/lib/errors.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import { PROJECT_ROOT } from '../checkout.ts';
 
 type Grader = typeof import('../../src/grader/exercise.ts') &

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../src/cli/command-line.ts';
 import { checkHistory, type HistoryCheckOptions, parseHistoryFile } from '../../src/histories/index.ts';
-import { InvalidInputError } from '../../src/lib/errors.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
 
 interface PublishedVerdict {
   /** The path, relative to the suite's folder. */

@@ -1,15 +1,15 @@
 /** Compares the judge's verdicts with those that the designs' authors expect. */
 import { readFileSync } from 'node:fs';
 import { loadJudgedProblem } from '../../src/design/examples/judged-problems.ts';
-import { judgeDesign } from '../../src/design/judge/judge.ts';
-import { readFlowDesign } from '../../src/design/judge/notation/read.ts';
-import { createBrief } from '../../src/design/judge/problem/brief.ts';
-import { listRequestedOperations, type Specification } from '../../src/design/judge/problem/specification.ts';
-import { describeViolation } from '../../src/design/judge/races/counterexample.ts';
-import { compileProgram } from '../../src/design/judge/races/program.ts';
-import { searchForViolation } from '../../src/design/judge/races/search.ts';
-import { createSearchBudget } from '../../src/design/judge/races/state.ts';
-import type { Verdict } from '../../src/design/judge/verdict.ts';
+import { judgeDesign } from '../../packages/judge/src/judge.ts';
+import { readFlowDesign } from '../../packages/judge/src/notation/read.ts';
+import { createBrief } from '../../packages/judge/src/problem/brief.ts';
+import { listRequestedOperations, type Specification } from '../../packages/judge/src/problem/specification.ts';
+import { describeViolation } from '../../packages/judge/src/races/counterexample.ts';
+import { compileProgram } from '../../packages/judge/src/races/program.ts';
+import { searchForViolation } from '../../packages/judge/src/races/search.ts';
+import { createSearchBudget } from '../../packages/judge/src/races/state.ts';
+import type { Verdict } from '../../packages/judge/src/verdict.ts';
 
 type Outcome = Pick<Verdict, 'verdict' | 'headline'>;
 

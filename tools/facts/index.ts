@@ -1,13 +1,13 @@
 import { Command } from '@commander-js/extra-typings';
 import { EXIT_FAILURE, runCliProgram, UsageError, writeOutput } from '../../src/cli/command-line.ts';
-import { getElementOrThrow } from '../../src/lib/invariants.ts';
+import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import { type MarkdownByPath, readCourseMarkdown } from './content-search.ts';
 import { downloadPackageFiles, fetchPackageVersions } from './npm-packages.ts';
 import { checkAwsConstants, formatAwsClientChanges, formatAwsFactsByReviewDate } from './report.ts';
 import { TRACKED_AWS_SERVICES, type TrackedAwsService } from './services.ts';
 
 const DETAILS = `
-Downloads the latest AWS SDK clients from npm and compares them with the constants in src/sim/aws. It shows the limits,
+Downloads the latest AWS SDK clients from npm and compares them with the constants in packages/sim/src/aws. It shows the limits,
 operations, errors and enums that changed since the version last reviewed (tools/facts/services.ts), with the lessons and
 questions that mention them. Prices and most quotas aren't in any client, so it reports only how old those are.
 

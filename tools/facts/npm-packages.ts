@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { UsageError } from '../../src/cli/command-line.ts';
 import { runNpm } from '../../src/cli/npm.ts';
-import { requireDefined } from '../../src/lib/invariants.ts';
+import { requireDefined } from '../../packages/util/src/invariants.ts';
 import type { NpmPackageFiles } from './client-changes.ts';
 
 export interface PackageVersion {

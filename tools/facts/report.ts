@@ -3,10 +3,10 @@
  * of facts that no client documents.
  */
 
-import { formatCountWithNoun } from '../../src/lib/format.ts';
-import type { AwsPublishedValue } from '../../src/sim/aws/constant.ts';
-import { INSTANCE_PRICES } from '../../src/sim/aws/instance-prices.ts';
-import { AWS_PRICES } from '../../src/sim/aws/prices.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import type { AwsPublishedValue } from '../../packages/sim/src/aws/constant.ts';
+import { INSTANCE_PRICES } from '../../packages/sim/src/aws/instance-prices.ts';
+import { AWS_PRICES } from '../../packages/sim/src/aws/prices.ts';
 import {
   diffAwsSdkClientVersions,
   extractAwsSdkDocText,

@@ -1,20 +1,20 @@
 /**
- * Records where the AWS SDK clients document the constants in `src/sim/aws`, and which version of each client
+ * Records where the AWS SDK clients document the constants in `packages/sim/src/aws`, and which version of each client
  * was last reviewed.
  */
 
-import * as apiGateway from '../../src/sim/aws/api-gateway.ts';
-import * as cloudfront from '../../src/sim/aws/cloudfront.ts';
-import type { AwsPublishedValue } from '../../src/sim/aws/constant.ts';
-import * as dynamodb from '../../src/sim/aws/dynamodb.ts';
-import * as elasticache from '../../src/sim/aws/elasticache.ts';
-import * as kinesis from '../../src/sim/aws/kinesis.ts';
-import * as lambda from '../../src/sim/aws/lambda.ts';
-import * as balancer from '../../src/sim/aws/load-balancer.ts';
-import * as rds from '../../src/sim/aws/rds.ts';
-import * as s3 from '../../src/sim/aws/s3.ts';
-import * as sqs from '../../src/sim/aws/sqs.ts';
-import * as steps from '../../src/sim/aws/step-functions.ts';
+import * as apiGateway from '../../packages/sim/src/aws/api-gateway.ts';
+import * as cloudfront from '../../packages/sim/src/aws/cloudfront.ts';
+import type { AwsPublishedValue } from '../../packages/sim/src/aws/constant.ts';
+import * as dynamodb from '../../packages/sim/src/aws/dynamodb.ts';
+import * as elasticache from '../../packages/sim/src/aws/elasticache.ts';
+import * as kinesis from '../../packages/sim/src/aws/kinesis.ts';
+import * as lambda from '../../packages/sim/src/aws/lambda.ts';
+import * as balancer from '../../packages/sim/src/aws/load-balancer.ts';
+import * as rds from '../../packages/sim/src/aws/rds.ts';
+import * as s3 from '../../packages/sim/src/aws/s3.ts';
+import * as sqs from '../../packages/sim/src/aws/sqs.ts';
+import * as steps from '../../packages/sim/src/aws/step-functions.ts';
 
 export interface DocumentedAwsConstant {
   readonly constant: AwsPublishedValue;

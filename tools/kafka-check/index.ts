@@ -10,8 +10,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { findEvents } from '../../scenarios/kafka/replication/protocol.ts';
 import kafka from '../../scenarios/kafka/scenario.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
-import { simulate } from '../../src/sim/run.ts';
-import { createRunConfig } from '../../src/sim/run-config.ts';
+import { simulate } from '../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../packages/sim/src/run-config.ts';
 
 type PresetOutcome = Readonly<Record<string, string | number | boolean | undefined>>;
 

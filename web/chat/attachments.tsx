@@ -5,7 +5,7 @@ import {
   readBinaryAttachment,
   readTextAttachment,
 } from '../../src/chat/attachments.ts';
-import { stripMarkdown } from '../../src/lib/text.ts';
+import { stripMarkdown } from '../../packages/util/src/text.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 
 /**

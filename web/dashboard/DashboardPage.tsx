@@ -3,7 +3,7 @@ import { Flame, ListChecks, type LucideIcon, Repeat, Trophy } from 'lucide-react
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { ProgressOverview } from '../../src/features/practice/api.ts';
-import { formatCountWithNoun, formatThousands } from '../../src/lib/format.ts';
+import { formatCountWithNoun, formatThousands } from '../../packages/util/src/format.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSession } from '../lib/session.ts';

@@ -2,7 +2,7 @@ import { BookOpen, CircleCheck, Code, ListChecks, MessagesSquare, Mic, Network, 
 import { type SubmitEvent, useState } from 'react';
 import { Link } from 'wouter';
 import type { PlanDay, PlanOverview, PlanTask } from '../../src/features/plan/api.ts';
-import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { LocalTime } from '../components/RichText.tsx';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Link } from 'wouter';
 import type { RecentScore } from '../../src/features/plan/api.ts';
 import type { ProgressApi } from '../../src/features/practice/api.ts';
-import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { Chart } from '../components/Chart.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { dashboardApi } from './api.ts';

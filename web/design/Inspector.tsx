@@ -19,7 +19,7 @@ import {
   getCallSettingValues,
   listIneffectiveSettings,
 } from '../../src/design/browser.ts';
-import { capitalize } from '../../src/lib/text.ts';
+import { capitalize } from '../../packages/util/src/text.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';

@@ -17,7 +17,7 @@ import type {
   SubmissionResult,
 } from '../../src/features/exercises/api.ts';
 import type { GradeReport, GradingProblem } from '../../src/grader/report-types.ts';
-import { formatCountWithNoun } from '../../src/lib/format.ts';
+import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { LocalTime } from '../components/RichText.tsx';

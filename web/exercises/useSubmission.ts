@@ -8,7 +8,7 @@ import type {
   SubmissionResult,
 } from '../../src/features/exercises/api.ts';
 import type { GradeReport } from '../../src/grader/report-types.ts';
-import { formatThousands } from '../../src/lib/format.ts';
+import { formatThousands } from '../../packages/util/src/format.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { useJsonDraft } from '../lib/drafts.ts';
 import { ConnectionError } from '../lib/http.ts';

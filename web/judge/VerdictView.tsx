@@ -9,9 +9,9 @@ import {
   type TestName,
   type Verdict,
 } from '../../src/design/browser.ts';
-import { formatDollars } from '../../src/design/model/format.ts';
+import { formatDollars } from '../../packages/util/src/quantities.ts';
 import type { SubmissionDetails } from '../../src/features/design/api.ts';
-import { formatPercent, joinWithAnd } from '../../src/lib/format.ts';
+import { formatPercent, joinWithAnd } from '../../packages/util/src/format.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 

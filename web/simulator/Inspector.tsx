@@ -1,9 +1,9 @@
 import { Cable, Eraser, Pause, Play, Power, RotateCcw, Scissors, Send, Unplug, X } from 'lucide-react';
 import { type ComponentType, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
-import { capitalize } from '../../src/lib/text.ts';
-import { getNodeStateAt } from '../../src/sim/playback.ts';
-import type { InjectedFault } from '../../src/sim/run-types.ts';
-import type { MessageDropReason } from '../../src/sim/trace.ts';
+import { capitalize } from '../../packages/util/src/text.ts';
+import { getNodeStateAt } from '../../packages/sim/src/playback.ts';
+import type { InjectedFault } from '../../packages/sim/src/run-types.ts';
+import type { MessageDropReason } from '../../packages/sim/src/trace.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import {
   describeStatus,

@@ -1,6 +1,6 @@
 import { memo } from 'react';
-import { formatPercent } from '../../src/lib/format.ts';
-import type { KeyOwnership } from '../../src/sim/evidence.ts';
+import { formatPercent } from '../../packages/util/src/format.ts';
+import type { KeyOwnership } from '../../packages/sim/src/evidence.ts';
 import type { Palette } from './draw-timeline.ts';
 
 /** Colors repeat when there are more nodes than this, but every bar also has its node's name. */

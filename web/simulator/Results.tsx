@@ -1,11 +1,11 @@
 /** How a run turned out: its badge, its checks and metrics, and the faults that the user injected. */
 import { CircleCheck, CircleX, Send, TriangleAlert, Undo2, Zap } from 'lucide-react';
 import { memo } from 'react';
-import { capitalize } from '../../src/lib/text.ts';
-import { formatAllChecksPassed, formatFailedCheck, listFailedChecks } from '../../src/sim/outcome.ts';
-import type { Playback } from '../../src/sim/playback.ts';
-import type { InjectedFault, PropertyVerdict } from '../../src/sim/run-types.ts';
-import { formatVerdict } from '../../src/sim/summary.ts';
+import { capitalize } from '../../packages/util/src/text.ts';
+import { formatAllChecksPassed, formatFailedCheck, listFailedChecks } from '../../packages/sim/src/outcome.ts';
+import type { Playback } from '../../packages/sim/src/playback.ts';
+import type { InjectedFault, PropertyVerdict } from '../../packages/sim/src/run-types.ts';
+import { formatVerdict } from '../../packages/sim/src/summary.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import type { RunModel } from './run-model.ts';
 import { formatTime } from './time.ts';

@@ -1,4 +1,4 @@
-import type { RunControl } from '../../src/sim/controls.ts';
+import type { RunControl } from '../../packages/sim/src/controls.ts';
 
 interface RunControlsProps {
   readonly controls: readonly RunControl[];

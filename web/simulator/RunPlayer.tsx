@@ -13,8 +13,8 @@ import {
   useState,
 } from 'react';
 import { THEME_PALETTES } from '../../src/infra/render/palette.ts';
-import type { Playback } from '../../src/sim/playback.ts';
-import type { RunConfig } from '../../src/sim/run-types.ts';
+import type { Playback } from '../../packages/sim/src/playback.ts';
+import type { RunConfig } from '../../packages/sim/src/run-types.ts';
 import { Tabs } from '../components/Tabs.tsx';
 import { useTheme } from '../lib/theme.ts';
 import { Cluster } from './Cluster.tsx';

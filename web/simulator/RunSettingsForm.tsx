@@ -1,8 +1,8 @@
 import { Dices } from 'lucide-react';
 import { type ReactNode, useId, useState } from 'react';
-import { capitalize } from '../../src/lib/text.ts';
-import type { RunConfig } from '../../src/sim/run-types.ts';
-import type { ScenarioDescription } from '../../src/sim/scenario-description.ts';
+import { capitalize } from '../../packages/util/src/text.ts';
+import type { RunConfig } from '../../packages/sim/src/run-types.ts';
+import type { ScenarioDescription } from '../../packages/sim/src/scenario-description.ts';
 
 interface RunSettingsFormProps {
   readonly scenario: ScenarioDescription;

@@ -5,7 +5,7 @@ import { Link, useLocation, useParams } from 'wouter';
 import { useSearch } from 'wouter/use-browser-location';
 import type { RecordingSummary } from '../../src/content/recordings/api.ts';
 import { findMatchingRecordings, formatRecordingButtonLabel } from '../../src/content/recordings/browser.ts';
-import type { RunConfig } from '../../src/sim/run-types.ts';
+import type { RunConfig } from '../../packages/sim/src/run-types.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading, useDocumentTitle } from '../components/Page.tsx';
 import { useMediaQuery } from '../lib/media-query.ts';

@@ -10,7 +10,7 @@ import {
   useRef,
   useState,
 } from 'react';
-import { capitalize } from '../../src/lib/text.ts';
+import { capitalize } from '../../packages/util/src/text.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { useElementSize } from '../lib/element-size.ts';
 import {

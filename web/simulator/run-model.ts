@@ -7,15 +7,15 @@ import {
   type Playback,
   type PlaybackChart,
   type PlaybackNode,
-} from '../../src/sim/playback.ts';
-import type { MessageStyle, StateStyle } from '../../src/sim/scenario.ts';
-import { formatOperationCall } from '../../src/sim/summary.ts';
+} from '../../packages/sim/src/playback.ts';
+import type { MessageStyle, StateStyle } from '../../packages/sim/src/scenario.ts';
+import { formatOperationCall } from '../../packages/sim/src/summary.ts';
 import type {
   MessageDropReason,
   OperationOutcome,
   TraceEvent,
   TraceEventOfKind,
-} from '../../src/sim/trace.ts';
+} from '../../packages/sim/src/trace.ts';
 import { findLatest } from './time.ts';
 
 export interface NodeStateBar {

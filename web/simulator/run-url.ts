@@ -1,9 +1,9 @@
 /** Converts between a run and its address, `/simulate/<scenario>?preset=…&seed=…&<param>=…&inject=…&t=…`. */
 
-import { InvalidInputError } from '../../src/lib/errors.ts';
-import { createInvalidSeedError } from '../../src/sim/run-config.ts';
-import { formatRunPath } from '../../src/sim/run-path.ts';
-import type { RunConfig } from '../../src/sim/run-types.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { createInvalidSeedError } from '../../packages/sim/src/run-config.ts';
+import { formatRunPath } from '../../packages/sim/src/run-path.ts';
+import type { RunConfig } from '../../packages/sim/src/run-types.ts';
 import { findCatalogEntry } from './catalog.ts';
 import type { RunSettings } from './worker-messages.ts';
 

@@ -1,7 +1,7 @@
 /** The messages between the page and the simulator's Web Worker. */
-import type { Playback } from '../../src/sim/playback.ts';
-import type { RunConfig } from '../../src/sim/run-types.ts';
-import type { ScenarioDescription } from '../../src/sim/scenario-description.ts';
+import type { Playback } from '../../packages/sim/src/playback.ts';
+import type { RunConfig } from '../../packages/sim/src/run-types.ts';
+import type { ScenarioDescription } from '../../packages/sim/src/scenario-description.ts';
 
 /** A run as a user asks for it. Whatever is left out comes from the preset. */
 export interface RunSettings {

@@ -1,16 +1,16 @@
 /** The Web Worker that runs simulations. It answers each `RunRequest` with a `RunResponse`. */
 
-import { InvalidInputError } from '../../src/lib/errors.ts';
-import { RunAbortedError } from '../../src/sim/budget.ts';
-import { recordPlayback } from '../../src/sim/playback-recorder.ts';
+import { InvalidInputError } from '../../packages/util/src/errors.ts';
+import { RunAbortedError } from '../../packages/sim/src/budget.ts';
+import { recordPlayback } from '../../packages/sim/src/playback-recorder.ts';
 import {
   createRunConfig,
   formatSimulateCommandArgs,
   listEffectiveSettings,
-} from '../../src/sim/run-config.ts';
-import { extendRunPastReaction } from '../../src/sim/run-extension.ts';
-import type { Scenario } from '../../src/sim/scenario.ts';
-import { describeScenario } from '../../src/sim/scenario-description.ts';
+} from '../../packages/sim/src/run-config.ts';
+import { extendRunPastReaction } from '../../packages/sim/src/run-extension.ts';
+import type { Scenario } from '../../packages/sim/src/scenario.ts';
+import { describeScenario } from '../../packages/sim/src/scenario-description.ts';
 import { reportLoaded } from '../lib/workers.ts';
 import {
   type CompletedRun,

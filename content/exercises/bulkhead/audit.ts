@@ -10,10 +10,10 @@ import {
   REQUEST_FORWARDING_RULES,
   type TrackedForwardedRequest,
 } from '../../../src/grader/patterns/request-tracker.ts';
-import { formatUsAsMs } from '../../../src/lib/format.ts';
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { TraceEvent } from '../../../src/sim/trace.ts';
+import { formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 
 export const BULKHEAD_DEPENDENCY_NAMES = ['catalog', 'reviews'] as const;
 const MAX_CONCURRENT_CALLS = 3;

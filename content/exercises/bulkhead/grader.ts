@@ -8,7 +8,7 @@ import {
   downstreamServiceProtocol,
 } from '../../../src/grader/patterns/dependency.ts';
 import { createFixedLatencyNetwork } from '../../../src/grader/patterns/request-tracker.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import { BULKHEAD_DEPENDENCY_NAMES, BULKHEAD_EXERCISE_RULES, BulkheadRuleMonitor } from './audit.ts';
 
 /** Every call finishes within 300 ms, because timeouts are not required until the last stage. */

@@ -5,11 +5,11 @@ import type {
 } from '../../../src/grader/patterns/audit.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
-import { getOrThrow } from '../../../src/lib/invariants.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { LiveSimulationState } from '../../../src/sim/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { getOrThrow } from '../../../packages/util/src/invariants.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { LiveSimulationState } from '../../../packages/sim/src/scenario.ts';
+import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { INITIAL_PRICES, matchEvent } from './services.ts';
 
 /** Every earlier request has been answered or has timed out by this time. */

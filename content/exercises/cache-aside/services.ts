@@ -10,8 +10,8 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<
   | { eventType: 'read' | 'grant'; key: string; by: string }

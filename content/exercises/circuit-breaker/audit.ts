@@ -10,9 +10,9 @@ import {
   REQUEST_FORWARDING_RULES,
   type TrackedForwardedRequest,
 } from '../../../src/grader/patterns/request-tracker.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { TraceEvent } from '../../../src/sim/trace.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 
 const TIMEOUT_US = 200 * US_PER_MS;
 const OPEN_DURATION_US = 1000 * US_PER_MS;

@@ -3,8 +3,8 @@
 import { isEqual } from 'es-toolkit/predicate';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import { createClientCallMonitor } from '../../../src/grader/script.ts';
-import { formatPercent } from '../../../src/lib/format.ts';
-import type { CorrectnessProperty } from '../../../src/sim/scenario.ts';
+import { formatPercent } from '../../../packages/util/src/format.ts';
+import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
 
 export type WeightedServer = { readonly name: string; readonly weight: number };
 

@@ -18,11 +18,11 @@ import {
   planRollingReboots,
 } from '../../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../src/sim/message-styles.ts';
-import { booleanParam, intParam, numberParam, type ParamValues } from '../../../src/sim/params.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import { pickRandom } from '../../../src/sim/random.ts';
-import { defineScenario, type PlannedFault } from '../../../src/sim/scenario.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
+import { booleanParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import { pickRandom } from '../../../packages/sim/src/random.ts';
+import { defineScenario, type PlannedFault } from '../../../packages/sim/src/scenario.ts';
 import { noAddLostProperty, removedItemsStayRemovedProperty, replicasAgreeProperty } from './properties.ts';
 
 const params = {

@@ -6,10 +6,10 @@ import {
 } from '../../../src/grader/causality.ts';
 import { formatSubmissionValue, type NetworkAndDiskParams } from '../../../src/grader/scenario-helpers.ts';
 import type { ClientCallViolation } from '../../../src/grader/script.ts';
-import { formatUsAsMs } from '../../../src/lib/format.ts';
-import type { CorrectnessProperty } from '../../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
-import type { OperationValue } from '../../../src/sim/trace.ts';
+import { formatUsAsMs } from '../../../packages/util/src/format.ts';
+import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 
 /**
  * The grader cannot interpret a submission's messages, so it only has bounds on what a replica knows. A

@@ -7,14 +7,14 @@ import {
   defineNetworkAndDiskParams,
 } from '../../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
-import { requireDefined } from '../../../src/lib/invariants.ts';
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../src/sim/aws/dynamodb.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../src/sim/message-styles.ts';
-import { booleanParam, intParam, numberParam, type ParamValues } from '../../../src/sim/params.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import { shuffleList } from '../../../src/sim/random.ts';
-import { defineScenario } from '../../../src/sim/scenario.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { DYNAMODB_CAPACITY_LIMITS } from '../../../packages/sim/src/aws/dynamodb.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
+import { booleanParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import { shuffleList } from '../../../packages/sim/src/random.ts';
+import { defineScenario } from '../../../packages/sim/src/scenario.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import {
   allRequestsAnsweredProperty,
   boundedReadAttemptsProperty,

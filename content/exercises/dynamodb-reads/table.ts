@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { SubmittedProgramError } from '../../../src/grader/program.ts';
 import { withMessageValidation } from '../../../src/grader/service.ts';
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { ThroughputAllowance } from '../../../src/sim/aws/allowance.ts';
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../src/sim/aws/dynamodb.ts';
-import { computeDynamoDbReadUnits } from '../../../src/sim/aws/units.ts';
-import { type OperationRequest, sendResponse } from '../../../src/sim/client.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { ThroughputAllowance } from '../../../packages/sim/src/aws/allowance.ts';
+import { DYNAMODB_CAPACITY_LIMITS } from '../../../packages/sim/src/aws/dynamodb.ts';
+import { computeDynamoDbReadUnits } from '../../../packages/sim/src/aws/units.ts';
+import { type OperationRequest, sendResponse } from '../../../packages/sim/src/client.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -14,10 +14,10 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import type { AnyProtocol } from '../../../src/sim/scenario.ts';
-import type { OperationValue } from '../../../src/sim/trace.ts';
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import type { AnyProtocol } from '../../../packages/sim/src/scenario.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<{
   readonly eventType: 'read';

@@ -7,9 +7,9 @@ import {
   defineCallerParams,
 } from '../../../src/grader/patterns/callers.ts';
 import { createNumberedActors, planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
-import { fractionParam, latencyParam } from '../../../src/sim/network-params.ts';
-import { distributionParam, intParam, type ParamValues } from '../../../src/sim/params.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
+import { fractionParam, latencyParam } from '../../../packages/sim/src/network-params.ts';
+import { distributionParam, intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import { EVENT_STORE_EXERCISE_RULES, EventStoreRuleMonitor } from './audit.ts';
 import { ACCOUNT_STREAMS, eventLogProtocol } from './log.ts';
 

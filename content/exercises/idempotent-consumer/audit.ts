@@ -6,12 +6,12 @@ import type {
   ViolationReporter,
 } from '../../../src/grader/patterns/audit.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatCountWithNoun, formatUsAsSeconds } from '../../../src/lib/format.ts';
-import { requireDefined } from '../../../src/lib/invariants.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
-import type { TraceEvent } from '../../../src/sim/trace.ts';
+import { formatCountWithNoun, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
+import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 import { matchEvent, type paymentQueueProtocol } from './services.ts';
 
 type AuditedStates = StatesByRole<{ queue: typeof paymentQueueProtocol }> & SubmissionStates;

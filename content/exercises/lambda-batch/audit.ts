@@ -5,12 +5,12 @@ import type {
 } from '../../../src/grader/patterns/audit.ts';
 import { findNodeOwingReply } from '../../../src/grader/patterns/callers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatUsAsMs } from '../../../src/lib/format.ts';
-import { requireDefined } from '../../../src/lib/invariants.ts';
-import { truncate } from '../../../src/lib/text.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../src/sim/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
+import { formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { truncate } from '../../../packages/util/src/text.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import {
   describeMessage,
   type eventSourceProtocol,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { ClientMessage } from '../../../src/sim/client.ts';
+import type { ClientMessage } from '../../../packages/sim/src/client.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -10,9 +10,9 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import { shuffleList } from '../../../src/sim/random.ts';
-import type { OperationValue } from '../../../src/sim/trace.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { shuffleList } from '../../../packages/sim/src/random.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 import { FAULTS_END_US, ORDER_COUNT, type Params } from './params.ts';
 
 /** AWS recommends at least six times the function's timeout. */

@@ -1,5 +1,5 @@
-import { booleanParam, intParam, numberParam, type ParamValues } from '../../../src/sim/params.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
+import { booleanParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
 
 /** Orders are numbered from 0. In a FIFO queue, order `n` follows order `n - groups`. */
 export const ORDER_COUNT = 16;

@@ -6,8 +6,8 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 import { FAULTS_END_US, ORDER_COUNT, type Params } from './params.ts';
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<

@@ -18,7 +18,7 @@ import {
   defineNetworkAndDiskParams,
   planRollingReboots,
 } from '../../../src/grader/scenario-helpers.ts';
-import { intParam, numberParam } from '../../../src/sim/params.ts';
+import { intParam, numberParam } from '../../../packages/sim/src/params.ts';
 import { voteReport, votesCountOnceProperty } from './votes.ts';
 
 const params = {

@@ -1,6 +1,6 @@
 import { type ClientScript, callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
-import { type NodeContext, setStateLabel } from '../../../src/sim/protocol.ts';
-import type { OperationValue } from '../../../src/sim/trace.ts';
+import { type NodeContext, setStateLabel } from '../../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 
 type ClientContext = NodeContext<{ readonly writes: boolean }>;
 

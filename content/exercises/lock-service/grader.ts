@@ -15,9 +15,9 @@ import {
   planCrashAndRestart,
   planRollingReboots,
 } from '../../../src/grader/scenario-helpers.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../src/sim/message-styles.ts';
-import { booleanParam } from '../../../src/sim/params.ts';
-import { defineScenario, type PlannedFault } from '../../../src/sim/scenario.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
+import { booleanParam } from '../../../packages/sim/src/params.ts';
+import { defineScenario, type PlannedFault } from '../../../packages/sim/src/scenario.ts';
 import { lockClientProtocol } from './client.ts';
 import {
   fencingTokensIncreaseProperty,

@@ -7,11 +7,11 @@ import type {
 import { findNodeOwingReply } from '../../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatUsAsMs } from '../../../src/lib/format.ts';
-import { getOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../src/sim/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
+import { formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { getOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { type AccountLogEntry, type accountLogProtocol, getLastLogPositionAt } from './log.ts';
 
 type AuditedStates = StatesByRole<{ log: typeof accountLogProtocol }> & SubmissionStates;

@@ -15,10 +15,10 @@ import {
   defineCallerParams,
 } from '../../../src/grader/patterns/callers.ts';
 import { planCrashAndRestart, planNetworkPartition } from '../../../src/grader/scenario-helpers.ts';
-import { DUPLICATE_PARAM, fractionParam, LOSS_PARAM, latencyParam } from '../../../src/sim/network-params.ts';
-import { distributionParam, type ParamValues } from '../../../src/sim/params.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
+import { DUPLICATE_PARAM, fractionParam, LOSS_PARAM, latencyParam } from '../../../packages/sim/src/network-params.ts';
+import { distributionParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import { MAX_PROJECTION_LAG_MS, PROJECTION_EXERCISE_RULES, ProjectionRuleMonitor } from './audit.ts';
 import { accountLogProtocol, getLastLogPositionAt, PROJECTION_ACCOUNT_NAMES } from './log.ts';
 

@@ -8,8 +8,8 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 
 export const PROJECTION_ACCOUNT_NAMES = ['alice', 'bob'] as const;
 const EVENT_COUNT = 30;

@@ -30,11 +30,11 @@ import {
   sleep,
 } from '../../../src/grader/script.ts';
 import { KeyValuePutHistory } from '../../../src/grader/write-history.ts';
-import { formatUsAsMs } from '../../../src/lib/format.ts';
-import { requireDefined } from '../../../src/lib/invariants.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../src/sim/message-styles.ts';
-import { booleanParam, intParam, type ParamValues } from '../../../src/sim/params.ts';
-import { type CorrectnessProperty, defineScenario, type PlannedFault } from '../../../src/sim/scenario.ts';
+import { formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
+import { booleanParam, intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { type CorrectnessProperty, defineScenario, type PlannedFault } from '../../../packages/sim/src/scenario.ts';
 import { uniqueVersionsProperty, versionReport } from './unique-versions.ts';
 
 const params = {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { matchNodeReport, opaqueFieldSchema } from '../../../src/grader/node-reports.ts';
-import type { CorrectnessProperty } from '../../../src/sim/scenario.ts';
-import { formatVirtualTime } from '../../../src/sim/summary.ts';
+import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
+import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
 
 export const versionReport = {
   kind: 'version',

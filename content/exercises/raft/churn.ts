@@ -19,7 +19,7 @@ import {
   MESSAGE_TYPE_CHURN,
   SERVERS,
 } from '../../../src/grader/elections.ts';
-import { pickRoundRobin } from '../../../src/sim/selection.ts';
+import { pickRoundRobin } from '../../../packages/sim/src/selection.ts';
 
 const ANY_MINORITY = { from: SERVERS, atMost: 2 };
 

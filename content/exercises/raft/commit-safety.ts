@@ -2,8 +2,8 @@
 import { z } from 'zod';
 import { matchApplyEvent } from '../../../src/grader/applied-entries.ts';
 import { matchNodeReport } from '../../../src/grader/node-reports.ts';
-import type { CorrectnessProperty, ViolationMessage } from '../../../src/sim/scenario.ts';
-import { formatVirtualTime } from '../../../src/sim/summary.ts';
+import type { CorrectnessProperty, ViolationMessage } from '../../../packages/sim/src/scenario.ts';
+import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
 
 const integer = z.int('an integer');
 

@@ -5,10 +5,10 @@
 import { isSameCommand, matchApplyEvent, parseCommand } from '../../../src/grader/applied-entries.ts';
 import type { FailureDiagnoser, FailureDiagnosis } from '../../../src/grader/diagnosis.ts';
 import type { AppliedEntry } from '../../../src/grader/program.ts';
-import { getElementOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
-import type { PropertyVerdict } from '../../../src/sim/scenario.ts';
-import { formatOperationCall } from '../../../src/sim/summary.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import type { PropertyVerdict } from '../../../packages/sim/src/scenario.ts';
+import { formatOperationCall } from '../../../packages/sim/src/summary.ts';
+import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 
 /** One node's report of one entry. */
 interface EntryApplication extends AppliedEntry {

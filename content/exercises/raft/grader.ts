@@ -11,8 +11,8 @@ import {
   stableLeaderProperty,
 } from '../../../src/grader/properties.ts';
 import { createExerciseNetwork, isAuditing } from '../../../src/grader/scenario-helpers.ts';
-import { createRetryingClient } from '../../../src/sim/client.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../src/sim/message-styles.ts';
+import { createRetryingClient } from '../../../packages/sim/src/client.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
 import { churn } from './churn.ts';
 import { commitSafetyProperty, logReport } from './commit-safety.ts';
 import { raftDiagnoser } from './diagnosis.ts';

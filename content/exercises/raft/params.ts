@@ -5,7 +5,7 @@ import {
   intParam,
   numberParam,
   type ParamValues,
-} from '../../../src/sim/params.ts';
+} from '../../../packages/sim/src/params.ts';
 
 export const params = {
   nodes: intParam({ description: 'number of servers', default: 5, min: 1, max: 5, unit: 'nodes' }),

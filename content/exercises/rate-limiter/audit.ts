@@ -5,10 +5,10 @@ import type {
 } from '../../../src/grader/patterns/audit.ts';
 import { LATE_DEADLINE_TOLERANCE_US } from '../../../src/grader/patterns/request-tracker.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
-import { getOrThrow } from '../../../src/lib/invariants.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { getOrThrow } from '../../../packages/util/src/invariants.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 
 const CAPACITY = 5;
 const US_PER_TOKEN = 100 * US_PER_MS;

@@ -8,11 +8,11 @@ import {
 } from '../../../src/grader/patterns/callers.ts';
 import { LATE_DEADLINE_TOLERANCE_US } from '../../../src/grader/patterns/request-tracker.ts';
 import { createNumberedActors, planNetworkPartition } from '../../../src/grader/scenario-helpers.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../src/sim/message-styles.ts';
-import { latencyParam } from '../../../src/sim/network-params.ts';
-import { intParam, type ParamValues } from '../../../src/sim/params.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
+import { latencyParam } from '../../../packages/sim/src/network-params.ts';
+import { intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import {
   MAX_GATEWAYS,
   RATE_LIMITER_EXERCISE_RULES,

@@ -6,10 +6,10 @@ import type {
 import { findNodeOwingReply } from '../../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatCountWithNoun } from '../../../src/lib/format.ts';
-import { getOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../src/sim/scenario.ts';
-import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { getOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import {
   type bucketProtocol,
   formatEntry,

@@ -9,9 +9,9 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 export const FAULTS_END_MS = 3000;
 const MAX_DELAY_MS = 800;

@@ -7,9 +7,9 @@ import {
   defineCallerParams,
 } from '../../../src/grader/patterns/callers.ts';
 import { createNumberedActors, planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
-import { fractionParam, latencyParam } from '../../../src/sim/network-params.ts';
-import { booleanParam, distributionParam, intParam, type ParamValues } from '../../../src/sim/params.ts';
-import { scheduleUncancelableTimer, US_PER_MS } from '../../../src/sim/protocol.ts';
+import { fractionParam, latencyParam } from '../../../packages/sim/src/network-params.ts';
+import { booleanParam, distributionParam, intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { scheduleUncancelableTimer, US_PER_MS } from '../../../packages/sim/src/protocol.ts';
 import { COMMIT_LOG_RULES, CommitLogRuleMonitor, REPLY_DEADLINE_MS } from './audit.ts';
 import { bucketProtocol, FAULTS_END_MS } from './bucket.ts';
 

@@ -16,12 +16,12 @@ import type {
 import { findNodeOwingReply } from '../../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatUsAsMs } from '../../../src/lib/format.ts';
-import { requireDefined } from '../../../src/lib/invariants.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
+import { formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
+import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { matchEvent, type sagaServiceProtocol } from './service.ts';
 
 type AuditedStates = StatesByRole<{ service: typeof sagaServiceProtocol }> & SubmissionStates;

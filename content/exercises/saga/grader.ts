@@ -17,7 +17,7 @@ import {
   defineCallerParams,
 } from '../../../src/grader/patterns/callers.ts';
 import { planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
-import { distributionParam } from '../../../src/sim/params.ts';
+import { distributionParam } from '../../../packages/sim/src/params.ts';
 import { FINAL_RESTART_AT_MS, SAGA_EXERCISE_RULES, SagaRuleMonitor } from './audit.ts';
 import { sagaServiceProtocol } from './service.ts';
 

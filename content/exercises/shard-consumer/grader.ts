@@ -14,10 +14,10 @@ import {
   defineNetworkAndDiskParams,
   planCrashAndRestart,
 } from '../../../src/grader/scenario-helpers.ts';
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { KINESIS_LIMITS } from '../../../src/sim/aws/kinesis.ts';
-import { choiceParam } from '../../../src/sim/params.ts';
-import { defineScenario, type MessageStyle, type PlannedFault } from '../../../src/sim/scenario.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { KINESIS_LIMITS } from '../../../packages/sim/src/aws/kinesis.ts';
+import { choiceParam } from '../../../packages/sim/src/params.ts';
+import { defineScenario, type MessageStyle, type PlannedFault } from '../../../packages/sim/src/scenario.ts';
 import {
   allRecordsReachSinkProperty,
   boundedReprocessingProperty,

@@ -1,14 +1,14 @@
 import type { KclLease } from '../../../scenarios/kinesis/workers/messages.ts';
-import { formatUsAsMs } from '../../../src/lib/format.ts';
-import { getOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
+import { formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { getOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
   PropertyMonitor,
   ViolationMessage,
-} from '../../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
-import type { TraceEventOfKind } from '../../../src/sim/trace.ts';
+} from '../../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
+import type { TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import {
   LAST_RECORD_AT_MS,
   matchEvent,

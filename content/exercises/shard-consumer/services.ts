@@ -6,11 +6,11 @@ import {
 } from '../../../scenarios/kinesis/workers/lease-table.ts';
 import { SubmittedProgramError } from '../../../src/grader/program.ts';
 import { withMessageValidation } from '../../../src/grader/service.ts';
-import { KINESIS_LIMITS } from '../../../src/sim/aws/kinesis.ts';
-import { KinesisShardWriteLimiter } from '../../../src/sim/aws/shard-limit.ts';
-import { type NodeContext, send, setStateLabel, US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+import { KINESIS_LIMITS } from '../../../packages/sim/src/aws/kinesis.ts';
+import { KinesisShardWriteLimiter } from '../../../packages/sim/src/aws/shard-limit.ts';
+import { type NodeContext, send, setStateLabel, US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 /**
  * This file defines the services that the workers call. The lease table is the one from the Kinesis scenario,

@@ -1,7 +1,7 @@
 /** The checks for snapshot isolation and serializability. */
 
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { checkTransactions, formatAnomalyTitle } from '../../../src/sim/history.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { checkTransactions, formatAnomalyTitle } from '../../../packages/sim/src/history.ts';
 import type { Level } from './client.ts';
 import {
   findLastWrite,

@@ -1,7 +1,7 @@
 import { type ClientScript, callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { type NodeContext, US_PER_MS } from '../../../src/sim/protocol.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { type NodeContext, US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 
 export const STORE_NODE_ID = 'store';
 export const MESSAGE_LATENCY_MS = 5;

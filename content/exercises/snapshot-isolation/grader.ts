@@ -6,10 +6,10 @@ import {
   createViolationHeadlineGetter,
   planCrashAndRestart,
 } from '../../../src/grader/scenario-helpers.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../src/sim/message-styles.ts';
-import { latencyParam } from '../../../src/sim/network-params.ts';
-import { booleanParam, choiceParam, distributionParam, intParam } from '../../../src/sim/params.ts';
-import { defineScenario } from '../../../src/sim/scenario.ts';
+import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
+import { latencyParam } from '../../../packages/sim/src/network-params.ts';
+import { booleanParam, choiceParam, distributionParam, intParam } from '../../../packages/sim/src/params.ts';
+import { defineScenario } from '../../../packages/sim/src/scenario.ts';
 import {
   countTransactions,
   LEVELS,

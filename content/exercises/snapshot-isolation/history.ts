@@ -1,7 +1,7 @@
 /** Reconstructs the transactions of a run from what their clients sent and received. */
-import { getElementOrThrow, getOrThrow } from '../../../src/lib/invariants.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
+import { getElementOrThrow, getOrThrow } from '../../../packages/util/src/invariants.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { MESSAGE_LATENCY_MS } from './client.ts';
 
 export const INITIAL_VALUE = 0;

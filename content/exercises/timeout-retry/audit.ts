@@ -11,11 +11,11 @@ import {
   REQUEST_FORWARDING_RULES,
   type TrackedForwardedRequest,
 } from '../../../src/grader/patterns/request-tracker.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { getBackoffRangeMs } from '../../../src/sim/backoff.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { TraceEvent } from '../../../src/sim/trace.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getBackoffRangeMs } from '../../../packages/sim/src/backoff.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 
 const TIMEOUT_US = 100 * US_PER_MS;
 const MAX_ATTEMPTS = 4;

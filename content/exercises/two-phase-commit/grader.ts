@@ -20,7 +20,7 @@ import {
   isNetworkReliableAndFast,
   planCrashAndRestart,
 } from '../../../src/grader/scenario-helpers.ts';
-import { fractionParam, latencyParam } from '../../../src/sim/network-params.ts';
+import { fractionParam, latencyParam } from '../../../packages/sim/src/network-params.ts';
 import { COMMIT_EXERCISE_RULES, CommitRuleMonitor, RESPONSE_DEADLINE_MS } from './audit.ts';
 import { PARTICIPANTS, participantProtocol } from './participant.ts';
 

@@ -13,8 +13,8 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 export const PARTICIPANTS = ['p1', 'p2', 'p3'];
 const INQUIRY_INTERVAL_US = 300 * US_PER_MS;

@@ -1,12 +1,12 @@
-import { CLIENTS, type History } from '../../../src/design/judge/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../src/design/judge/problem/rules.ts';
+import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
+import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Client,
   Rule,
   Scenario,
   Script,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const SMALL = 1;
 const LARGE = 2;

@@ -1,11 +1,11 @@
-import type { History } from '../../../src/design/judge/problem/history.ts';
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import type { History } from '../../../packages/judge/src/problem/history.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Rule,
   Scenario,
   Specification,
   Traffic,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const PAGE_SIZE = 10;
 const BLOCK_SECONDS = 300;

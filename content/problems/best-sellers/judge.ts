@@ -1,12 +1,12 @@
-import { type History, NO_REPLY } from '../../../src/design/judge/problem/history.ts';
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import { type History, NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Fields,
   Request,
   Rule,
   Scenario,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 /** An earlier purchase, in the category and on the day that the scenario is about unless `fields` says otherwise. */
 const sell = (product: string, quantity: number, fields: Fields = {}): Request => ({

@@ -1,4 +1,4 @@
-import { CLIENTS, type History } from '../../../src/design/judge/problem/history.ts';
+import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
 import {
   chargedAtMostOnce,
   createCardCalls,
@@ -6,8 +6,8 @@ import {
   findForAnyClient,
   isPaid,
   succeeds,
-} from '../../../src/design/judge/problem/rules.ts';
-import type { Client, Rule, Specification } from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/rules.ts';
+import type { Client, Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
 
 const hasCall = (history: History, call: string, client: Client) =>
   history.countCalls(call, history.getFields(client).order_id) > 0;

@@ -1,10 +1,10 @@
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Rule,
   Scenario,
   Script,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const LAG_SECONDS = 30;
 

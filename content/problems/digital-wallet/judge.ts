@@ -1,13 +1,13 @@
 import { isEqual, sum } from 'es-toolkit';
-import type { History } from '../../../src/design/judge/problem/history.ts';
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import type { History } from '../../../packages/judge/src/problem/history.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Client,
   Request,
   Rule,
   Scenario,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const OPENING_BALANCE = 100;
 const ARRIVAL_SECONDS = 5;

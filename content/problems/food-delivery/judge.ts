@@ -1,5 +1,5 @@
-import { CLIENTS, type History, NO_REPLY } from '../../../src/design/judge/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../src/design/judge/problem/rules.ts';
+import { CLIENTS, type History, NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
+import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Client,
   Request,
@@ -7,7 +7,7 @@ import type {
   Scenario,
   Script,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const mayHaveAccepted = (history: History, client: Client) =>
   history.isOk(client, 'accept') || history.getStatus(client, 'accept') === NO_REPLY;

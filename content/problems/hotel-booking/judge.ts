@@ -1,4 +1,4 @@
-import { CLIENTS, type History } from '../../../src/design/judge/problem/history.ts';
+import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
 import {
   chargedAtMostOnce,
   createCardCalls,
@@ -6,13 +6,13 @@ import {
   findForAnyClient,
   isPaid,
   succeeds,
-} from '../../../src/design/judge/problem/rules.ts';
+} from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Client,
   Rule,
   Scenario,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const getRooms = (history: History) => Number(history.getFields('A').rooms);
 const hasPaid = (history: History, client: Client) => isPaid(history, history.getFields(client).booking_id);

@@ -1,11 +1,11 @@
-import { type History, NO_REPLY } from '../../../src/design/judge/problem/history.ts';
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import { type History, NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Rule,
   Scenario,
   Specification,
   Traffic,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const getStock = (history: History) => Number(history.getFields('A').stock);
 

@@ -1,12 +1,12 @@
-import { type History, NO_REPLY } from '../../../src/design/judge/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../src/design/judge/problem/rules.ts';
+import { type History, NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
+import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Client,
   Rule,
   Scenario,
   Specification,
   Value,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const CLIENTS = ['A', 'B', 'C'] as const;
 

@@ -1,6 +1,6 @@
-import { type History, NO_REPLY } from '../../../src/design/judge/problem/history.ts';
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
-import type { Rule, Scenario, Specification } from '../../../src/design/judge/problem/specification.ts';
+import { type History, NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
+import type { Rule, Scenario, Specification } from '../../../packages/judge/src/problem/specification.ts';
 
 const POINTS_PER_SECOND = 1e6;
 const POINTS_PER_SERIES_PER_DAY = 8640;

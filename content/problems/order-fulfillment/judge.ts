@@ -1,5 +1,5 @@
-import type { History } from '../../../src/design/judge/problem/history.ts';
-import { atMostOnce, findForAnyClient, succeeds } from '../../../src/design/judge/problem/rules.ts';
+import type { History } from '../../../packages/judge/src/problem/history.ts';
+import { atMostOnce, findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import {
   type Client,
   type Rule,
@@ -7,7 +7,7 @@ import {
   type Script,
   type Specification,
   START_TIME,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const STATUSES: readonly unknown[] = ['in_transit', 'out_for_delivery', 'delivered'];
 

@@ -1,16 +1,16 @@
-import type { History } from '../../../src/design/judge/problem/history.ts';
+import type { History } from '../../../packages/judge/src/problem/history.ts';
 import {
   atMostOnce,
   findForAnyClient,
   onlyAfter,
   succeeds,
-} from '../../../src/design/judge/problem/rules.ts';
+} from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Client,
   Rule,
   Scenario,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const hasCall = (history: History, call: string, client: Client) =>
   history.countCalls(call, history.getFields(client).purchase_id) > 0;

@@ -1,10 +1,10 @@
-import { findForAnyClient, succeeds } from '../../../src/design/judge/problem/rules.ts';
+import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Rule,
   Scenario,
   Script,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const capHolds: Rule = {
   requirement: 'No more orders commit a code than its cap allows.',

@@ -1,11 +1,11 @@
-import { CLIENTS, type History } from '../../../src/design/judge/problem/history.ts';
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Client,
   Rule,
   Scenario,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const LAG_SECONDS = 60;
 

@@ -1,12 +1,12 @@
 import { isEqual, range, uniq } from 'es-toolkit';
-import type { History } from '../../../src/design/judge/problem/history.ts';
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
+import type { History } from '../../../packages/judge/src/problem/history.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Client,
   Rule,
   Scenario,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const LAG_SECONDS = 300;
 const DOCUMENTS_PER_TOPIC = 100;

@@ -1,6 +1,6 @@
-import { CLIENTS, type History } from '../../../src/design/judge/problem/history.ts';
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
-import type { Rule, Specification, Traffic } from '../../../src/design/judge/problem/specification.ts';
+import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
+import type { Rule, Specification, Traffic } from '../../../packages/judge/src/problem/specification.ts';
 
 /** The clock stops just before the first second is over. */
 const SAME_SECOND = 0.99;

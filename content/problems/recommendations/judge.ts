@@ -1,4 +1,4 @@
-import type { Specification } from '../../../src/design/judge/problem/specification.ts';
+import type { Specification } from '../../../packages/judge/src/problem/specification.ts';
 
 export default {
   sizingOnly: {

@@ -1,10 +1,10 @@
-import { findForAnyClient, succeeds } from '../../../src/design/judge/problem/rules.ts';
+import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import type {
   Client,
   Rule,
   Scenario,
   Specification,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 const LOGOUT_SECONDS = 60;
 

@@ -1,12 +1,12 @@
-import type { History } from '../../../src/design/judge/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../src/design/judge/problem/rules.ts';
+import type { History } from '../../../packages/judge/src/problem/history.ts';
+import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
 import {
   type Client,
   type Request,
   type Rule,
   type Specification,
   START_TIME,
-} from '../../../src/design/judge/problem/specification.ts';
+} from '../../../packages/judge/src/problem/specification.ts';
 
 /** Asks for the segment that `transcode` makes for a client's title. */
 const watchTitle = (client: Client) =>

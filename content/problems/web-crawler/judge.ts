@@ -1,6 +1,6 @@
-import type { History } from '../../../src/design/judge/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../src/design/judge/problem/rules.ts';
-import type { Rule, Scenario, Specification } from '../../../src/design/judge/problem/specification.ts';
+import type { History } from '../../../packages/judge/src/problem/history.ts';
+import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
+import type { Rule, Scenario, Specification } from '../../../packages/judge/src/problem/specification.ts';
 
 const MONTH_SECONDS = 30 * 86_400;
 

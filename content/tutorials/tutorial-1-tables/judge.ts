@@ -1,5 +1,5 @@
-import { findForAnyClient } from '../../../src/design/judge/problem/rules.ts';
-import type { Rule, Specification } from '../../../src/design/judge/problem/specification.ts';
+import { findForAnyClient } from '../../../packages/judge/src/problem/rules.ts';
+import type { Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
 
 const noteComesBack: Rule = {
   requirement: '`open` returns the text that was saved for that note, and nothing else.',

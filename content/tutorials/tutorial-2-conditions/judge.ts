@@ -1,5 +1,5 @@
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
-import type { Rule, Specification } from '../../../src/design/judge/problem/specification.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
+import type { Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
 
 const claimedOnce: Rule = {
   requirement: 'At most one person gets a username.',

@@ -1,6 +1,6 @@
-import { NO_REPLY } from '../../../src/design/judge/problem/history.ts';
-import { succeeds } from '../../../src/design/judge/problem/rules.ts';
-import type { Rule, Specification } from '../../../src/design/judge/problem/specification.ts';
+import { NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
+import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
+import type { Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
 
 const AMOUNT = 10;
 

@@ -1,5 +1,5 @@
-import { atMostOnce, findForAnyClient } from '../../../src/design/judge/problem/rules.ts';
-import type { Rule, Specification } from '../../../src/design/judge/problem/specification.ts';
+import { atMostOnce, findForAnyClient } from '../../../packages/judge/src/problem/rules.ts';
+import type { Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
 
 const welcomed: Rule = {
   requirement: 'A user whose sign-up is acknowledged gets a welcome email.',

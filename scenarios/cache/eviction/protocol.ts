@@ -1,8 +1,8 @@
 /** One node replays the same reads against a cache of each policy, so that only the policy differs. */
 
-import { type Protocol, recordSample, setStateLabel, setTimer } from '../../../src/sim/protocol.ts';
-import { createRandomStream } from '../../../src/sim/random.ts';
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
+import { type Protocol, recordSample, setStateLabel, setTimer } from '../../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
 import type { EvictionParams } from '../params.ts';
 import { type KeyCache, LfuCache, LruCache, SampledLruCache } from './policies.ts';
 

@@ -1,8 +1,8 @@
-import { formatPercent, formatThousands } from '../../../src/lib/format.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { QuestionGenerator, SimulationRun } from '../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { computeMean } from '../../../src/sim/trace-queries.ts';
+import { formatPercent, formatThousands } from '../../../packages/util/src/format.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { QuestionGenerator, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { computeMean } from '../../../packages/sim/src/trace-queries.ts';
 import { type EvictionParams, evictionParams } from '../params.ts';
 import { LruCache } from './policies.ts';
 import {

@@ -6,7 +6,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import type { SingleKeyParams } from '../params.ts';
 import { type CacheMessage, logEvent, OLD_PRICE, usesLeases } from './messages.ts';
 

@@ -1,14 +1,14 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
-import { canDelayProgress, mayAffect } from '../../../src/sim/exemptions.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { canDelayProgress, mayAffect } from '../../../packages/sim/src/exemptions.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
 import type {
   CorrectnessProperty,
   MetricDefinition,
   MetricsCollector,
   PlannedFault,
   PropertyMonitor,
-} from '../../../src/sim/scenario.ts';
-import { computeMean, PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
+} from '../../../packages/sim/src/scenario.ts';
+import { computeMean, PendingOperationTracker } from '../../../packages/sim/src/trace-queries.ts';
 import type { SingleKeyParams } from '../params.ts';
 import { countEvents, hasWriter, matchEvent, OLD_PRICE, usesLeases } from './messages.ts';
 import type { SingleKeyStates } from './roles.ts';

@@ -12,7 +12,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import type { SingleKeyParams } from '../params.ts';
 import {
   CACHE_NODE_ID,

@@ -6,7 +6,7 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import type { SingleKeyParams } from '../params.ts';
 import { type CacheMessage, hasWriter, logEvent, NEW_PRICE, OLD_PRICE } from './messages.ts';
 

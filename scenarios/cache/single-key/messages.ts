@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 import type { SingleKeyParams } from '../params.ts';
 
 /** `request` identifies a read, and `lease` is the token that allows its holder to fill the cache. */

@@ -1,5 +1,5 @@
-import { parseDistribution } from '../../../src/sim/random.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
+import { parseDistribution } from '../../../packages/sim/src/random.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
 import { singleKeyParams } from '../params.ts';
 import { createCacheProtocol } from './cache.ts';
 import { createSingleKeyMetricsCollector, singleKeyMetrics, singleKeyProperties } from './checks.ts';

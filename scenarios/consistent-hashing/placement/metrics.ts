@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../../src/lib/format.ts';
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
 import type { PlacementParams } from '../params.ts';
 import { HASH_SPACE, hashText } from './algorithms.ts';
 import { formatKey, type KeyAssignment, type PlacementStates } from './protocol.ts';

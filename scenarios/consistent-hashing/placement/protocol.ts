@@ -3,10 +3,10 @@
  * request misses if its key's new owner has not loaded it yet.
  */
 
-import { formatThousands } from '../../../src/lib/format.ts';
-import { type Protocol, recordSample, setTimer, US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+import { formatThousands } from '../../../packages/util/src/format.ts';
+import { type Protocol, recordSample, setTimer, US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 import type { PlacementParams } from '../params.ts';
 import {
   assignSlots,

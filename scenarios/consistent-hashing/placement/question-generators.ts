@@ -1,6 +1,6 @@
-import { formatPercent } from '../../../src/lib/format.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../../src/sim/scenario.ts';
+import { formatPercent } from '../../../packages/util/src/format.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
 import type { PlacementParams } from '../params.ts';
 import { CHANGE_AT_MS } from './protocol.ts';
 

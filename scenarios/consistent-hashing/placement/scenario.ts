@@ -1,7 +1,7 @@
-import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../src/lib/format.ts';
-import { createChoiceControl } from '../../../src/sim/controls.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
+import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import { createChoiceControl } from '../../../packages/sim/src/controls.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
 import { type PlacementParams, placementParams } from '../params.ts';
 import { getLastChange, listNextChanges, validateChanges } from './changes.ts';
 import { createPlacementMetricsCollector, listMoves, placementMetrics } from './metrics.ts';

@@ -3,7 +3,7 @@
  * stops serving, and hands off what changed since. From then on, it redirects clients whose shard map is stale.
  */
 
-import { formatCountWithNoun } from '../../../src/lib/format.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
 import {
   type ClientMessage,
   createRetryingClient,
@@ -15,7 +15,7 @@ import {
   recordAttemptIfNew,
   sendRejection,
   sendResponse,
-} from '../../../src/sim/client.ts';
+} from '../../../packages/sim/src/client.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -25,11 +25,11 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
-import type { OperationValue } from '../../../src/sim/trace.ts';
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 import type { ReshardingParams } from '../params.ts';
 
 export const OLD_OWNER = 's1';

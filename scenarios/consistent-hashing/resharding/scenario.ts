@@ -1,10 +1,10 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
-import { canDelayProgress, mayAffect } from '../../../src/sim/exemptions.ts';
-import { getNetworkConfig } from '../../../src/sim/network-params.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { MetricsCollector, QuestionGenerator, SimulationRun } from '../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { createHistoryConsistencyMonitor } from '../../../src/sim/trace-queries.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { canDelayProgress, mayAffect } from '../../../packages/sim/src/exemptions.ts';
+import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { MetricsCollector, QuestionGenerator, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { createHistoryConsistencyMonitor } from '../../../packages/sim/src/trace-queries.ts';
 import { type ReshardingParams, reshardingParams } from '../params.ts';
 import {
   COPY_STARTS_AT_MS,

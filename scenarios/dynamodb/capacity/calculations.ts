@@ -1,5 +1,5 @@
-import { requireDefined } from '../../../src/lib/invariants.ts';
-import type { NumericQuestionGenerator } from '../../../src/sim/scenario.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import type { NumericQuestionGenerator } from '../../../packages/sim/src/scenario.ts';
 import type { TableCapacityParams } from './params.ts';
 
 const STEADY_LOAD = { keys: 50, skew: 'uniform', simSeconds: 10 };

@@ -1,5 +1,5 @@
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../src/sim/aws/dynamodb.ts';
-import { fractionParam } from '../../../src/sim/network-params.ts';
+import { DYNAMODB_CAPACITY_LIMITS } from '../../../packages/sim/src/aws/dynamodb.ts';
+import { fractionParam } from '../../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
@@ -9,7 +9,7 @@ import {
   keyDistributionParam,
   numberParam,
   type ParamValues,
-} from '../../../src/sim/params.ts';
+} from '../../../packages/sim/src/params.ts';
 import { dynamoDbScenarioChoiceParam } from '../options.ts';
 
 const describeDocumentedLimit = (name: keyof typeof DYNAMODB_CAPACITY_LIMITS) =>

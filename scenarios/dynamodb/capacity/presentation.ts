@@ -1,10 +1,10 @@
-import { formatPercent, formatThousands } from '../../../src/lib/format.ts';
+import { formatPercent, formatThousands } from '../../../packages/util/src/format.ts';
 import type {
   MetricChartDefinition,
   ScenarioDisplayConfig,
   SimulationRun,
   StateStyle,
-} from '../../../src/sim/scenario.ts';
+} from '../../../packages/sim/src/scenario.ts';
 import { findEvents } from './event-data.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
 import { getInitialPartitionCount } from './table-model.ts';

@@ -1,7 +1,7 @@
-import { formatThousands } from '../../../src/lib/format.ts';
-import { requireDefined } from '../../../src/lib/invariants.ts';
-import { DYNAMODB_ADMISSION_RULES } from '../../../src/sim/aws/admission.ts';
-import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../src/sim/aws/units.ts';
+import { formatThousands } from '../../../packages/util/src/format.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { DYNAMODB_ADMISSION_RULES } from '../../../packages/sim/src/aws/admission.ts';
+import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../packages/sim/src/aws/units.ts';
 import {
   addTraceNote,
   type Protocol,
@@ -10,8 +10,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
 import { logEvent } from './event-data.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
 import { AWS_THROTTLING_REASON_NAMES, type ThrottlingReason } from './request-stats.ts';
@@ -20,7 +20,7 @@ import { DynamoDbTableModel, getInitialPartitionCount, type TableCapacityRules }
 /**
  * Models how DynamoDB admits requests: provisioned and on-demand capacity, burst and adaptive capacity,
  * per-partition limits, split for heat, and back-pressure from a global secondary index. The constants and
- * their sources are in src/sim/aws/dynamodb.ts. The design follows Elhemali et al., USENIX ATC 2022, §4.
+ * their sources are in packages/sim/src/aws/dynamodb.ts. The design follows Elhemali et al., USENIX ATC 2022, §4.
  *
  * - Full (table → partition or index) reports that it is throttling requests.
  * - Eased (table → partition or index) reports that the throttling has stopped.

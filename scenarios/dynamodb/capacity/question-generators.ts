@@ -1,6 +1,6 @@
-import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../src/lib/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../../src/sim/scenario.ts';
-import { computeMean } from '../../../src/sim/trace-queries.ts';
+import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import type { QuestionGenerator, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { computeMean } from '../../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import type { TableCapacityParams } from './params.ts';
 import { getInitialPartitionCount } from './table-model.ts';

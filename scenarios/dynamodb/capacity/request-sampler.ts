@@ -1,6 +1,6 @@
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../src/sim/aws/dynamodb.ts';
-import type { NodeContext } from '../../../src/sim/protocol.ts';
-import { createRandomStream } from '../../../src/sim/random.ts';
+import { DYNAMODB_CAPACITY_LIMITS } from '../../../packages/sim/src/aws/dynamodb.ts';
+import type { NodeContext } from '../../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import type { TableCapacityParams } from './params.ts';
 
 /**

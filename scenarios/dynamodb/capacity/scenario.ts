@@ -1,5 +1,5 @@
-import { parseDistribution } from '../../../src/sim/random.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
+import { parseDistribution } from '../../../packages/sim/src/random.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
 import { tableCapacityCalculations } from './calculations.ts';
 import { estimateTableRequestCount, tableCapacityParams } from './params.ts';
 import {

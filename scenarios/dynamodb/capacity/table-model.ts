@@ -4,14 +4,14 @@ import {
   DYNAMODB_WRITE,
   DynamoDbAdmissionController,
   type DynamoDbAdmissionRules,
-} from '../../../src/sim/aws/admission.ts';
+} from '../../../packages/sim/src/aws/admission.ts';
 import {
   type DynamoDbPartitionSplit,
   DynamoDbTablePartitions,
   MAX_DYNAMODB_PARTITIONS,
-} from '../../../src/sim/aws/partitions.ts';
-import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../src/sim/aws/units.ts';
-import type { NodeContext } from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/aws/partitions.ts';
+import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../packages/sim/src/aws/units.ts';
+import type { NodeContext } from '../../../packages/sim/src/protocol.ts';
 import { DynamoDbCapacityAuditor } from './auditor.ts';
 import type { TableCapacityParams } from './params.ts';
 import { createTableRequestSampler, type TableRequestSampler } from './request-sampler.ts';

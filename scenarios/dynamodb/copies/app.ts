@@ -1,5 +1,5 @@
 import { sum } from 'es-toolkit/math';
-import { requireDefined } from '../../../src/lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   cancelTimer,
   type HandlerResult,
@@ -12,9 +12,9 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import type { Actor } from '../../../src/sim/scenario.ts';
-import type { OperationOutcome, OperationValue } from '../../../src/sim/trace.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import type { Actor } from '../../../packages/sim/src/scenario.ts';
+import type { OperationOutcome, OperationValue } from '../../../packages/sim/src/trace.ts';
 import {
   type DynamoDbApiMessage,
   type DynamoDbOperationName,

@@ -1,12 +1,12 @@
-import { choiceParam, distributionParam, type ParamValues } from '../../../src/sim/params.ts';
+import { choiceParam, distributionParam, type ParamValues } from '../../../packages/sim/src/params.ts';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
   MetricDefinition,
   PlannedFault,
   UnknownStates,
-} from '../../../src/sim/scenario.ts';
-import { pickRoundRobin } from '../../../src/sim/selection.ts';
+} from '../../../packages/sim/src/scenario.ts';
+import { pickRoundRobin } from '../../../packages/sim/src/selection.ts';
 import { createDynamoDbAppProtocol, createPlannedDynamoDbOperation } from './app.ts';
 import {
   appLatencyMetrics,

@@ -1,5 +1,5 @@
-import { send } from '../../../src/sim/protocol.ts';
-import type { OperationValue } from '../../../src/sim/trace.ts';
+import { send } from '../../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 
 /**
  * The messages between an application and DynamoDB in all of the replication scenarios.

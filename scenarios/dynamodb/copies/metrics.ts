@@ -1,6 +1,6 @@
-import type { MetricDefinition } from '../../../src/sim/scenario.ts';
-import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
-import { computeMean, MetricCounters, PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
+import type { MetricDefinition } from '../../../packages/sim/src/scenario.ts';
+import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
+import { computeMean, MetricCounters, PendingOperationTracker } from '../../../packages/sim/src/trace-queries.ts';
 
 /** The latencies that applications see in every DynamoDB replication scenario. */
 

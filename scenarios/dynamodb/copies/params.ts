@@ -1,5 +1,5 @@
-import { distributionParam, intParam, numberParam, type ParamValues } from '../../../src/sim/params.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
+import { distributionParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
 import { dynamoDbScenarioChoiceParam, replicationScenarioChoiceParam } from '../options.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { formatUsAsMs } from '../../../src/lib/format.ts';
-import { REJECTION_STYLE, REQUEST_STYLE, RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../../src/sim/scenario.ts';
-import { getCompletedOperations } from '../../../src/sim/trace-queries.ts';
+import { formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { REJECTION_STYLE, REQUEST_STYLE, RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { getCompletedOperations } from '../../../packages/sim/src/trace-queries.ts';
 
 /** This file has the timeline styles and helpers that the DynamoDB replication scenarios share. */
 

@@ -3,10 +3,10 @@ import type {
   LiveSimulationState,
   PropertyMonitor,
   UnknownStates,
-} from '../../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
-import type { TraceEvent } from '../../../src/sim/trace.ts';
-import { createHistoryConsistencyMonitor } from '../../../src/sim/trace-queries.ts';
+} from '../../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
+import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
+import { createHistoryConsistencyMonitor } from '../../../packages/sim/src/trace-queries.ts';
 import type { DynamoDbAppParams } from './params.ts';
 
 /** This file has the properties and monitor helpers that the DynamoDB replication scenarios share. */

@@ -1,4 +1,4 @@
-import type { ProtocolMessage } from '../../../src/sim/protocol.ts';
+import type { ProtocolMessage } from '../../../packages/sim/src/protocol.ts';
 
 /**
  * Rumor spreading follows Demers et al., Epidemic Algorithms for Replicated Database Maintenance (PODC 1987).

@@ -9,9 +9,9 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
-import { getFirstNodeIdWithRole, pickRandomElement } from '../../../src/sim/selection.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import { getFirstNodeIdWithRole, pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import { logEvent } from './event-data.ts';
 import type { RumorMessage, VersionedRumorValue } from './messages.ts';
 import type { RumorParams } from './params.ts';

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 import type { SwimMembershipUpdate } from './messages.ts';
 
 /** Structured data attached to SWIM's trace events. */

@@ -1,4 +1,4 @@
-import { requireDefined } from '../../../src/lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type NodeContext,
@@ -7,7 +7,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { logEvent } from './event-data.ts';
 import { isNewerMembershipUpdate, type SwimMembershipUpdate, type SwimMessage } from './messages.ts';
 import type { SwimParams } from './params.ts';

@@ -1,4 +1,4 @@
-import { booleanParam, intParam, numberParam, type ParamValues } from '../../../src/sim/params.ts';
+import { booleanParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
 import { sharedGossipParams } from '../params.ts';
 
 export const swimParams = {

@@ -1,8 +1,8 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { describeDurationDistribution } from '../../../src/sim/params.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { getFaultEvents, getViolationHeadline } from '../../../src/sim/trace-queries.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { describeDurationDistribution } from '../../../packages/sim/src/params.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { getFaultEvents, getViolationHeadline } from '../../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import type { SwimParams } from './params.ts';
 

@@ -1,8 +1,8 @@
-import { formatUsAsMs } from '../../../src/lib/format.ts';
-import { parseDistribution } from '../../../src/sim/random.ts';
-import type { CorrectnessProperty, PureMonitorReducer, ViolationMessage } from '../../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
-import type { TraceEvent } from '../../../src/sim/trace.ts';
+import { formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { parseDistribution } from '../../../packages/sim/src/random.ts';
+import type { CorrectnessProperty, PureMonitorReducer, ViolationMessage } from '../../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
+import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 import { isNewerMembershipUpdate } from './messages.ts';
 import type { SwimParams } from './params.ts';
 import type { SwimStates } from './protocol.ts';

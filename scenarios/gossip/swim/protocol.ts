@@ -1,13 +1,13 @@
-import { getElementOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type NodeContext,
   type Protocol,
   saveToDisk,
   setTimer,
-} from '../../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import {
   adjustLocalHealthMultiplier,
   applyAndQueueMembershipUpdate,

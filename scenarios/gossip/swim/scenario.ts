@@ -1,5 +1,5 @@
-import { getNetworkConfig } from '../../../src/sim/network-params.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
+import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
 import { findHighestNumberedNode } from '../fault-targets.ts';
 import { DEFAULT_SWIM_RULES } from './membership.ts';
 import { createSwimMetricsCollector, swimMetrics } from './metrics.ts';

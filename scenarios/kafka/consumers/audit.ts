@@ -1,5 +1,5 @@
-import type { LiveSimulationState, StateChange } from '../../../src/sim/scenario.ts';
-import type { TraceEvent } from '../../../src/sim/trace.ts';
+import type { LiveSimulationState, StateChange } from '../../../packages/sim/src/scenario.ts';
+import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 import type { KafkaClusterState } from './cluster.ts';
 import { matchEvent, type TopicRecord } from './protocol.ts';
 import type { ConsumerGroupStates } from './roles.ts';

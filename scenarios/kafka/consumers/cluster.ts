@@ -1,6 +1,6 @@
 import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { withDurableState } from '../../../src/sim/durable.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -11,7 +11,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { getHeartbeatIntervalUs } from '../params.ts';
 import type { ConsumerParams } from './params.ts';
 import { choosePartition } from './partitioner.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -7,7 +7,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { getHeartbeatIntervalUs } from '../params.ts';
 import type { ConsumerParams } from './params.ts';
 import {

@@ -1,6 +1,6 @@
-import { MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogCell } from '../../../src/sim/evidence.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
+import { MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogCell } from '../../../packages/sim/src/evidence.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
 import { GroupAudit } from './audit.ts';
 import { countEvents, matchEvent, type TopicRecord } from './protocol.ts';
 import type { ConsumerGroupStates } from './roles.ts';

@@ -1,4 +1,4 @@
-import { choiceParam, intParam, numberParam, type ParamValues } from '../../../src/sim/params.ts';
+import { choiceParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
 import { sharedParams } from '../params.ts';
 
 export const consumerParams = {

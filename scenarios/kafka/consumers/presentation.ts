@@ -1,6 +1,6 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../../src/sim/scenario.ts';
-import { getViolationHeadline } from '../../../src/sim/trace-queries.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { getViolationHeadline } from '../../../packages/sim/src/trace-queries.ts';
 import { describeUnmodeledWipe } from '../faults.ts';
 import type { ConsumerParams } from './params.ts';
 import { findEvents } from './protocol.ts';

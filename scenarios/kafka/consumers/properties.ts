@@ -1,7 +1,7 @@
-import { requireDefined } from '../../../src/lib/invariants.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { CorrectnessProperty, LiveSimulationState } from '../../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { CorrectnessProperty, LiveSimulationState } from '../../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
 import { GroupAudit } from './audit.ts';
 import type { ConsumerParams } from './params.ts';
 import { CLUSTER_ID, matchEvent, type TopicRecord } from './protocol.ts';

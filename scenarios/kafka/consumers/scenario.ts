@@ -1,5 +1,5 @@
-import { getNetworkConfig } from '../../../src/sim/network-params.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
+import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
 import { rejectSlowDisk } from '../params.ts';
 import { createClusterProtocol } from './cluster.ts';
 import { createGroupMetricsCollector, groupMetrics } from './metrics.ts';

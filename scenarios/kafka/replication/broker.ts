@@ -1,5 +1,5 @@
-import { withDurableState } from '../../../src/sim/durable.ts';
-import { addTraceNote, type Protocol, send, setStateLabel, setTimer } from '../../../src/sim/protocol.ts';
+import { withDurableState } from '../../../packages/sim/src/durable.ts';
+import { addTraceNote, type Protocol, send, setStateLabel, setTimer } from '../../../packages/sim/src/protocol.ts';
 import { getHeartbeatIntervalUs } from '../params.ts';
 import {
   type BrokerContext,

@@ -1,4 +1,4 @@
-import { withDurableState } from '../../../src/sim/durable.ts';
+import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   addTraceNote,
   broadcast,
@@ -10,7 +10,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import type { ReplicationParams } from './params.ts';
 import {
   BROKER_IDS,

@@ -1,6 +1,6 @@
 /** The leader's side of replication: appending, tracking the followers and committing. */
 
-import { requireDefined } from '../../../src/lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -9,7 +9,7 @@ import {
   scheduleUncancelableTimer,
   send,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { isIdempotent, type ReplicationParams } from './params.ts';
 import {
   CONTROLLER_ID,

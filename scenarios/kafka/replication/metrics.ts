@@ -1,7 +1,7 @@
-import { MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogsAtMoment } from '../../../src/sim/evidence.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
-import { PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
+import { MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogsAtMoment } from '../../../packages/sim/src/evidence.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
+import { PendingOperationTracker } from '../../../packages/sim/src/trace-queries.ts';
 import { PartitionAudit } from './audit.ts';
 import type { ReplicationParams } from './params.ts';
 import { countEvents, type KafkaLogEntry, matchEvent } from './protocol.ts';

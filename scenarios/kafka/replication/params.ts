@@ -4,7 +4,7 @@ import {
   intParam,
   numberParam,
   type ParamValues,
-} from '../../../src/sim/params.ts';
+} from '../../../packages/sim/src/params.ts';
 import { sharedParams } from '../params.ts';
 
 export const replicationParams = {

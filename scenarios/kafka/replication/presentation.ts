@@ -1,10 +1,10 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../src/lib/format.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../../src/sim/scenario.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import {
   getCompletedOperations,
   getFaultEvents,
   getViolationHeadline,
-} from '../../../src/sim/trace-queries.ts';
+} from '../../../packages/sim/src/trace-queries.ts';
 import { describeUnmodeledWipe } from '../faults.ts';
 import { isIdempotent, type ReplicationParams } from './params.ts';
 import { findEvents } from './protocol.ts';

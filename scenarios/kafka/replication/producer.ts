@@ -1,4 +1,4 @@
-import { withDurableState } from '../../../src/sim/durable.ts';
+import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -8,7 +8,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import type { ReplicationParams } from './params.ts';
 import {
   CONTROLLER_ID,

@@ -1,12 +1,12 @@
-import { requireDefined } from '../../../src/lib/invariants.ts';
-import { US_PER_MS } from '../../../src/sim/protocol.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
 import type {
   CorrectnessProperty,
   Exemption,
   PropertyMonitor,
   ViolationMessage,
-} from '../../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
+} from '../../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
 import { countCrashedBrokers } from '../faults.ts';
 import { PartitionAudit } from './audit.ts';
 import type { BrokerState } from './leader.ts';

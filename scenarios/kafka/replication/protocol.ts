@@ -16,7 +16,7 @@
  *   Metadata        controller → any       Announces the leader and the ISR.
  */
 
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 export const CONTROLLER_ID = 'controller';
 export const PRODUCER_ID = 'producer';

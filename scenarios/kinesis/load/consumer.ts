@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { LatencyHistogram } from '../../../src/sim/load.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { LatencyHistogram } from '../../../packages/sim/src/load.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -12,7 +12,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { createEqualRangeShards } from '../shards.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 import type { KinesisLoadMessage, ShardRecordBatch } from './stream.ts';

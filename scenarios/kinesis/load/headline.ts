@@ -1,6 +1,6 @@
-import { formatPercent, formatThousands } from '../../../src/lib/format.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
+import { formatPercent, formatThousands } from '../../../packages/util/src/format.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
 import { formatMsOrSeconds } from '../presentation.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 import { getMaxShardWritesPerSecond } from './stream.ts';

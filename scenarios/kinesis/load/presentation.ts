@@ -1,6 +1,6 @@
-import { formatThousands } from '../../../src/lib/format.ts';
-import { RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
-import type { MetricChartDefinition, ScenarioDisplayConfig } from '../../../src/sim/scenario.ts';
+import { formatThousands } from '../../../packages/util/src/format.ts';
+import { RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
+import type { MetricChartDefinition, ScenarioDisplayConfig } from '../../../packages/sim/src/scenario.ts';
 import { estimateKinesisRecordCount } from '../params.ts';
 import {
   createChartSeriesPerShard,

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/style/noNonNullAssertion: These parallel arrays have a slot for every record ID and are read for every record.
-import { CompletionTimeHeap, LatencyHistogram } from '../../../src/sim/load.ts';
+import { CompletionTimeHeap, LatencyHistogram } from '../../../packages/sim/src/load.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -10,8 +10,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
-import { createRandomStream } from '../../../src/sim/random.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 import { getChartSampleIntervalUs } from './store.ts';
 import type { KinesisLoadMessage } from './stream.ts';

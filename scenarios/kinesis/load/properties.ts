@@ -1,5 +1,5 @@
 import { sumBy } from 'es-toolkit/math';
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../../src/sim/scenario.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../../packages/sim/src/scenario.ts';
 import { hashKeyCoveragePropertyBase } from '../shards.ts';
 import { canDrawEveryKinesisMessage, type KinesisLoadParams } from './params.ts';
 import type { KinesisLoadStates } from './roles.ts';

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { KinesisShardWriteLimiter } from '../../../src/sim/aws/shard-limit.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { KinesisShardWriteLimiter } from '../../../packages/sim/src/aws/shard-limit.ts';
 import {
   createEqualRangeShards,
   createUserPartitionKey,

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 /** Structured data that the stream and the workers attach to trace events. */
 type KclEventData =

@@ -1,5 +1,5 @@
-import { withDurableState } from '../../../src/sim/durable.ts';
-import { type HandlerResult, type Protocol, send, setStateLabel } from '../../../src/sim/protocol.ts';
+import { withDurableState } from '../../../packages/sim/src/durable.ts';
+import { type HandlerResult, type Protocol, send, setStateLabel } from '../../../packages/sim/src/protocol.ts';
 import type { KclLease, KclMessage, LeaseWriteKind } from './messages.ts';
 import type { KclParams } from './params.ts';
 

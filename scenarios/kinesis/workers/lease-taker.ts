@@ -1,4 +1,4 @@
-import { addTraceNote, type NodeContext, send } from '../../../src/sim/protocol.ts';
+import { addTraceNote, type NodeContext, send } from '../../../packages/sim/src/protocol.ts';
 import type { KclLease } from './messages.ts';
 import type { KclParams } from './params.ts';
 import type { KclWorkerEffect, KclWorkerRules, KclWorkerState } from './state.ts';

@@ -1,5 +1,5 @@
-import { KINESIS_LIMITS } from '../../../src/sim/aws/kinesis.ts';
-import { intParam, numberParam, type ParamValues } from '../../../src/sim/params.ts';
+import { KINESIS_LIMITS } from '../../../packages/sim/src/aws/kinesis.ts';
+import { intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
 import {
   describeKinesisQuota,
   estimateKinesisRecordCount,

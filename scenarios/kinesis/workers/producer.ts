@@ -7,8 +7,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
-import { createRandomStream } from '../../../src/sim/random.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import { createUserPartitionKey } from '../shards.ts';
 import type { KclMessage } from './messages.ts';
 import type { KclParams } from './params.ts';

@@ -1,7 +1,7 @@
-import { formatUsAsSeconds } from '../../../src/lib/format.ts';
-import { getClockRateRatio } from '../../../src/sim/exemptions.ts';
-import type { CorrectnessProperty, PureMonitorReducer, StateChange } from '../../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
+import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import { getClockRateRatio } from '../../../packages/sim/src/exemptions.ts';
+import type { CorrectnessProperty, PureMonitorReducer, StateChange } from '../../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
 import { findShardCoverageError, hashKeyCoveragePropertyBase } from '../shards.ts';
 import type { KclParams } from './params.ts';
 import type { KclStates } from './roles.ts';

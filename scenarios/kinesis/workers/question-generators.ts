@@ -1,7 +1,7 @@
-import { formatUsAsSeconds } from '../../../src/lib/format.ts';
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
-import { getFaultEvents } from '../../../src/sim/trace-queries.ts';
+import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import type { QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
+import { getFaultEvents } from '../../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import type { KclParams } from './params.ts';
 

@@ -1,10 +1,10 @@
-import { requireDefined } from '../../../src/lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type NodeContext,
   scheduleUncancelableTimer,
   send,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { logEvent } from './event-data.ts';
 import type { KclLease, KclMessage, LeaseWriteKind } from './messages.ts';
 import type { KclParams } from './params.ts';

@@ -3,7 +3,7 @@ import {
   type NodeContext,
   type ProtocolEffect,
   setStateLabel,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import type { KclLease, KclMessage, KinesisRecord, ShardLineage } from './messages.ts';
 import type { KclParams } from './params.ts';
 

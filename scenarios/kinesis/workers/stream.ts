@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { withDurableState } from '../../../src/sim/durable.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -10,7 +10,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import {
   createEqualRangeShards,
   findOpenShardForHashKey,

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 /** Structured data that Lambda's event queue attaches to trace events. */
 type AsyncInvocationEventData =

@@ -2,7 +2,7 @@ import {
   DEFAULT_LAMBDA_POOL_RULES,
   LambdaEnvironmentPool,
   MAIN_LAMBDA_INDEX,
-} from '../../../src/sim/aws/environments.ts';
+} from '../../../packages/sim/src/aws/environments.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -11,7 +11,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { LambdaInvocationAuditor } from '../audit.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import { InvocationStats } from '../stats.ts';

@@ -1,5 +1,5 @@
-import { LAMBDA_LIMITS } from '../../../src/sim/aws/lambda.ts';
-import { intParam, numberParam, type ParamValues } from '../../../src/sim/params.ts';
+import { LAMBDA_LIMITS } from '../../../packages/sim/src/aws/lambda.ts';
+import { intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
 import { describeLambdaLimit, lambdaFunctionParams } from '../params.ts';
 
 export const asyncInvocationParams = {

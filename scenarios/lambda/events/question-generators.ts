@@ -1,6 +1,6 @@
-import { formatPercent, formatUsAsSeconds } from '../../../src/lib/format.ts';
-import { requireDefined } from '../../../src/lib/invariants.ts';
-import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
+import { formatPercent, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import type { QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
 import { findEvents } from './event-data.ts';
 import type { AsyncInvocationParams } from './params.ts';
 

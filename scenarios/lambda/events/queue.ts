@@ -1,4 +1,4 @@
-import { withDurableState } from '../../../src/sim/durable.ts';
+import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -9,7 +9,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import { logEvent } from './event-data.ts';
 import type { AsyncInvocationParams } from './params.ts';

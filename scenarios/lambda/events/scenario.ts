@@ -1,7 +1,7 @@
 import { sumBy } from 'es-toolkit/math';
-import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
+import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
 import { collectInvocationMetrics, invocationMetrics } from '../invocations.ts';
 import { validateAsyncOrStreamParams } from '../params.ts';
 import { findFirstSpanInState } from '../state-span.ts';

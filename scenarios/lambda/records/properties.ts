@@ -1,5 +1,5 @@
-import { formatUsAsSeconds } from '../../../src/lib/format.ts';
-import type { CorrectnessProperty } from '../../../src/sim/scenario.ts';
+import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
 import type { EventSourceMappingParams } from './params.ts';
 import type { EventSourceMappingStates } from './roles.ts';
 import type { StreamLambdaState } from './stream.ts';

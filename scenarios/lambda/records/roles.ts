@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
 import { deadLetterQueueProtocol } from '../dead-letters.ts';
 import {
   createShardPollerProtocol,

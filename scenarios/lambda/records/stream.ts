@@ -1,4 +1,4 @@
-import { withDurableState } from '../../../src/sim/durable.ts';
+import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -10,8 +10,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import type { EventSourceMappingParams } from './params.ts';
 

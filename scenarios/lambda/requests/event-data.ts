@@ -1,5 +1,5 @@
-import type { LambdaThrottleReason } from '../../../src/sim/aws/environments.ts';
-import { createScenarioEventHelpers } from '../../../src/sim/trace-queries.ts';
+import type { LambdaThrottleReason } from '../../../packages/sim/src/aws/environments.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 /** Structured data attached to the trace events of synchronous invocation. */
 type SyncInvocationEventData =

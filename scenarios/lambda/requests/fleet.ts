@@ -1,12 +1,12 @@
-import { getElementOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   LambdaEnvironmentPool,
   type LambdaEnvironmentPoolRules,
   type LambdaThrottleReason,
   MAIN_LAMBDA_INDEX,
   NEIGHBOR_LAMBDA_INDEX,
-} from '../../../src/sim/aws/environments.ts';
-import { CompletionTimeHeap, flushPercentileSamples, LatencyHistogram } from '../../../src/sim/load.ts';
+} from '../../../packages/sim/src/aws/environments.ts';
+import { CompletionTimeHeap, flushPercentileSamples, LatencyHistogram } from '../../../packages/sim/src/load.ts';
 import {
   addTraceNote,
   type NodeContext,
@@ -15,7 +15,7 @@ import {
   recordSample,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { LambdaInvocationAuditor } from '../audit.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';

@@ -2,7 +2,7 @@ import {
   DEFAULT_LAMBDA_POOL_RULES,
   LambdaEnvironmentPool,
   MAIN_LAMBDA_INDEX,
-} from '../../../src/sim/aws/environments.ts';
+} from '../../../packages/sim/src/aws/environments.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -14,7 +14,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { LambdaInvocationAuditor } from '../audit.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
@@ -25,7 +25,7 @@ import { MAX_DRAWN_LAMBDA_ENVIRONMENTS } from './lanes.ts';
 
 /**
  * Synchronous invocation of default Lambda functions, as described in the Developer Guide. The documented
- * values and their sources are in src/sim/aws/lambda.ts.
+ * values and their sources are in packages/sim/src/aws/lambda.ts.
  *
  *    Invoke  lambda → environment  Sends a request. A new environment runs INIT first.
  *    Result  environment → lambda  The handler finished. The environment is frozen for reuse.

@@ -1,7 +1,7 @@
-import { formatPercent, formatThousands } from '../../../src/lib/format.ts';
-import { describeDurationDistribution } from '../../../src/sim/params.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
+import { formatPercent, formatThousands } from '../../../packages/util/src/format.ts';
+import { describeDurationDistribution } from '../../../packages/sim/src/params.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
 import { estimateLambdaRequestCount, type LambdaFunctionParams } from '../params.ts';
 import { findFirstSpanInState } from '../state-span.ts';
 import { canDrawEveryLambdaMessage, MAX_DRAWN_LAMBDA_ENVIRONMENTS } from './lanes.ts';

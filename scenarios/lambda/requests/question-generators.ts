@@ -1,5 +1,5 @@
-import { formatUsAsSeconds } from '../../../src/lib/format.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../../src/sim/scenario.ts';
+import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { findEvents } from './event-data.ts';
 

@@ -1,6 +1,6 @@
-import { PERCENTILE_SERIES } from '../../../src/sim/load.ts';
-import { REQUEST_STYLE, RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
+import { PERCENTILE_SERIES } from '../../../packages/sim/src/load.ts';
+import { REQUEST_STYLE, RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
 import { createInvocationMetricsCollector, invocationMetrics, invocationProperties } from '../invocations.ts';
 import { estimateLambdaRequestCount, lambdaFunctionParams, validateLambdaFunctionParams } from '../params.ts';
 import { countDrawnLambdaEnvironments, createLambdaMutantProtocols } from './frontend.ts';

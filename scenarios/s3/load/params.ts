@@ -1,12 +1,12 @@
-import { S3_ASSUMPTIONS, S3_LIMITS } from '../../../src/sim/aws/s3.ts';
-import { fractionParam } from '../../../src/sim/network-params.ts';
+import { S3_ASSUMPTIONS, S3_LIMITS } from '../../../packages/sim/src/aws/s3.ts';
+import { fractionParam } from '../../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../../src/sim/params.ts';
+} from '../../../packages/sim/src/params.ts';
 import { s3ClientParams } from '../params.ts';
 
 export const bucketLoadParams = {

@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
-import { S3BucketKeySpace, type S3KeySpaceRules } from '../../../src/sim/aws/keyspace.ts';
-import { CompletionTimeHeap } from '../../../src/sim/load.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { S3BucketKeySpace, type S3KeySpaceRules } from '../../../packages/sim/src/aws/keyspace.ts';
+import { CompletionTimeHeap } from '../../../packages/sim/src/load.ts';
 import {
   addTraceNote,
   type NodeContext,
@@ -9,9 +9,9 @@ import {
   recordSample,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
-import { createRandomStream } from '../../../src/sim/random.ts';
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
 import type { BucketLoadParams } from './params.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { getNetworkConfig } from '../../../src/sim/network-params.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { getEventsOfKind } from '../../../src/sim/trace-queries.ts';
+import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { bucketLoadMetrics, createBucketLoadMetricsCollector } from './metrics.ts';
 import { type BucketLoadParams, bucketLoadParams, validateBucketLoadParams } from './params.ts';

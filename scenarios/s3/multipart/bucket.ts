@@ -1,5 +1,5 @@
 import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../src/lib/invariants.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -11,7 +11,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import { S3_GET_NOT_FOUND } from '../values.ts';
 import { logEvent } from './event-data.ts';
 import { countUploadParts, type MultipartParams } from './params.ts';

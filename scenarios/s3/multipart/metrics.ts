@@ -1,5 +1,5 @@
-import { countMessages } from '../../../src/sim/counters.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
+import { countMessages } from '../../../packages/sim/src/counters.ts';
+import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
 import { getIncompleteUploadMib, UPLOAD_OBJECT_KEYS } from './bucket.ts';
 import { countEvents } from './event-data.ts';
 import type { MultipartStates } from './roles.ts';

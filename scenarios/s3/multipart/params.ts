@@ -1,11 +1,11 @@
-import { S3_LIMITS } from '../../../src/sim/aws/s3.ts';
+import { S3_LIMITS } from '../../../packages/sim/src/aws/s3.ts';
 import {
   booleanParam,
   distributionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../../src/sim/params.ts';
+} from '../../../packages/sim/src/params.ts';
 import { s3ClientParams, validateS3ClientParams } from '../params.ts';
 
 export const multipartParams = {

@@ -1,6 +1,6 @@
-import { getClockRateRatio } from '../../../src/sim/exemptions.ts';
-import type { CorrectnessProperty } from '../../../src/sim/scenario.ts';
-import type { TraceEventOfKind } from '../../../src/sim/trace.ts';
+import { getClockRateRatio } from '../../../packages/sim/src/exemptions.ts';
+import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
+import type { TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { S3_GET_NOT_FOUND } from '../values.ts';
 import { formatConfiguredObjectSize, sumPartsMib } from './bucket.ts';
 import { matchEvent } from './event-data.ts';

@@ -1,6 +1,6 @@
-import { formatUsAsSeconds } from '../../../src/lib/format.ts';
-import type { QuestionGenerator } from '../../../src/sim/scenario.ts';
-import { getFaultEvents } from '../../../src/sim/trace-queries.ts';
+import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import type { QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
+import { getFaultEvents } from '../../../packages/sim/src/trace-queries.ts';
 import { findEvents } from './event-data.ts';
 import type { MultipartParams } from './params.ts';
 

@@ -1,8 +1,8 @@
-import { formatCountWithNoun } from '../../../src/lib/format.ts';
-import { RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
-import type { DistributionSampler } from '../../../src/sim/protocol.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
+import type { DistributionSampler } from '../../../packages/sim/src/protocol.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
 import { createNumberedNodes } from '../nodes.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { CORRECT_MULTIPART_RULES, createMultipartBucketProtocol } from './bucket.ts';

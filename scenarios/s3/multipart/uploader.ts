@@ -1,4 +1,4 @@
-import { requireDefined } from '../../../src/lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -12,7 +12,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
+} from '../../../packages/sim/src/protocol.ts';
 import {
   formatConfiguredObjectSize,
   getUploaderObjectKey,

@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   cancelTimer,
   type NodeContext,
@@ -8,9 +8,9 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import { pickRandomElement, pickRoundRobin } from '../../../src/sim/selection.ts';
-import type { OperationValue } from '../../../src/sim/trace.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { pickRandomElement, pickRoundRobin } from '../../../packages/sim/src/selection.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 import { S3_OBJECT_KEYS } from '../values.ts';
 import { toEventData } from './event-data.ts';
 import type { S3ReadRequest, S3RegionMessage, S3WriteRequest } from './messages.ts';

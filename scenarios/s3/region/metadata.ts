@@ -7,8 +7,8 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../../src/sim/protocol.ts';
-import type { OperationValue } from '../../../src/sim/trace.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 import { setStoredObjectsLabel } from './event-data.ts';
 import {
   ABSENT_OBJECT_METADATA,

@@ -1,8 +1,8 @@
 import { sumBy } from 'es-toolkit/math';
-import { highlightLostOperations } from '../../../src/sim/evidence.ts';
-import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '../../../src/sim/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../src/sim/trace.ts';
-import { computeMean, PendingOperationTracker } from '../../../src/sim/trace-queries.ts';
+import { highlightLostOperations } from '../../../packages/sim/src/evidence.ts';
+import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
+import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
+import { computeMean, PendingOperationTracker } from '../../../packages/sim/src/trace-queries.ts';
 import { classifyReadAnomaly, findWriteMissedByRead, S3KeyOperationRecorder } from '../history.ts';
 import { countEvents } from './event-data.ts';
 import type { ConditionalWriteStates } from './roles.ts';

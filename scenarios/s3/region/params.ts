@@ -1,11 +1,11 @@
-import { S3_ASSUMPTIONS } from '../../../src/sim/aws/s3.ts';
+import { S3_ASSUMPTIONS } from '../../../packages/sim/src/aws/s3.ts';
 import {
   booleanParam,
   choiceParam,
   distributionParam,
   intParam,
   type ParamValues,
-} from '../../../src/sim/params.ts';
+} from '../../../packages/sim/src/params.ts';
 import { s3ClientParams } from '../params.ts';
 
 export const s3RegionParams = {

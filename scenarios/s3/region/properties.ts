@@ -1,11 +1,11 @@
-import { getOrThrow } from '../../../src/lib/invariants.ts';
+import { getOrThrow } from '../../../packages/util/src/invariants.ts';
 import type {
   CorrectnessProperty,
   Exemption,
   LiveSimulationState,
   PropertyMonitor,
-} from '../../../src/sim/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../src/sim/stable-period.ts';
+} from '../../../packages/sim/src/scenario.ts';
+import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
 import {
   createS3LinearizabilityMonitor,
   getReturnTimeUs,

@@ -1,6 +1,6 @@
-import { getNetworkConfig } from '../../../src/sim/network-params.ts';
-import { describeDurationDistribution } from '../../../src/sim/params.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
+import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
+import { describeDurationDistribution } from '../../../packages/sim/src/params.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
 import { CORRECT_S3_FRONT_END_RULES, createS3FrontEndProtocol } from './front-end.ts';

@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
 import { s3ClientProtocol } from './client.ts';
 import { createS3WitnessProtocol } from './metadata.ts';
 import { s3RegionProtocols } from './shared.ts';

@@ -1,4 +1,4 @@
-import { requireDefined } from '../../../src/lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   cancelTimer,
   type HandlerResult,
@@ -10,8 +10,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../src/sim/protocol.ts';
-import { pickRandomElement } from '../../../src/sim/selection.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import { S3_GET_NOT_FOUND } from '../values.ts';
 import { logEvent, toEventData } from './event-data.ts';
 import { type S3RegionMessage, SHARED_LOG_OBJECT_KEY, type WritePrecondition } from './messages.ts';

@@ -3,7 +3,7 @@ import type {
   LiveSimulationState,
   PropertyMonitor,
   StateChange,
-} from '../../../src/sim/scenario.ts';
+} from '../../../packages/sim/src/scenario.ts';
 import { createS3LinearizabilityMonitor } from '../history.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { matchEvent } from './event-data.ts';

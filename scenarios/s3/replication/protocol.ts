@@ -1,4 +1,4 @@
-import { getElementOrThrow, isNonEmpty } from '../../../src/lib/invariants.ts';
+import { getElementOrThrow, isNonEmpty } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -14,9 +14,9 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
-import type { StatesByRole } from '../../../src/sim/scenario.ts';
-import type { OperationValue } from '../../../src/sim/trace.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 import { formatRoundedDuration, S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from '../values.ts';
 import { logEvent } from './event-data.ts';
 import type { S3ReplicationParams } from './params.ts';

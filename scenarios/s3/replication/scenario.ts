@@ -1,9 +1,9 @@
-import { formatCountWithNoun } from '../../../src/lib/format.ts';
-import { RESPONSE_STYLE } from '../../../src/sim/message-styles.ts';
-import { parseDistribution } from '../../../src/sim/random.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../src/sim/scenario-group.ts';
-import { getFaultEvents } from '../../../src/sim/trace-queries.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
+import { parseDistribution } from '../../../packages/sim/src/random.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { getFaultEvents } from '../../../packages/sim/src/trace-queries.ts';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
 import { formatRoundedDuration } from '../values.ts';

@@ -16,7 +16,7 @@ import { listPendingMigrations } from '../../infra/db/sql/migrations.ts';
 import { isSqliteFileInUse } from '../../infra/db/sqlite/process-lock.ts';
 import { formatInstallationProblem } from '../../infra/ops/health.ts';
 import type { AppConfig } from '../../lib/config.ts';
-import { capitalize } from '../../lib/text.ts';
+import { capitalize } from '../../../packages/util/src/text.ts';
 import { formatQuorumCommand } from '../shell-commands.ts';
 import type { ReferenceTimeSource } from './machine.ts';
 

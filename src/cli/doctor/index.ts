@@ -21,7 +21,7 @@ import type { Database } from '../../infra/db/sql/index.ts';
 import { formatInstallationProblem, type InstallationCheck } from '../../infra/ops/health.ts';
 import { listConfigSecretValues, redactSecrets } from '../../infra/ops/redact.ts';
 import { type AppConfig, getDataFolder, getEmbeddingModelFolder } from '../../lib/config.ts';
-import { capitalize } from '../../lib/text.ts';
+import { capitalize } from '../../../packages/util/src/text.ts';
 import { createPostgresTimeSource, diagnoseDatabase, diagnoseSqliteLock } from './database.ts';
 import {
   createHttpTimeSource,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { z } from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
-import { findClosestMatch, splitIntoLowercaseWords } from '../../lib/text.ts';
+import { findClosestMatch, splitIntoLowercaseWords } from '../../../packages/util/src/text.ts';
 import { ContentFileError } from '../body.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import { parseYamlContent } from '../yaml.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { InvalidInputError } from '../../lib/errors.ts';
-import { findClosestMatch } from '../../lib/text.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { findClosestMatch } from '../../../packages/util/src/text.ts';
 import { ContentFileError } from '../body.ts';
 import { parseQuestion } from './parse.ts';
 import type { Question } from './question.ts';

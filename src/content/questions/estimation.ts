@@ -1,7 +1,7 @@
 /** The drills of the estimation lesson. Each one picks random figures and computes its answer from them. */
-import { requireDefined } from '../../lib/invariants.ts';
-import type { GeneratedQuestion } from '../../sim/question-generation.ts';
-import { createRandomStream, pickRandom } from '../../sim/random.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import type { GeneratedQuestion } from '../../../packages/sim/src/question-generation.ts';
+import { createRandomStream, pickRandom } from '../../../packages/sim/src/random.ts';
 import type { QuestionLevel } from './kind.ts';
 
 interface EstimationDrill {

@@ -6,8 +6,8 @@
  */
 import { LRUCache } from 'lru-cache';
 import { parseExpectedNumericAnswer } from '../../lib/units.ts';
-import type { GeneratedQuestion } from '../../sim/question-generation.ts';
-import type { ScenarioRegistry } from '../../sim/run.ts';
+import type { GeneratedQuestion } from '../../../packages/sim/src/question-generation.ts';
+import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import { formatQuestionGeneratorId, QUESTION_GENERATOR_ID_PREFIX } from '../generator-id.ts';
 import { ESTIMATION_DRILLS, ESTIMATION_LESSON_ID, generateEstimationQuestion } from './estimation.ts';
 import type { QuestionLevel } from './kind.ts';

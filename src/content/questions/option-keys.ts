@@ -4,9 +4,9 @@
  * corrected.
  */
 import { createHash } from 'node:crypto';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { stripMarkdown } from '../../lib/text.ts';
-import { createRandomStream } from '../../sim/random.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { stripMarkdown } from '../../../packages/util/src/text.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import { isGeneratedQuestionId } from './generated.ts';
 import {
   getQuestionKindHandler,

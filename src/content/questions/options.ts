@@ -1,7 +1,7 @@
 /** Helpers that single-choice and multiple-select questions share. */
 
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { stripMarkdown } from '../../lib/text.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { stripMarkdown } from '../../../packages/util/src/text.ts';
 import { assertNoDuplicateListTexts, ContentFileError, type NonEmptyListItems } from '../body.ts';
 import { type AnswerDistributionRow, OPTION_LETTERS, type QuestionPartFeedback } from './kind.ts';
 

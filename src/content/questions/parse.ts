@@ -4,7 +4,7 @@
  * and the expected format.
  */
 import { z } from 'zod';
-import { requireDefined } from '../../lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import { ContentFileBody, ContentFileError } from '../body.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import type { QuestionLevel } from './kind.ts';

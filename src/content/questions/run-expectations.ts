@@ -1,8 +1,8 @@
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import type { ScenarioRegistry } from '../../sim/run.ts';
-import { createRunConfig } from '../../sim/run-config.ts';
-import type { RunConfig, SimulationRun } from '../../sim/scenario.ts';
-import { TraceNarrator } from '../../sim/summary.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { RunConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { TraceNarrator } from '../../../packages/sim/src/summary.ts';
 
 /** A run such as `raft/figure-8 seed=3 nodes=5`. The scenario supplies any omitted values. */
 export interface QuestionRunSpec {

@@ -1,6 +1,6 @@
 import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
-import { type GeneratedQuestion, generateRunQuestion } from '../../sim/question-generation.ts';
-import type { ScenarioRegistry } from '../../sim/run.ts';
+import { type GeneratedQuestion, generateRunQuestion } from '../../../packages/sim/src/question-generation.ts';
+import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import { DESIGN_PSEUDO_SCENARIO_ID } from './generated.ts';
 import { questionGenerationJob } from './jobs.ts';
 

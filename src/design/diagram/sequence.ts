@@ -1,7 +1,7 @@
 /** Decides what the sequence diagram of a counterexample shows. `sequence-layout.ts` positions it. */
 import { uniq } from 'es-toolkit';
-import { joinWithAnd } from '../../lib/format.ts';
-import type { SequenceEvent, Verdict } from '../judge/verdict.ts';
+import { joinWithAnd } from '../../../packages/util/src/format.ts';
+import type { SequenceEvent, Verdict } from '../../../packages/judge/src/verdict.ts';
 
 export interface SequenceView {
   readonly headline: string;

@@ -3,9 +3,9 @@
  * an edit should produce, `rewrite.ts` changes the text to match, and `differences.ts` verifies the result.
  */
 
-import { InvalidInputError } from '../../lib/errors.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { formatTruncatedInlineCode } from '../../lib/text.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { formatTruncatedInlineCode } from '../../../packages/util/src/text.ts';
 import {
   type Design,
   type DesignComponent,

@@ -1,4 +1,4 @@
-import { InvalidInputError } from '../../lib/errors.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
 import type { DesignRunConfig } from '../model/run-config.ts';
 import { parseDesignComponent } from '../text/component.ts';
 import { formatDesign } from '../text/format.ts';

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoize } from 'es-toolkit';
 import { importContentModule, projectRoot } from '../../infra/content-loader.ts';
-import type { Specification } from '../judge/problem/specification.ts';
+import type { Specification } from '../../../packages/judge/src/problem/specification.ts';
 
 /**
  * - `accepted` and `rejected` designs get that verdict. The first accepted one fails the follow-up.

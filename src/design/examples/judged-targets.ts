@@ -1,8 +1,8 @@
 /** Finds what a design is judged against, given the name that a user typed. */
 import { getProblemCatalog } from '../../content/problems/index.ts';
-import { InvalidInputError } from '../../lib/errors.ts';
-import { findClosestMatch } from '../../lib/text.ts';
-import { getFollowUp, type Specification } from '../judge/problem/specification.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { findClosestMatch } from '../../../packages/util/src/text.ts';
+import { getFollowUp, type Specification } from '../../../packages/judge/src/problem/specification.ts';
 import {
   type ListedDesign,
   listJudgedProblemIds,

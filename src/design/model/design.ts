@@ -1,4 +1,4 @@
-import { requireDefined } from '../../lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import type { DesignSettingValue } from './kind.ts';
 import type { ComponentKindId } from './kinds/index.ts';
 

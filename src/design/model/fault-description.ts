@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../lib/format.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
 import type { DesignFault } from './design.ts';
-import { formatDesignDuration, formatFractionAsPercent } from './format.ts';
+import { formatDesignDuration, formatFractionAsPercent } from '../../../packages/util/src/quantities.ts';
 import { formatZoneOrRegion } from './wording.ts';
 
 /** Returns a sentence such as `At 40 s, shop goes down for 10 s.` */

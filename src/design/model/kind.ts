@@ -1,8 +1,8 @@
-import type { KeyDistribution } from '../../sim/keys.ts';
-import type { ParamDefinition } from '../../sim/params.ts';
-import type { DistributionSampler } from '../../sim/protocol.ts';
-import type { ArrivalProcess } from '../../sim/random.ts';
-import type { AwsPriceId } from './cost.ts';
+import type { KeyDistribution } from '../../../packages/sim/src/keys.ts';
+import type { ParamDefinition } from '../../../packages/sim/src/params.ts';
+import type { DistributionSampler } from '../../../packages/sim/src/protocol.ts';
+import type { ArrivalProcess } from '../../../packages/sim/src/random.ts';
+import type { AwsPriceId } from '../../../packages/sim/src/aws/cost.ts';
 import type { QueueingStationSpec, UsualRequestsPerSecond } from './mechanisms/station.ts';
 
 /**

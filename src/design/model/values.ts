@@ -2,11 +2,11 @@
 
 /**
  * Parses and formats values with units, such as `200 ms`, `95%`, `10,000/s`, `exactly 8 ms` and `5 to 10 ms`.
- * The parameter's definition (see `src/sim/params.ts`) says what the value measures.
+ * The parameter's definition (see `packages/sim/src/params.ts`) says what the value measures.
  */
 
 import { convertQuantity, parseQuantityInterpretations, type Quantity } from '../../lib/units.ts';
-import type { ParamDefinition } from '../../sim/params.ts';
+import type { ParamDefinition } from '../../../packages/sim/src/params.ts';
 import type { DesignSettingValue } from './kind.ts';
 
 export interface ParsedSettingValue {

@@ -1,8 +1,8 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import { DYNAMODB_CAPACITY_LIMITS } from '../../sim/aws/dynamodb.ts';
-import { type BackoffPolicy, computeBackoffMs } from '../../sim/backoff.ts';
-import { createRandomStream } from '../../sim/random.ts';
+import { DYNAMODB_CAPACITY_LIMITS } from '../../../packages/sim/src/aws/dynamodb.ts';
+import { type BackoffPolicy, computeBackoffMs } from '../../../packages/sim/src/backoff.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import type { DesignCall } from '../model/design.ts';
 import {
   OUTCOME_CACHE_MISS,

@@ -17,8 +17,8 @@
  * 7. `sampling/` simulates only a share of the requests when there are too many.
  */
 
-import { formatThousands, formatUsAsSeconds } from '../../lib/format.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { Design, DesignFault } from '../model/design.ts';
 import { VISIT_FREE } from '../model/mechanisms/visits.ts';
 import { DesignFaultInjector } from './fault-injector.ts';

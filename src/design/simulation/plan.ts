@@ -1,6 +1,6 @@
-import { InvalidInputError } from '../../lib/errors.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { LOAD_BALANCER_LIMITS } from '../../sim/aws/load-balancer.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { LOAD_BALANCER_LIMITS } from '../../../packages/sim/src/aws/load-balancer.ts';
 import {
   type Design,
   type DesignCall,

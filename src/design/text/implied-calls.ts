@@ -7,7 +7,7 @@ import {
   type DesignSettingValue,
   getMeanProcessingMs,
 } from '../model/design.ts';
-import { formatDesignDuration } from '../model/format.ts';
+import { formatDesignDuration } from '../../../packages/util/src/quantities.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { createDesignCall, parseCallSettingPhrase } from './call.ts';
 import type { DesignDiagnostic } from './diagnostic.ts';

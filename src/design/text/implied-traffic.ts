@@ -9,7 +9,7 @@ import {
   getTargetRequestClass,
   type RequestOperation,
 } from '../model/design.ts';
-import { formatRequestRate } from '../model/format.ts';
+import { formatRequestRate } from '../../../packages/util/src/quantities.ts';
 import client, { deriveRequestRate, getClientSettings, getReadShare } from '../model/kinds/client.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 import type { DesignDiagnostic } from './diagnostic.ts';

@@ -4,7 +4,7 @@
  */
 
 import { containsDigitOrNumberWord } from '../../lib/numerals.ts';
-import { findClosestMatch } from '../../lib/text.ts';
+import { findClosestMatch } from '../../../packages/util/src/text.ts';
 import type { DesignSettingValue } from '../model/design.ts';
 import type { ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
 import {

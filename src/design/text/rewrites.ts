@@ -1,5 +1,5 @@
-import { formatTruncatedInlineCode } from '../../lib/text.ts';
-import { formatDesignDuration } from '../model/format.ts';
+import { formatTruncatedInlineCode } from '../../../packages/util/src/text.ts';
+import { formatDesignDuration } from '../../../packages/util/src/quantities.ts';
 import type { ComponentKind } from '../model/kind.ts';
 import { isValidSettingPhrase } from './phrases.ts';
 

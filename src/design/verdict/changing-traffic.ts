@@ -2,7 +2,7 @@
 
 import { sumBy } from 'es-toolkit/math';
 import type { Design, DesignComponent, DesignDoubt } from '../model/design.ts';
-import { formatDesignDuration, formatRequestRate } from '../model/format.ts';
+import { formatDesignDuration, formatRequestRate } from '../../../packages/util/src/quantities.ts';
 import client, { getClientSettings } from '../model/kinds/client.ts';
 import type { TrafficSchedule } from '../model/mechanisms/traffic-schedule.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';

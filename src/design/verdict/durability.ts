@@ -1,6 +1,6 @@
 /** Reports the acknowledged writes that a run lost. */
-import { joinWithAnd } from '../../lib/format.ts';
-import { formatRoundedCount } from '../model/format.ts';
+import { joinWithAnd } from '../../../packages/util/src/format.ts';
+import { formatRoundedCount } from '../../../packages/util/src/quantities.ts';
 import type { DesignRunMetrics, WriteLoss } from '../simulation/metrics.ts';
 
 /** A loss of writes or messages, with a clause that says where it happened. */

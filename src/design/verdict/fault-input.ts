@@ -1,5 +1,5 @@
-import { InvalidInputError } from '../../lib/errors.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { Design, DesignComponent, DesignFault } from '../model/design.ts';
 import { DESIGN_FAULT_OPTIONS } from '../model/fault-description.ts';
 import { componentKinds } from '../model/kinds/index.ts';

@@ -1,6 +1,6 @@
 /** Decides how long a run must be for failover, autoscaling and the design's own timers to act, and what a shorter run cannot show. */
 import { sum, sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../lib/format.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
 import {
   type Design,
   type DesignDoubt,
@@ -10,7 +10,7 @@ import {
   getMeanProcessingMs,
   isFailureTarget,
 } from '../model/design.ts';
-import { formatDesignDuration, formatDesignSeconds } from '../model/format.ts';
+import { formatDesignDuration, formatDesignSeconds } from '../../../packages/util/src/quantities.ts';
 import { getClientSettings } from '../model/kinds/client.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 import { AUTOSCALING } from '../simulation/autoscaler.ts';

@@ -1,13 +1,13 @@
 import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../lib/format.ts';
-import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
 import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import {
   formatDesignDuration,
   formatFractionAsPercent,
   formatRequestRate,
   formatRoundedCount,
-} from '../model/format.ts';
+} from '../../../packages/util/src/quantities.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 import { formatComponentKind, inferComponentKindFromName } from '../text/kind-names.ts';
 import { findAssumedQuota } from './assumed-quotas.ts';

@@ -1,6 +1,6 @@
 import { sum } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { formatTruncatedInlineCode } from '../../lib/text.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { formatTruncatedInlineCode } from '../../../packages/util/src/text.ts';
 import {
   type Design,
   type DesignDoubt,
@@ -15,7 +15,7 @@ import {
   formatFractionAsPercent,
   formatRequestRate,
   formatRoundedCount,
-} from '../model/format.ts';
+} from '../../../packages/util/src/quantities.ts';
 import { JUDGE_ADVICE } from '../model/wording.ts';
 import type { DesignClientMetrics, DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 import { isCorrectnessRule } from '../text/targets.ts';

@@ -3,8 +3,8 @@
  * to a store, so it cannot see those that have no such way.
  */
 import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { formatFractionAsPercent } from '../model/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { formatFractionAsPercent } from '../../../packages/util/src/quantities.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { getSubscriptionKey } from '../model/subscriptions.ts';
 import { isExpendable, isOptionalWrite, isReadOnlyCall } from '../model/write-paths.ts';

@@ -2,7 +2,7 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import { type GuestSessions, isGuestId, SIGN_IN_PAGE } from '../../chat/guest-sessions.ts';
 import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../lib/durations.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../packages/util/src/durations.ts';
 import type { AccountServices } from './services.ts';
 import type { GuestSessionRow } from './store/guest-sessions.ts';
 

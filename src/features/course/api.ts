@@ -3,7 +3,7 @@
  * static demo serves them from files. Everything personal is in separate endpoints.
  */
 import type { ColorTheme } from '../../infra/render/palette.ts';
-import type { RunConfig } from '../../sim/scenario.ts';
+import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
 import type { QuizItemRef } from '../practice/api.ts';
 
 export interface TitledItem {

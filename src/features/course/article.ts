@@ -6,8 +6,8 @@ import { getProblemCatalog } from '../../content/problems/index.ts';
 import { listExerciseMetadata } from '../../grader/library.ts';
 import { encodeImage } from '../../infra/render/index.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { stripMarkdown, truncateAtWord } from '../../lib/text.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { stripMarkdown, truncateAtWord } from '../../../packages/util/src/text.ts';
 import { buildRunImageBlock } from '../run-view/index.ts';
 import type {
   ArticleRun,

@@ -3,8 +3,8 @@
 import { type Curriculum, loadCurriculum } from '../../content/lessons/curriculum.ts';
 import { loadGlossary } from '../../content/lessons/glossary.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
-import { requireDefined } from '../../lib/invariants.ts';
-import type { ScenarioRegistry } from '../../sim/run.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { LessonSearch } from './search.ts';
 
 export type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';

@@ -10,12 +10,12 @@ import type { LessonDiagram } from '../../content/lessons/pages.ts';
 import type { QuestionDesignSpec } from '../../content/questions/index.ts';
 import { buildQuestionDesignRunConfig } from '../../design/examples/question-runs.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
-import { InvalidInputError } from '../../lib/errors.ts';
-import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
-import { truncateAtWord } from '../../lib/text.ts';
-import { formatFailedCheck, listFailedChecks } from '../../sim/outcome.ts';
-import { createComparisonBaseConfig, parseRunSettingPairs } from '../../sim/run-config.ts';
-import { formatVirtualTime, type RunSummary } from '../../sim/summary.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../packages/util/src/text.ts';
+import { formatFailedCheck, listFailedChecks } from '../../../packages/sim/src/outcome.ts';
+import { createComparisonBaseConfig, parseRunSettingPairs } from '../../../packages/sim/src/run-config.ts';
+import { formatVirtualTime, type RunSummary } from '../../../packages/sim/src/summary.ts';
 import { designJob, saveDesign } from '../design/index.ts';
 import {
   buildDesignImageBlock,

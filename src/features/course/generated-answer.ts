@@ -2,7 +2,7 @@
 import { uniqBy } from 'es-toolkit/array';
 import { z } from 'zod';
 import type { LanguageModel } from '../../infra/llm/index.ts';
-import { stripMarkdown, truncateAtWord } from '../../lib/text.ts';
+import { stripMarkdown, truncateAtWord } from '../../../packages/util/src/text.ts';
 import type { LessonPassage } from './passages.ts';
 
 interface GeneratedAnswer {

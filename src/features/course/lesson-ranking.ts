@@ -2,7 +2,7 @@
 
 import { sum, sumBy } from 'es-toolkit/math';
 import type { Lesson } from '../../content/lessons/curriculum.ts';
-import { getElementOrThrow, getOrThrow } from '../../lib/invariants.ts';
+import { getElementOrThrow, getOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { LessonPassage } from './passages.ts';
 import type { PassageSearchHit } from './search-answer.ts';
 import { extractSearchStems, type SearchTermVariant } from './terms.ts';

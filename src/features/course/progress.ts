@@ -9,8 +9,8 @@ import {
   type QuestionBank,
   type QuestionTopic,
 } from '../../content/questions/index.ts';
-import { formatCountWithNoun } from '../../lib/format.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import { isCardLearningOrRelearning, type ReviewCard } from '../practice/index.ts';
 import { learnActions } from './actions.ts';
 import type { LessonPageView } from './store/page-views.ts';

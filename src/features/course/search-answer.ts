@@ -2,7 +2,7 @@
 
 import type { Lesson } from '../../content/lessons/curriculum.ts';
 import { trimCommandToScenarioAndPreset } from '../../content/lessons/pages.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import { isPresetPassage, type LessonPassage } from './passages.ts';
 
 export const MAX_QUESTION_LENGTH = 400;

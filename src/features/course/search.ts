@@ -13,7 +13,7 @@ import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
 import type { Glossary } from '../../content/lessons/glossary.ts';
 import { getWordStem, isOneEditAway, type QuestionBank } from '../../content/questions/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
-import { getElementOrThrow, getOrThrow } from '../../lib/invariants.ts';
+import { getElementOrThrow, getOrThrow } from '../../../packages/util/src/invariants.ts';
 import {
   computeConceptRarity,
   computeRarity,

@@ -2,8 +2,8 @@
 
 import type { Lesson } from '../../content/lessons/curriculum.ts';
 import { cosineSimilarity, type EmbeddingModel } from '../../infra/embeddings/index.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { stripMarkdown } from '../../lib/text.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { stripMarkdown } from '../../../packages/util/src/text.ts';
 import type { Relevance } from './lesson-ranking.ts';
 import type { LessonPassage } from './passages.ts';
 import type { PassageSearchHit } from './search-answer.ts';

@@ -8,7 +8,7 @@ import type { Outbox } from '../../chat/adapter.ts';
 import { type Button, buttons, formatTimeTag, type MessageBlock, text } from '../../chat/index.ts';
 import type { Question } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { requireDefined } from '../../lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { dailyActions } from './actions.ts';
 import { type DailyPostingServices, getPostedQuestion, isQuietHoursInTimezone } from './post.ts';

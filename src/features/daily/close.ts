@@ -10,8 +10,8 @@ import {
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
-import { MINUTE_MS } from '../../lib/durations.ts';
-import type { ScenarioRegistry } from '../../sim/run.ts';
+import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
+import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import { getQuestionRunActionId } from '../practice/index.ts';
 import { announceDailyResult, runAllDespiteErrors } from './announce.ts';
 import { DAILY_POST_LEASE_MS, type DailyPostingServices, getPostedQuestion } from './post.ts';

@@ -14,9 +14,9 @@ import {
   toReviewCardId,
 } from '../../content/questions/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
-import { MINUTE_MS } from '../../lib/durations.ts';
+import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
 import { addDays, getLocalMinuteOfDay } from '../../lib/time/index.ts';
-import { createRandomStream } from '../../sim/random.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import { type QuestionCandidate, rankQuestionsLeastUsedFirst, shouldUseGeneratedQuestion } from './pick.ts';
 import { buildDailyPostBlocks, buildGroupMention, getPostDedupeKey, tallyDailyAnswers } from './present.ts';

@@ -19,8 +19,8 @@ import {
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { capitalize, truncateAtWord } from '../../lib/text.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { capitalize, truncateAtWord } from '../../../packages/util/src/text.ts';
 import {
   buildAnswerSelectOptions,
   formatLetteredOptions,

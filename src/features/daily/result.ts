@@ -9,7 +9,7 @@ import {
 import type { ChartViews } from '../../infra/render/index.ts';
 import { chartRenderJob } from '../../infra/render/jobs.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
-import { truncateAtWord } from '../../lib/text.ts';
+import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import { joinMarkdownLines, splitMarkdownIntoBlocks } from '../practice/index.ts';
 import { dailyActions } from './actions.ts';
 import {

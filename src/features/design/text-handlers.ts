@@ -1,10 +1,10 @@
 /** Implements the jobs that parse or judge a design. The main thread never parses a text that a user wrote. */
 import { applyDesignSettingOverrides, replaceDesignText } from '../../design/edit/variants.ts';
 import { requireJudgedTarget } from '../../design/examples/judged-targets.ts';
-import { judgeDesign } from '../../design/judge/judge.ts';
-import { readFlowDesign } from '../../design/judge/notation/read.ts';
-import { outlineDesign } from '../../design/judge/outline.ts';
-import { createBrief } from '../../design/judge/problem/brief.ts';
+import { judgeDesign } from '../../../packages/judge/src/judge.ts';
+import { readFlowDesign } from '../../../packages/judge/src/notation/read.ts';
+import { outlineDesign } from '../../../packages/judge/src/outline.ts';
+import { createBrief } from '../../../packages/judge/src/problem/brief.ts';
 import { applySuggestedCorrections } from '../../design/text/corrections.ts';
 import { describeDefaultedSettings, formatDesign } from '../../design/text/format.ts';
 import { importDrawing } from '../../design/text/import/drawing.ts';

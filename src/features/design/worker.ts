@@ -10,7 +10,7 @@ import {
 } from '../../design/verdict/evaluate.ts';
 import { convertSvgToImage, convertSvgToPng, renderLayoutSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
-import type { GeneratedQuestion } from '../../sim/question-generation.ts';
+import type { GeneratedQuestion } from '../../../packages/sim/src/question-generation.ts';
 import { designJob, designViewJob, sequenceRenderJob } from './jobs.ts';
 import { designTextJobHandlers } from './text-handlers.ts';
 

@@ -4,8 +4,8 @@
  */
 
 import { toReviewCardId } from '../../content/questions/index.ts';
-import { getOrThrow } from '../../lib/invariants.ts';
-import type { ScenarioRegistry } from '../../sim/run.ts';
+import { getOrThrow } from '../../../packages/util/src/invariants.ts';
+import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import { getCurriculum, type Lesson } from '../course/index.ts';
 import type { LearningService } from '../practice/index.ts';
 import { type AbilityEstimate, estimateAbility, type ScoredIrtResponse } from './ability.ts';

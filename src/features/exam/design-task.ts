@@ -13,9 +13,9 @@ import {
   parseRunnableDesign,
 } from '../../design/verdict/evaluate.ts';
 import { findWrittenIneffectiveSettings } from '../../design/verdict/ineffective-settings.ts';
-import { InvalidInputError } from '../../lib/errors.ts';
-import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
-import { createRandomStream } from '../../sim/random.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import { createStarterDesign, MAX_CACHE_HIT_RATE, SLOWDOWN_FACTOR, SURGE_FACTOR } from './design-variants.ts';
 
 /** The minimum time between two graded submissions. */

@@ -5,8 +5,8 @@
  */
 
 import { isGeneratedQuestionId } from '../../content/questions/index.ts';
-import { DAY_MS } from '../../lib/durations.ts';
-import { pickRandom } from '../../sim/random.ts';
+import { DAY_MS } from '../../../packages/util/src/durations.ts';
+import { pickRandom } from '../../../packages/sim/src/random.ts';
 import type { AbilityEstimate } from './ability.ts';
 import type { ExamItem } from './items.ts';
 import type { ExamItemKind, PresentedExamItem } from './records.ts';

@@ -5,11 +5,11 @@
  */
 import { UserError } from '../../bot/command.ts';
 import type { BreakItTask } from '../../grader/break-tasks.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { listSteppableRunMoments, type RunMoment } from '../../sim/explorer/faults.ts';
-import { type FaultOption, listInjectableFaults, withInjectedFault } from '../../sim/fault-options.ts';
-import { simulate } from '../../sim/run.ts';
-import type { SimulationRun } from '../../sim/scenario.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { listSteppableRunMoments, type RunMoment } from '../../../packages/sim/src/explorer/faults.ts';
+import { type FaultOption, listInjectableFaults, withInjectedFault } from '../../../packages/sim/src/fault-options.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 
 /** This is as many moves as fit into a button's action id. */
 export const MAX_BREAK_IT_MOVES = 5;

@@ -8,8 +8,8 @@ import type { ChannelRef } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { CodingExercise } from '../../grader/index.ts';
 import { getWorkspaceScope, type Learner } from '../../infra/db/index.ts';
-import { formatCountWithNoun } from '../../lib/format.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { ExerciseStore } from './services.ts';
 import type { ExerciseAttempt, SubmissionReproCase } from './store/exercise-attempts.ts';
 

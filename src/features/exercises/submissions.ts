@@ -12,9 +12,9 @@ import {
 } from '../../grader/index.ts';
 import type { SubmissionLanguage, SubmittedCode } from '../../grader/language.ts';
 import { JobTimeoutError } from '../../infra/workers/errors.ts';
-import { InvalidInputError } from '../../lib/errors.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { validateAndResolveRunConfig } from '../../sim/run-config.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { publishedSolutionJob } from './jobs.ts';
 import { type ScoredAttempt, saveAttemptAndAwardPoints } from './scoring.ts';
 import type { ExerciseContext, ExerciseServices } from './services.ts';

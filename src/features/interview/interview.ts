@@ -7,7 +7,7 @@ import {
   type InterviewLevel,
   type InterviewStageId,
 } from '../../content/problems/index.ts';
-import type { Probe } from '../../design/judge/probes.ts';
+import type { Probe } from '../../../packages/judge/src/probes.ts';
 import type { SubmissionResult } from './api.ts';
 import type { DesignFeature } from './lab/design-features.ts';
 import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES } from './stages.ts';

@@ -14,7 +14,7 @@ import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import type { InterviewerModel } from '../../infra/llm/interviewer-model.ts';
 import type { SpeechRecognizer } from '../../infra/speech/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { ScenarioRegistry } from '../../sim/run.ts';
+import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { DesignRepository, DesignSubmissionRepository } from '../design/index.ts';
 import type { LearningService } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';

@@ -8,7 +8,7 @@ import {
   type Problem,
   type RubricPoint,
 } from '../../content/problems/index.ts';
-import { MINUTE_MS } from '../../lib/durations.ts';
+import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
 
 export interface InterviewStage {
   readonly title: string;

@@ -4,8 +4,8 @@
  */
 
 import type { InterviewStageId, Problem } from '../../content/problems/index.ts';
-import type { Probe } from '../../design/judge/probes.ts';
-import { InvalidInputError } from '../../lib/errors.ts';
+import type { Probe } from '../../../packages/judge/src/probes.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
 import { giveHint } from './conversation/hints.ts';
 import { formatOpenQuestion } from './conversation/questions.ts';
 import { type CandidateMessage, recordCandidateMessage } from './conversation/record-message.ts';

@@ -1,6 +1,6 @@
 /** Reacts to the passage of time by announcing time limits and ending abandoned interviews. */
-import { MINUTE_MS } from '../../lib/durations.ts';
-import { formatCountWithNoun } from '../../lib/format.ts';
+import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
 import {
   getInterviewTimeLeft,
   hasUnhandledBotDowntime,

@@ -4,7 +4,7 @@ import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { reply, text } from '../../chat/index.ts';
 import { getProblemCatalog } from '../../content/problems/index.ts';
-import { requireDefined } from '../../lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import { isInterviewOver } from './interview.ts';
 import { scoreInterview } from './score.ts';
 import type { InterviewServices } from './services.ts';

@@ -15,9 +15,9 @@ import {
 } from '../../chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import { getInterviewDraftName } from '../../lib/drafts.ts';
-import { InvalidInputError } from '../../lib/errors.ts';
-import { formatThousands } from '../../lib/format.ts';
-import { truncateAtWord } from '../../lib/text.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { formatThousands } from '../../../packages/util/src/format.ts';
+import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import { formatBlockquote } from '../practice/index.ts';
 import {
   createInterviewNotFoundError,

@@ -3,7 +3,7 @@ import { chunk } from 'es-toolkit/array';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
 import { listExerciseMetadata } from '../../grader/library.ts';
-import { stripMarkdown } from '../../lib/text.ts';
+import { stripMarkdown } from '../../../packages/util/src/text.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { describeReminder } from '../daily/index.ts';
 import { listExamScores } from '../exam/index.ts';

@@ -9,8 +9,8 @@ import {
   type Problem,
 } from '../../content/problems/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
-import type { Verdict } from '../../design/judge/verdict.ts';
-import type { DesignMistake } from '../../lib/design-mistakes.ts';
+import type { Verdict } from '../../../packages/judge/src/verdict.ts';
+import type { DesignMistake } from '../../../packages/judge/src/mistakes.ts';
 import type { Curriculum, Lesson } from '../course/index.ts';
 
 export interface RankedProblem {

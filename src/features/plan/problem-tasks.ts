@@ -3,7 +3,7 @@ import { crossFeatureActions } from '../../bot/links.ts';
 import { FREQUENCY_SCORES } from '../../content/frequency.ts';
 import { loadJudgedProblem } from '../../design/examples/judged-problems.ts';
 import { listJudgedTitles } from '../../design/examples/judged-targets.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { normalizeDesign } from '../design/index.ts';
 import { INTERVIEW_DURATION_MS } from '../interview/index.ts';

@@ -12,8 +12,8 @@ import {
   text,
 } from '../../chat/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { formatCountWithNoun, joinWithAnd } from '../../lib/format.ts';
-import { truncateAtWord } from '../../lib/text.ts';
+import { formatCountWithNoun, joinWithAnd } from '../../../packages/util/src/format.ts';
+import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import { formatLongDate } from '../../lib/time/parse-and-format.ts';
 import type { StudyPlanAdvisor } from '../course/index.ts';
 import type { ReminderPlanSource } from '../daily/index.ts';

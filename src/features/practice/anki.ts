@@ -7,7 +7,7 @@
 
 import { getLocalDate } from '../../bot/learner-days.ts';
 import { getQuestionKindHandler, type Question } from '../../content/questions/index.ts';
-import { stripMarkdown } from '../../lib/text.ts';
+import { stripMarkdown } from '../../../packages/util/src/text.ts';
 import type { ReviewCard } from './store/cards.ts';
 
 /**

@@ -8,7 +8,7 @@ import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
 import { getWorkspaceScope, type LearnerRepository, type WorkspaceIdentity } from '../../infra/db/index.ts';
-import { MINUTE_MS } from '../../lib/durations.ts';
+import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
 
 interface MembershipServices {
   readonly store: { readonly learners: Pick<LearnerRepository, 'listIdentities'> };

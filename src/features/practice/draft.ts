@@ -11,7 +11,7 @@ import {
   text,
 } from '../../chat/index.ts';
 import { getQuestionKindHandler } from '../../content/questions/index.ts';
-import { truncateAtWord } from '../../lib/text.ts';
+import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import { quizActions } from './actions.ts';
 import type { QuizItem } from './learning.ts';
 import {

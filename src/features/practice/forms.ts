@@ -18,8 +18,8 @@ import {
   type QuestionAnswer,
   type QuestionBank,
 } from '../../content/questions/index.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { stripMarkdown, truncateAtWord } from '../../lib/text.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { stripMarkdown, truncateAtWord } from '../../../packages/util/src/text.ts';
 import type { QuizFormArgs } from './actions.ts';
 import { quizActions } from './actions.ts';
 import type { QuizItem } from './learning.ts';

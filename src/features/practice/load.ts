@@ -5,7 +5,7 @@
 
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { formatCountWithNoun } from '../../lib/format.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
 import { addDays, countDaysBetween, getIsoWeekday } from '../../lib/time/index.ts';
 import type { ReviewCard } from './store/cards.ts';
 

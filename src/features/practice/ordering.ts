@@ -11,8 +11,8 @@ import {
   type Question,
   type QuestionAnswer,
 } from '../../content/questions/index.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { stripMarkdown, truncateAtWord } from '../../lib/text.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { stripMarkdown, truncateAtWord } from '../../../packages/util/src/text.ts';
 import type { OrderingQuestionArgs } from './actions.ts';
 
 interface ShuffledQuestion {

@@ -20,9 +20,9 @@ import {
   type Question,
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
-import { formatApproximateDuration, formatTimeUntil } from '../../lib/format.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { truncateAtWord } from '../../lib/text.ts';
+import { formatApproximateDuration, formatTimeUntil } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import type { QuizItemArgs } from './actions.ts';
 import { quizActions } from './actions.ts';
 import type { AnsweredQuizItem, QuizItem } from './learning.ts';

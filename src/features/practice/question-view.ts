@@ -8,9 +8,9 @@ import {
   type QuestionAnswer,
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
-import { formatApproximateDuration } from '../../lib/format.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { formatRunPath } from '../../sim/run-path.ts';
+import { formatApproximateDuration } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { formatRunPath } from '../../../packages/sim/src/run-path.ts';
 import type { QuestionInput, QuestionSolution, QuestionView, QuizOption } from './api.ts';
 import type { QuizItem } from './learning.ts';
 import { GRADE_LABELS, isFlashcard, linkifySource } from './present.ts';

@@ -6,7 +6,7 @@ import {
   type LearnerResponse,
   type Question,
 } from '../../content/questions/index.ts';
-import { MINUTE_MS } from '../../lib/durations.ts';
+import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
 import type { FsrsCardState, FsrsGrade } from './store/cards.ts';
 import type { PriorAnswerState } from './store/recording.ts';
 

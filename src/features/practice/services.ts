@@ -4,7 +4,7 @@ import type { Platform } from '../../chat/index.ts';
 import type { Learner, RatingRepository } from '../../infra/db/index.ts';
 import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { ScenarioRegistry } from '../../sim/run.ts';
+import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
 import type { Readiness } from './api.ts';
 import type { LearningService } from './learning.ts';

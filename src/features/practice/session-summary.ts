@@ -6,7 +6,7 @@ import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
 import { buttons, type MessageBlock, text } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { Learner, LearnerRepository } from '../../infra/db/index.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { LearningService } from './learning.ts';
 import { formatReviewBacklog, type ReviewWorkload } from './load.ts';
 import type { AnswerRepository } from './store/answers.ts';

@@ -2,7 +2,7 @@
 
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Learner, StudyDaysOffSchedule } from '../../infra/db/index.ts';
-import { DAY_MS, HOUR_MS } from '../../lib/durations.ts';
+import { DAY_MS, HOUR_MS } from '../../../packages/util/src/durations.ts';
 import { formatIsoDate } from '../../lib/time/index.ts';
 import type { DailyActivity } from './store/activity.ts';
 import type { AnswerRepository } from './store/answers.ts';

@@ -1,11 +1,11 @@
-import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
-import { type FaultOption, listInjectableFaults, withInjectedFault } from '../../sim/fault-options.ts';
-import { shuffleList } from '../../sim/random.ts';
-import { type SimulationOptions, simulate } from '../../sim/run.ts';
-import { createRunConfig } from '../../sim/run-config.ts';
-import type { Scenario, SimulationRun } from '../../sim/scenario.ts';
-import { formatVirtualTime } from '../../sim/summary.ts';
-import { getEventsOfKind } from '../../sim/trace-queries.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import { type FaultOption, listInjectableFaults, withInjectedFault } from '../../../packages/sim/src/fault-options.ts';
+import { shuffleList } from '../../../packages/sim/src/random.ts';
+import { type SimulationOptions, simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { Scenario, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
+import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
 import { type PuzzleOption, pickShortSeed, type RoundPuzzle } from './puzzle.ts';
 
 /** The step limit is low because the run is repeated for every fault. */

@@ -4,8 +4,8 @@
  */
 
 import { UserError } from '../../bot/command.ts';
-import { MINUTE_MS } from '../../lib/durations.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { GroupRoundChange, GroupRoundRecord } from './store/rounds.ts';
 
 export const ROUND_PLAYER_LIMITS = { min: 2, max: 50 };

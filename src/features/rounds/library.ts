@@ -6,7 +6,7 @@ import { ContentFileError } from '../../content/body.ts';
 import { parseFrontMatter } from '../../content/front-matter.ts';
 import { designRunConfigSchema } from '../../design/model/run-config.ts';
 import { projectRoot } from '../../infra/content-loader.ts';
-import { InvalidInputError } from '../../lib/errors.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
 
 const changeSchema = z.strictObject({
   label: z.string().max(100),

@@ -1,11 +1,11 @@
-import { formatCountWithNoun } from '../../lib/format.ts';
-import { requireDefined } from '../../lib/invariants.ts';
-import { findRunPairExposingMutant, findVerdict } from '../../sim/compare.ts';
-import { shuffleList } from '../../sim/random.ts';
-import { type SimulationOptions, simulate } from '../../sim/run.ts';
-import { createRunConfig, getMutant } from '../../sim/run-config.ts';
-import type { RunConfig, Scenario, SimulationRun } from '../../sim/scenario.ts';
-import { formatVirtualTime } from '../../sim/summary.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { findRunPairExposingMutant, findVerdict } from '../../../packages/sim/src/compare.ts';
+import { shuffleList } from '../../../packages/sim/src/random.ts';
+import { type SimulationOptions, simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig, getMutant } from '../../../packages/sim/src/run-config.ts';
+import type { RunConfig, Scenario, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
 import { ensureTrailingPeriod, pickShortSeed, type RoundPuzzle } from './puzzle.ts';
 
 /**

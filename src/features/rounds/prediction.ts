@@ -1,8 +1,8 @@
 import { formatQuestionGeneratorId } from '../../content/generator-id.ts';
-import { generateRunQuestion } from '../../sim/question-generation.ts';
-import { shuffleList } from '../../sim/random.ts';
-import type { SimulationOptions } from '../../sim/run.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import { generateRunQuestion } from '../../../packages/sim/src/question-generation.ts';
+import { shuffleList } from '../../../packages/sim/src/random.ts';
+import type { SimulationOptions } from '../../../packages/sim/src/run.ts';
+import type { Scenario } from '../../../packages/sim/src/scenario.ts';
 import { pickShortSeed, type RoundPuzzle } from './puzzle.ts';
 
 /** Not every run contains the situation that a generator asks about. */

@@ -2,11 +2,11 @@
 
 import { buildTimelineView, type TimelineView } from '../../infra/render/timeline/view.ts';
 import { getTimelineWindowUs } from '../../infra/render/timeline/window.ts';
-import { formatThousands, formatUsAsSeconds } from '../../lib/format.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import type { ScenarioRegistry, SimulationOptions } from '../../sim/run.ts';
-import type { SimulationRun } from '../../sim/scenario.ts';
-import { summarizeRun } from '../../sim/summary.ts';
+import { formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import type { ScenarioRegistry, SimulationOptions } from '../../../packages/sim/src/run.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { summarizeRun } from '../../../packages/sim/src/summary.ts';
 import { getIncident } from './library.ts';
 import { type IncidentMetricChart, simulateIncident } from './observe.ts';
 import type { IncidentImageSpec, RoundImageSpec, RunImageSpec } from './puzzle.ts';

@@ -2,10 +2,10 @@
 
 import { type ActionInteraction, UserError } from '../../bot/command.ts';
 import type { MessageBlock } from '../../chat/index.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { truncateAtWord } from '../../lib/text.ts';
-import type { FaultOption } from '../../sim/fault-options.ts';
-import { formatVirtualTime } from '../../sim/summary.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../packages/util/src/text.ts';
+import type { FaultOption } from '../../../packages/sim/src/fault-options.ts';
+import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
 
 /** Discord limits the number of options, and Slack limits the length of a label. */
 export const SELECT_MENU_LIMITS = { options: 25, label: 75 };

@@ -4,9 +4,9 @@ import type { RenderedImage } from '../../infra/render/index.ts';
 import { getImageByteCount } from '../../infra/render/jobs.ts';
 import type { TimelineOptions } from '../../infra/render/timeline/frame.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
-import type { ComparedRunConfigs } from '../../sim/compare.ts';
-import type { RunConfig } from '../../sim/scenario.ts';
-import type { RunSummary } from '../../sim/summary.ts';
+import type { ComparedRunConfigs } from '../../../packages/sim/src/compare.ts';
+import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
+import type { RunSummary } from '../../../packages/sim/src/summary.ts';
 
 export interface TimelineJobInput extends TimelineOptions {
   readonly runConfig: RunConfig;

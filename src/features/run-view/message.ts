@@ -20,16 +20,16 @@ import {
 } from '../../content/recordings/index.ts';
 import type { ImageWithAltText, RenderedImage } from '../../infra/render/index.ts';
 import { JobTimeoutError } from '../../infra/workers/errors.ts';
-import { capitalize } from '../../lib/text.ts';
-import type { ComparedRunConfigs } from '../../sim/compare.ts';
-import { formatSimulateCommandArgs, parseRunSettingPairs } from '../../sim/run-config.ts';
-import type { RunConfig } from '../../sim/scenario.ts';
+import { capitalize } from '../../../packages/util/src/text.ts';
+import type { ComparedRunConfigs } from '../../../packages/sim/src/compare.ts';
+import { formatSimulateCommandArgs, parseRunSettingPairs } from '../../../packages/sim/src/run-config.ts';
+import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
 import {
   formatTitledHeadline,
   formatVirtualTime,
   type MetricValue,
   type RunSummary,
-} from '../../sim/summary.ts';
+} from '../../../packages/sim/src/summary.ts';
 import { simulateActions } from './actions.ts';
 import { formatCheckResults, formatMutantCheckResults } from './checks.ts';
 import { runTimelineImageJob, simulationSummaryJob, timelineAnimationJob } from './jobs.ts';

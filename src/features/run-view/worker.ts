@@ -2,11 +2,11 @@ import { LRUCache } from 'lru-cache';
 import { renderTimelineGif } from '../../infra/render/gif.ts';
 import { convertSvgToImage, renderTimelineSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
-import { chooseRunsToCompare } from '../../sim/compare.ts';
-import type { ScenarioRegistry } from '../../sim/run.ts';
-import { extendRunPastReaction } from '../../sim/run-extension.ts';
-import type { RunConfig, SimulationRun } from '../../sim/scenario.ts';
-import { summarizeRun } from '../../sim/summary.ts';
+import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
+import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
+import { extendRunPastReaction } from '../../../packages/sim/src/run-extension.ts';
+import type { RunConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import { summarizeRun } from '../../../packages/sim/src/summary.ts';
 import {
   chooseRunsToCompareJob,
   extendRunJob,

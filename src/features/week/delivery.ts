@@ -9,7 +9,7 @@ import type { Outbox } from '../../chat/adapter.ts';
 import { footnote, formatChannelTag, type Platform, type Reply, text } from '../../chat/index.ts';
 import { createKeyedQueue } from '../../chat/ordering.ts';
 import { postOnce } from '../../chat/post-once.ts';
-import { HOUR_MS, MINUTE_MS, WEEK_MS } from '../../lib/durations.ts';
+import { HOUR_MS, MINUTE_MS, WEEK_MS } from '../../../packages/util/src/durations.ts';
 import { createRateLimitedOutbox, runAllDespiteErrors } from '../daily/index.ts';
 import { buildProblemPost, buildResultsPost } from './posts.ts';
 import type { WeekServices } from './services.ts';

@@ -4,7 +4,7 @@ import { isGuest } from '../../chat/guest-sessions.ts';
 import { buttons, text } from '../../chat/index.ts';
 import { loadJudgedProblem } from '../../design/examples/judged-problems.ts';
 import { requireJudgedTarget } from '../../design/examples/judged-targets.ts';
-import { isCopyOf } from '../../design/judge/outline.ts';
+import { isCopyOf } from '../../../packages/judge/src/outline.ts';
 import { type DesignSubmission, outlineJob, type SubmissionListener } from '../design/index.ts';
 import { weekActions } from './actions.ts';
 import { describeEntry } from './posts.ts';

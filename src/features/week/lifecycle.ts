@@ -1,8 +1,8 @@
 /** Opens and closes weeks. It keeps nothing in memory, so a restart loses nothing. */
 import { minBy } from 'es-toolkit';
 import { listJudgedTitles, requireJudgedTarget } from '../../design/examples/judged-targets.ts';
-import { DAY_MS, MINUTE_MS } from '../../lib/durations.ts';
-import { requireDefined } from '../../lib/invariants.ts';
+import { DAY_MS, MINUTE_MS } from '../../../packages/util/src/durations.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import { findNextUnclaimedOccurrence, runAllDespiteErrors } from '../daily/index.ts';
 import { deliverDuePosts } from './delivery.ts';
 import type { WeekServices } from './services.ts';

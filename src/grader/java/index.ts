@@ -9,7 +9,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import { projectRoot } from '../../infra/content-loader.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import { createTempDirectory, type ProcessLaunchSpec, runAndCaptureOutput } from '../lines/launch.ts';
 import { parseProgramFailure } from '../lines/response.ts';
 import { SubmittedProgramError } from '../program.ts';

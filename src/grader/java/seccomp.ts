@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 
 /**
  * The limits set by prlimit apply per process and miss memory that is not mapped anywhere. A submission may

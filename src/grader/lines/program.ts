@@ -1,4 +1,4 @@
-import type { OperationValue } from '../../sim/trace.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 import { SANDBOX_MESSAGE_CODE_TABLE } from '../javascript/codes.ts';
 import { formatSubmissionMessageLabel, getSubmissionMessageType } from '../message.ts';
 import {

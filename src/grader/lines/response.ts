@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { tryParseJson } from '../../lib/text.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { tryParseJson } from '../../../packages/util/src/text.ts';
 import { MAX_ACTIONS_AND_NOTES, SANDBOX_MESSAGE_CODE_TABLE } from '../javascript/codes.ts';
 import { MAX_STACK_FRAMES, SubmittedProgramError } from '../program.ts';
 

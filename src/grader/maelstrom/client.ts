@@ -1,5 +1,5 @@
-import { getElementOrThrow, getOrThrow } from '../../lib/invariants.ts';
-import { createRandomStream } from '../../sim/random.ts';
+import { getElementOrThrow, getOrThrow } from '../../../packages/util/src/invariants.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import { SubmittedProgramError } from '../program.ts';
 import type { MaelstromNetwork } from './network.ts';
 import type { MaelstromSettings } from './settings.ts';

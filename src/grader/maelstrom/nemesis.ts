@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import { createRandomStream } from '../../sim/random.ts';
-import type { ResolvedFault } from '../../sim/trace.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import type { ResolvedFault } from '../../../packages/sim/src/trace.ts';
 import type { MaelstromSettings } from './settings.ts';
 
 /**

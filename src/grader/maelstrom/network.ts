@@ -1,7 +1,7 @@
-import { getOrThrow } from '../../lib/invariants.ts';
-import { NetworkLinkSimulator } from '../../sim/network.ts';
-import { parseDistribution } from '../../sim/random.ts';
-import type { ResolvedFault, TraceEvent } from '../../sim/trace.ts';
+import { getOrThrow } from '../../../packages/util/src/invariants.ts';
+import { NetworkLinkSimulator } from '../../../packages/sim/src/network.ts';
+import { parseDistribution } from '../../../packages/sim/src/random.ts';
+import type { ResolvedFault, TraceEvent } from '../../../packages/sim/src/trace.ts';
 import { SubmittedProgramError } from '../program.ts';
 import { RealTimeClock } from './clock.ts';
 import type { MaelstromNodeProcess, NodeProcessLauncher } from './processes.ts';

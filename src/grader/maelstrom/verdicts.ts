@@ -1,7 +1,7 @@
-import { formatCountWithNoun, formatThousands, formatUsAsSeconds } from '../../lib/format.ts';
-import { getElementOrThrow, requireDefined } from '../../lib/invariants.ts';
-import type { PropertyVerdict } from '../../sim/run-types.ts';
-import { computeMean, MetricCounters, OUTCOME_METRIC_NAMES } from '../../sim/trace-queries.ts';
+import { formatCountWithNoun, formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import type { PropertyVerdict } from '../../../packages/sim/src/run-types.ts';
+import { computeMean, MetricCounters, OUTCOME_METRIC_NAMES } from '../../../packages/sim/src/trace-queries.ts';
 import { SubmittedProgramError } from '../program.ts';
 import { checkEfficiencyTargets, type EfficiencyTargetResult } from './efficiency.ts';
 import type { MaelstromRecording } from './run.ts';

@@ -9,7 +9,7 @@
  * 4. `request-tracker.ts` follows each request to that service and back.
  */
 
-import { requireDefined } from '../../lib/invariants.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import type {
   AnyParamDefinitions,
   CorrectnessProperty,
@@ -20,8 +20,8 @@ import type {
   Scenario,
   ScenarioDisplayConfig,
   StatesByRole,
-} from '../../sim/scenario.ts';
-import type { TraceEvent } from '../../sim/trace.ts';
+} from '../../../packages/sim/src/scenario.ts';
+import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 import { defineScenarioWithSubmission, type ExerciseGraderDefinition } from '../exercise.ts';
 import { createViolationHeadlineGetter } from '../scenario-helpers.ts';
 import type { SubmissionStates } from '../submission-adapter.ts';

@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../lib/invariants.ts';
-import type { ClientMessage, ClientOperationCall } from '../../sim/client.ts';
-import { distributionParam, intParam, type ParamValues } from '../../sim/params.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import type { ClientMessage, ClientOperationCall } from '../../../packages/sim/src/client.ts';
+import { distributionParam, intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
 import {
   type NodeContext,
   type Protocol,
@@ -9,9 +9,9 @@ import {
   scheduleUncancelableTimer,
   send,
   US_PER_MS,
-} from '../../sim/protocol.ts';
-import type { LiveSimulationState } from '../../sim/scenario.ts';
-import type { OperationOutcome, OperationValue } from '../../sim/trace.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import type { LiveSimulationState } from '../../../packages/sim/src/scenario.ts';
+import type { OperationOutcome, OperationValue } from '../../../packages/sim/src/trace.ts';
 import { createFixedClientLatencyNetwork } from '../scenario-helpers.ts';
 import type { SubmissionStates } from '../submission-adapter.ts';
 

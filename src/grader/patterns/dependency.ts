@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { fractionParam } from '../../sim/network-params.ts';
-import { distributionParam, numberParam, type ParamValues } from '../../sim/params.ts';
+import { fractionParam } from '../../../packages/sim/src/network-params.ts';
+import { distributionParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
 import {
   addTraceNote,
   type NodeContext,
@@ -9,8 +9,8 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../sim/protocol.ts';
-import { createScenarioEventHelpers } from '../../sim/trace-queries.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 import type { ChurnModel } from '../churn.ts';
 import { withMessageValidation } from '../service.ts';
 

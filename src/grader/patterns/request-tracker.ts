@@ -1,8 +1,8 @@
-import { formatUsAsMs } from '../../lib/format.ts';
-import { getOrThrow } from '../../lib/invariants.ts';
-import { US_PER_MS } from '../../sim/protocol.ts';
-import { parseDistribution } from '../../sim/random.ts';
-import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../sim/trace.ts';
+import { formatUsAsMs } from '../../../packages/util/src/format.ts';
+import { getOrThrow } from '../../../packages/util/src/invariants.ts';
+import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import { parseDistribution } from '../../../packages/sim/src/random.ts';
+import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { formatSubmissionValue } from '../scenario-helpers.ts';
 import type { ViolationReporter } from './audit.ts';
 import { type DownstreamCallStatus, matchDependencyEvent } from './dependency.ts';

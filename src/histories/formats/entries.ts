@@ -3,8 +3,8 @@
  * accepts unbalanced brackets, so the boundaries are found here first.
  */
 import { parseEDNString } from 'edn-data';
-import { formatJsonValue } from '../../sim/histories/operation.ts';
-import type { OperationValue } from '../../sim/trace.ts';
+import { formatJsonValue } from '../../../packages/sim/src/histories/operation.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 import { MAX_DEPTH, rejectLine, type SourceLine } from './lines.ts';
 import { canonicalize, parseJsonKeepingLongNumbers } from './numbers.ts';
 

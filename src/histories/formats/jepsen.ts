@@ -3,8 +3,8 @@ import {
   formatJsonValue,
   type HistoryOperation,
   READ_OPERATION_NAMES,
-} from '../../sim/histories/operation.ts';
-import type { OperationOutcome, OperationValue } from '../../sim/trace.ts';
+} from '../../../packages/sim/src/histories/operation.ts';
+import type { OperationOutcome, OperationValue } from '../../../packages/sim/src/trace.ts';
 import type { RecordedFault, Recording } from '../recording.ts';
 import type { HistoryEntry } from './entries.ts';
 import { assertRoomForOperation, rejectLine } from './lines.ts';

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { type JobResult, PgBoss } from 'pg-boss';
 import type { AppLogger } from '../../chat/adapter.ts';
-import { getOrThrow } from '../../lib/invariants.ts';
+import { getOrThrow } from '../../../packages/util/src/invariants.ts';
 import { type JobQueue, type JobQueueDepth, MAX_JOB_RETRIES } from './queue.ts';
 
 export interface DeadLetterJob {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Database } from 'better-sqlite3';
 import { getDatabaseUnwritableReason } from '../../chat/index.ts';
 import type { StoredWebFile, WebChatStore } from '../../chat/web-store.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import { DatabaseOpenError, isPostgresUrl } from './index.ts';
 import { toSqlitePath } from './open.ts';
 import { type WebMessageRow, webMessageFromRow } from './repositories/web-chat/reading.ts';

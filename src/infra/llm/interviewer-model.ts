@@ -3,8 +3,8 @@
  * and tokens, so the caller always gets either text or a reason to continue without the model.
  */
 import { z } from 'zod';
-import { InvalidInputError } from '../../lib/errors.ts';
-import { truncateAtWord } from '../../lib/text.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import {
   type ChatCompletionRequest,
   type ChatMessage,

@@ -2,7 +2,7 @@
  * Asks a language model for feedback on a learner's answer. It is presented as an opinion, never as a score.
  */
 import { z } from 'zod';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { LanguageModel } from './index.ts';
 
 /** The input is limited because small models lose track of the beginning anyway. */

@@ -1,7 +1,7 @@
 /** Lays out a transaction anomaly: a card for each transaction, and the dependencies between them as a ring. */
 
-import { formatCountWithNoun } from '../../lib/format.ts';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import {
   formatAnomalyTitle,
   formatKey,
@@ -11,7 +11,7 @@ import {
   type Transaction,
   type TransactionAnomaly,
   type TransactionDependency,
-} from '../../sim/history.ts';
+} from '../../../packages/sim/src/history.ts';
 import {
   DiagramBuilder,
   type DiagramLayout,

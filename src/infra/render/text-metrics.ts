@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
-import { requireDefined } from '../../lib/invariants.ts';
-import { splitNameAndLearnerId } from '../../lib/text.ts';
+import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { splitNameAndLearnerId } from '../../../packages/util/src/text.ts';
 import advances from './advances.json' with { type: 'json' };
 import type { FontWeight } from './font-family.ts';
 

@@ -3,7 +3,7 @@
  * stay. Each checks that the other is on call and then leaves (Cahill, Röhm and Fekete 2008).
  */
 import pg from 'pg';
-import type { OperationValue } from '../../sim/trace.ts';
+import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 import type { Experiment } from '../experiment.ts';
 import type { Lab } from '../lab.ts';
 import { LabError } from '../lab-error.ts';

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { Redis as Valkey } from 'iovalkey';
 import { z } from 'zod';
-import { getElementOrThrow } from '../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { Experiment } from '../experiment.ts';
 import type { Lab } from '../lab.ts';
 import { LOOPBACK } from '../ports.ts';

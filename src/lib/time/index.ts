@@ -7,8 +7,8 @@
  * `outdated-zones.ts` detects old time zone data.
  */
 import { Temporal } from 'temporal-polyfill';
-import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from '../durations.ts';
-import { findClosestMatch } from '../text.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from '../../../packages/util/src/durations.ts';
+import { findClosestMatch } from '../../../packages/util/src/text.ts';
 import { type City, findCitiesByName, findCitiesByPrefix, listLargeCityNames } from './cities.ts';
 
 /**

@@ -9,15 +9,15 @@ import { showRunComparison, simulateAndShowRun } from '../../../src/features/run
 import simulateCommand from '../../../src/features/simulate/commands/index.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { toCanonicalJson } from '../../../src/infra/db/content-id.ts';
-import { chooseRunsToCompare } from '../../../src/sim/compare.ts';
-import { generateRandomFaults } from '../../../src/sim/fuzz.ts';
+import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
+import { generateRandomFaults } from '../../../packages/sim/src/fuzz.ts';
 import {
   createComparisonBaseConfig,
   createRunConfig,
   formatSimulateCommandArgs,
-} from '../../../src/sim/run-config.ts';
-import type { RunConfig } from '../../../src/sim/scenario.ts';
-import { summarizeRun } from '../../../src/sim/summary.ts';
+} from '../../../packages/sim/src/run-config.ts';
+import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
+import { summarizeRun } from '../../../packages/sim/src/summary.ts';
 import { QUORUM_MAIN } from '../../support/process.ts';
 import { createFakeWorkers, PIXEL_PICTURE } from '../../support/workers.ts';
 

@@ -6,7 +6,7 @@ import { OPTION_LETTERS } from '../../../src/content/questions/kind.ts';
 import { QUESTION_KIND_HANDLERS, type Question } from '../../../src/content/questions/question.ts';
 import { parseRunExpectation } from '../../../src/content/questions/run-expectations.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
-import { createRandomStream } from '../../../src/sim/random.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import {
   compareBlindAnswers,
   formatBlindReviewSheet,

@@ -9,9 +9,9 @@ import sqs from '../../../scenarios/sqs/scenario.ts';
 import timeoutRetry from '../../../scenarios/timeout-retry/scenario.ts';
 import type { DesignCall, DesignComponent, DesignFault } from '../../../src/design/model/design.ts';
 import { simulateDesign } from '../../../src/design/simulation/index.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import type { Scenario } from '../../../src/sim/scenario.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { Scenario } from '../../../packages/sim/src/scenario.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
 
 /** Returns a scenario's metrics, averaged over `runs` seeds. */

@@ -6,8 +6,8 @@ import { etcdExperiment } from '../../../src/lab/experiments/etcd.ts';
 import { EXPERIMENTS } from '../../../src/lab/experiments/index.ts';
 import { Recorder, RejectedOperationError } from '../../../src/lab/recorder.ts';
 import { checkLabRecording, renderLabDiagram } from '../../../src/lab/report.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 const staleReadVariant = etcdExperiment.variants[0]!;
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { generateRandomFaults, minimizeInjectedFaults } from '../../../src/sim/fuzz.ts';
-import { simulateSeeds } from '../../../src/sim/multi-seed.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
-import type { Scenario } from '../../../src/sim/scenario.ts';
+import { generateRandomFaults, minimizeInjectedFaults } from '../../../packages/sim/src/fuzz.ts';
+import { simulateSeeds } from '../../../packages/sim/src/multi-seed.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { Scenario } from '../../../packages/sim/src/scenario.ts';
 import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 
 /**

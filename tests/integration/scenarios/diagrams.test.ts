@@ -8,9 +8,9 @@ import type { DiagramLayout } from '../../../src/infra/render/diagram-layout.ts'
 import { buildComparisonView, layoutComparison } from '../../../src/infra/render/timeline/comparison.ts';
 import { layoutTimeline } from '../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
-import { chooseRunsToCompare } from '../../../src/sim/compare.ts';
-import { createRandomStream } from '../../../src/sim/random.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
+import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
 import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 

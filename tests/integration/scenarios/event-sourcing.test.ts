@@ -10,12 +10,12 @@ import {
 } from '../../../scenarios/event-sourcing/domain.ts';
 import type { EventSourcingParams } from '../../../scenarios/event-sourcing/params.ts';
 import eventSourcing from '../../../scenarios/event-sourcing/scenario.ts';
-import { exploreStateSpace } from '../../../src/sim/explore.ts';
-import { generateRandomFaults } from '../../../src/sim/fuzz.ts';
-import { createRandomStream } from '../../../src/sim/random.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
-import type { InjectedFault, RunConfig } from '../../../src/sim/scenario.ts';
+import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
+import { generateRandomFaults } from '../../../packages/sim/src/fuzz.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { InjectedFault, RunConfig } from '../../../packages/sim/src/scenario.ts';
 import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 

@@ -7,10 +7,10 @@ import {
   type PbftMessage,
   serializeViewChange,
 } from '../../../scenarios/pbft/state.ts';
-import { generateRandomFaults } from '../../../src/sim/fuzz.ts';
-import { simulateSeeds } from '../../../src/sim/multi-seed.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
+import { generateRandomFaults } from '../../../packages/sim/src/fuzz.ts';
+import { simulateSeeds } from '../../../packages/sim/src/multi-seed.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import quorum from '../../../scenarios/quorum/scenario.ts';
-import { exploreStateSpace } from '../../../src/sim/explore.ts';
-import { simulateSeeds } from '../../../src/sim/multi-seed.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
+import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
+import { simulateSeeds } from '../../../packages/sim/src/multi-seed.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 /**

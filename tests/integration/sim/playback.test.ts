@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { getElementOrThrow, requireDefined } from '../../../src/lib/invariants.ts';
-import { createPlaybackNarrator, getNodeStateAt, type Playback } from '../../../src/sim/playback.ts';
-import { PlaybackRecorder, recordPlayback } from '../../../src/sim/playback-recorder.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import { formatRunPath } from '../../../src/sim/run-path.ts';
-import type { InjectedFault, RunConfig } from '../../../src/sim/scenario.ts';
+import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import { createPlaybackNarrator, getNodeStateAt, type Playback } from '../../../packages/sim/src/playback.ts';
+import { PlaybackRecorder, recordPlayback } from '../../../packages/sim/src/playback-recorder.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import { formatRunPath } from '../../../packages/sim/src/run-path.ts';
+import type { InjectedFault, RunConfig } from '../../../packages/sim/src/scenario.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const scenarios = await loadScenarios();

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chunk, countBy } from 'es-toolkit';
-import { HOUR_MS, MINUTE_MS } from '../../../src/lib/durations.ts';
+import { HOUR_MS, MINUTE_MS } from '../../../packages/util/src/durations.ts';
 import { getLocalMinuteOfDay } from '../../../src/lib/time/index.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';

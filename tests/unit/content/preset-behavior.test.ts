@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { tokenizeArguments } from '../../../src/bot/argument-parser.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { chooseRunsToCompare } from '../../../src/sim/compare.ts';
-import { simulate } from '../../../src/sim/run.ts';
+import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
 import {
   createRunConfig,
   parseRunSettingPairs,
   validateAndResolveRunConfig,
-} from '../../../src/sim/run-config.ts';
-import { summarizeRun, TraceNarrator } from '../../../src/sim/summary.ts';
-import type { TraceEventOfKind } from '../../../src/sim/trace.ts';
+} from '../../../packages/sim/src/run-config.ts';
+import { summarizeRun, TraceNarrator } from '../../../packages/sim/src/summary.ts';
+import type { TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 
 const scenarios = await loadScenarios();
 

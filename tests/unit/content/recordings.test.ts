@@ -6,7 +6,7 @@ import { loadRecordingLibrary, readRecordingText } from '../../../src/content/re
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { EXPERIMENTS } from '../../../src/lab/experiments/index.ts';
 import { checkLabRecording } from '../../../src/lab/report.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
+import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 const { recordings, loadErrors: problems } = loadRecordingLibrary();
 const scenarios = await loadScenarios();

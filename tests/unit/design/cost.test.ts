@@ -4,9 +4,9 @@ import {
   estimateMonthlyCost,
   type MonthlyResourceUsage,
   toMonthlyInstanceHours,
-} from '../../../src/design/model/cost.ts';
-import { INSTANCE_PRICES } from '../../../src/sim/aws/instance-prices.ts';
-import { AWS_PRICES, type AwsPrice } from '../../../src/sim/aws/prices.ts';
+} from '../../../packages/sim/src/aws/cost.ts';
+import { INSTANCE_PRICES } from '../../../packages/sim/src/aws/instance-prices.ts';
+import { AWS_PRICES, type AwsPrice } from '../../../packages/sim/src/aws/prices.ts';
 
 const estimateDollars = (...usages: Omit<MonthlyResourceUsage, 'component'>[]) =>
   estimateMonthlyCost(usages.map((usage) => ({ component: 'shop', ...usage }))).dollars;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { computeErlangB } from '../../../bench/queueing-formulas.ts';
 import bulkhead from '../../../scenarios/bulkhead/scenario.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>
   simulate(bulkhead, createRunConfig(bulkhead, preset, { settings, seed }));

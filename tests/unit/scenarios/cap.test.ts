@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/cap/event-data.ts';
 import scenario from '../../../scenarios/cap/scenario.ts';
-import { simulateSeeds as simulateMany } from '../../../src/sim/multi-seed.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
+import { simulateSeeds as simulateMany } from '../../../packages/sim/src/multi-seed.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 
 /**

@@ -19,11 +19,11 @@ import {
   isTimestampBefore,
   parseClockTimestamp,
 } from '../../../scenarios/clocks/timestamps.ts';
-import type { NodeContext } from '../../../src/sim/protocol.ts';
-import { createRandomStream } from '../../../src/sim/random.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import type { InjectedFault, SimulationRun } from '../../../src/sim/scenario.ts';
+import type { NodeContext } from '../../../packages/sim/src/protocol.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { InjectedFault, SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 type Settings = Record<string, string>;

@@ -5,10 +5,10 @@ import {
   GUARANTEES_BY_LEVEL,
 } from '../../../scenarios/consistency/params.ts';
 import consistency from '../../../scenarios/consistency/scenario.ts';
-import { generateRandomFaults } from '../../../src/sim/fuzz.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import type { RunConfig, SimulationRun } from '../../../src/sim/scenario.ts';
+import { generateRandomFaults } from '../../../packages/sim/src/fuzz.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { RunConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 
 const runPreset = (preset: string, overrides: Partial<RunConfig> = {}) =>

@@ -3,9 +3,9 @@ import { assignSlots, computeJumpHash } from '../../../scenarios/consistent-hash
 import scenario from '../../../scenarios/consistent-hashing/scenario.ts';
 import { layoutTimeline } from '../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import { computeMean } from '../../../src/sim/trace-queries.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import { computeMean } from '../../../packages/sim/src/trace-queries.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 

@@ -15,8 +15,8 @@ import {
   computeExpectedCrdtValue,
   type RegisteredCrdtUpdate,
 } from '../../../scenarios/crdt/spec.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 type Settings = Record<string, string>;

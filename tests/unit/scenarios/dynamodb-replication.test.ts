@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/dynamodb/copies/replicas/event-data.ts';
 import type { DynamoDbTransactionStates } from '../../../scenarios/dynamodb/copies/transactions/roles.ts';
 import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
-import { extractOperationHistory } from '../../../src/sim/history.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
-import type { SimulationRun, StateChange } from '../../../src/sim/scenario.ts';
+import { extractOperationHistory } from '../../../packages/sim/src/history.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { SimulationRun, StateChange } from '../../../packages/sim/src/scenario.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 const runPreset = (

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { choosePartition } from '../../../scenarios/kafka/consumers/partitioner.ts';
 import kafka from '../../../scenarios/kafka/scenario.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>

@@ -12,10 +12,10 @@ import {
   mergeShardWithUpperNeighbor,
   splitShard,
 } from '../../../scenarios/kinesis/shards.ts';
-import { KINESIS_LIMITS } from '../../../src/sim/aws/kinesis.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
+import { KINESIS_LIMITS } from '../../../packages/sim/src/aws/kinesis.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>

@@ -3,9 +3,9 @@ import { findEvents } from '../../../scenarios/lock/event-data.ts';
 import { getLeaseDriftMarginFraction } from '../../../scenarios/lock/params.ts';
 import { findLongestHoldOverlap } from '../../../scenarios/lock/presentation.ts';
 import lock from '../../../scenarios/lock/scenario.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../src/sim/run-config.ts';
-import type { SimulationRun } from '../../../src/sim/scenario.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const listViolations = (run: SimulationRun, isGuaranteed: boolean) =>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import paxos from '../../../scenarios/paxos/scenario.ts';
-import { exploreStateSpace } from '../../../src/sim/explore.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
+import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 /** Tests specific to Paxos. The checks that apply to every scenario are in all-scenarios.test.ts. */
 describe('paxos', () => {

@@ -5,14 +5,14 @@ import exampleScenario from '../../../docs/example-scenario/scenario.ts';
 import { loadCurriculum } from '../../../src/content/lessons/curriculum.ts';
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
-import { chooseRunsToCompare } from '../../../src/sim/compare.ts';
-import { createScenarioRegistry, simulate } from '../../../src/sim/run.ts';
+import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
+import { createScenarioRegistry, simulate } from '../../../packages/sim/src/run.ts';
 import {
   createComparisonBaseConfig,
   createRunConfig,
   validateAndResolveRunConfig,
-} from '../../../src/sim/run-config.ts';
-import { summarizeRun } from '../../../src/sim/summary.ts';
+} from '../../../packages/sim/src/run-config.ts';
+import { summarizeRun } from '../../../packages/sim/src/summary.ts';
 import { replayGoldenFile } from '../../support/golden.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 

@@ -10,7 +10,7 @@ import type {
   RaftMessage,
   RaftServerState,
 } from '../../../scenarios/raft/server.ts';
-import type { ProtocolEffect } from '../../../src/sim/protocol.ts';
+import type { ProtocolEffect } from '../../../packages/sim/src/protocol.ts';
 
 /** Calls the handlers directly to check the rules in figure 3.1 of Ongaro's dissertation. */
 describe('Raft handlers', () => {

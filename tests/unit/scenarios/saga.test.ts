@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import saga from '../../../scenarios/saga/scenario.ts';
-import { exploreStateSpace } from '../../../src/sim/explore.ts';
-import { createRandomStream } from '../../../src/sim/random.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import type { InjectedFault, RunConfig, SimulationRun } from '../../../src/sim/scenario.ts';
+import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
+import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { InjectedFault, RunConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 

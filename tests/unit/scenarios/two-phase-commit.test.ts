@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import twoPhaseCommit from '../../../scenarios/two-phase-commit/scenario.ts';
-import { exploreStateSpace } from '../../../src/sim/explore.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import type { RunConfig } from '../../../src/sim/scenario.ts';
+import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 

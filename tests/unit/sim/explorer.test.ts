@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { exploreStateSpace } from '../../../src/sim/explore.ts';
-import { minimizeInjectedFaults } from '../../../src/sim/fuzz.ts';
-import { intParam } from '../../../src/sim/params.ts';
+import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
+import { minimizeInjectedFaults } from '../../../packages/sim/src/fuzz.ts';
+import { intParam } from '../../../packages/sim/src/params.ts';
 import {
   broadcast,
   type Protocol,
@@ -9,11 +9,11 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
-import { parseDistribution } from '../../../src/sim/random.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import { defineScenario, type InjectedFault } from '../../../src/sim/scenario.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { parseDistribution } from '../../../packages/sim/src/random.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import { defineScenario, type InjectedFault } from '../../../packages/sim/src/scenario.ts';
 
 /**
  * Raft leader election without a log (Ongaro & Ousterhout 2014, §5.2), which is small enough to explore

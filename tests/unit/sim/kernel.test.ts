@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { InvalidInputError } from '../../../src/lib/errors.ts';
-import { RunAbortedError } from '../../../src/sim/budget.ts';
-import { intParam } from '../../../src/sim/params.ts';
+import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { RunAbortedError } from '../../../packages/sim/src/budget.ts';
+import { intParam } from '../../../packages/sim/src/params.ts';
 import {
   broadcast,
   type Protocol,
@@ -10,11 +10,11 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../src/sim/protocol.ts';
-import { createRandomStream, parseArrivals, parseDistribution } from '../../../src/sim/random.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import { defineScenario, type Scenario, type ScenarioPreset } from '../../../src/sim/scenario.ts';
+} from '../../../packages/sim/src/protocol.ts';
+import { createRandomStream, parseArrivals, parseDistribution } from '../../../packages/sim/src/random.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import { defineScenario, type Scenario, type ScenarioPreset } from '../../../packages/sim/src/scenario.ts';
 
 type TestMessage = { type: 'Ping'; n: number } | { type: 'Pong'; n: number };
 interface State {

@@ -4,8 +4,8 @@ import {
   toLegacyRunConfig,
   upgradeFaultOption,
   upgradeRunConfigField,
-} from '../../../src/sim/legacy-run-config.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
+} from '../../../packages/sim/src/legacy-run-config.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 const STORED_FAULT = '{"atUs":5000,"fault":"byzantine","nodes":["r0"],"behaviour":"silent"}';
 const STORED_CONFIG = `{"scenario":"pbft","preset":"lying-successor","seed":3,"set":{"clients":"1"},"twin":"trusts-new-views","interventions":[${STORED_FAULT}]}`;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { choiceParam } from '../../../src/sim/params.ts';
-import { type Protocol, setStateLabel } from '../../../src/sim/protocol.ts';
-import { parseDistribution } from '../../../src/sim/random.ts';
-import { simulate } from '../../../src/sim/run.ts';
-import { createRunConfig } from '../../../src/sim/run-config.ts';
-import { defineVariant, mergeVariantsIntoScenario } from '../../../src/sim/scenario-group.ts';
+import { choiceParam } from '../../../packages/sim/src/params.ts';
+import { type Protocol, setStateLabel } from '../../../packages/sim/src/protocol.ts';
+import { parseDistribution } from '../../../packages/sim/src/random.ts';
+import { simulate } from '../../../packages/sim/src/run.ts';
+import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
+import { defineVariant, mergeVariantsIntoScenario } from '../../../packages/sim/src/scenario-group.ts';
 
 const variantParam = choiceParam({
   description: 'which of them runs',

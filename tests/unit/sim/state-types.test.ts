@@ -6,7 +6,7 @@ import type {
   LiveSimulationState,
   StateChange,
   StatesByRole,
-} from '../../../src/sim/scenario.ts';
+} from '../../../packages/sim/src/scenario.ts';
 
 // The compiler checks these assertions, so they fail in `npm run check`.
 describe('the states that monitors see', () => {

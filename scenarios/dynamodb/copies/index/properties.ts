@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, PropertyMonitor } from '../../../../src/sim/scenario.ts';
+import type { CorrectnessProperty, PropertyMonitor } from '../../../../packages/sim/src/scenario.ts';
 import { createSettledEndOfRunMonitor } from '../properties.ts';
 import type { GsiParams } from './params.ts';
 import type { GsiStates } from './roles.ts';

@@ -9,8 +9,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../../src/sim/protocol.ts';
-import type { OperationValue } from '../../../../src/sim/trace.ts';
+} from '../../../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../../../packages/sim/src/trace.ts';
 import {
   type DynamoDbApiMessage,
   type DynamoDbRequest,

@@ -1,5 +1,5 @@
-import type { StatesByRole } from '../../../../src/sim/scenario.ts';
-import { pickRandomElement } from '../../../../src/sim/selection.ts';
+import type { StatesByRole } from '../../../../packages/sim/src/scenario.ts';
+import { pickRandomElement } from '../../../../packages/sim/src/selection.ts';
 import { createDynamoDbAppProtocol, createPlannedDynamoDbOperation } from '../app.ts';
 import type { GsiParams } from './params.ts';
 import { createBaseTableProtocol, createGsiProtocol } from './protocol.ts';

@@ -1,7 +1,7 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../../src/lib/format.ts';
-import type { SimulationRun } from '../../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../../src/sim/scenario-group.ts';
-import { getEventsOfKind, getViolationHeadline } from '../../../../src/sim/trace-queries.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../../packages/util/src/format.ts';
+import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../../packages/sim/src/scenario-group.ts';
+import { getEventsOfKind, getViolationHeadline } from '../../../../packages/sim/src/trace-queries.ts';
 import { createDynamoDbAppNodes } from '../app.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles, getTimeWindowWithoutIdleEnd } from '../presentation.ts';

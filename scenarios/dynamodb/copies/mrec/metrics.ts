@@ -1,6 +1,6 @@
-import { highlightLostOperations } from '../../../../src/sim/evidence.ts';
-import type { MetricsCollector } from '../../../../src/sim/scenario.ts';
-import { getFaultEvents } from '../../../../src/sim/trace-queries.ts';
+import { highlightLostOperations } from '../../../../packages/sim/src/evidence.ts';
+import type { MetricsCollector } from '../../../../packages/sim/src/scenario.ts';
+import { getFaultEvents } from '../../../../packages/sim/src/trace-queries.ts';
 import { findLostWrites, RegionsByWriteTracker, ZEROED_GLOBAL_TABLE_METRICS } from '../global-tables.ts';
 import { AppOperationStats, ReplicationLagTracker, StaleReadTracker } from '../metrics.ts';
 import { AcknowledgedPutTracker } from '../properties.ts';

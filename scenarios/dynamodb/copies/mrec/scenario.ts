@@ -1,11 +1,11 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../../src/lib/format.ts';
-import type { SimulationRun } from '../../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../../src/sim/scenario-group.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../../packages/util/src/format.ts';
+import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../../packages/sim/src/scenario-group.ts';
 import {
   getCompletedOperations,
   getFaultEvents,
   getViolationHeadline,
-} from '../../../../src/sim/trace-queries.ts';
+} from '../../../../packages/sim/src/trace-queries.ts';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import {
   CROSS_REGION_TIMINGS,

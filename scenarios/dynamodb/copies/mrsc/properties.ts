@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, LiveSimulationState } from '../../../../src/sim/scenario.ts';
+import type { CorrectnessProperty, LiveSimulationState } from '../../../../packages/sim/src/scenario.ts';
 import {
   createNoLostWriteProperty,
   type GlobalTableParams,

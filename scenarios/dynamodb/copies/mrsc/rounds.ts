@@ -4,7 +4,7 @@ import {
   saveToDisk,
   scheduleUncancelableTimer,
   US_PER_MS,
-} from '../../../../src/sim/protocol.ts';
+} from '../../../../packages/sim/src/protocol.ts';
 import { type DynamoDbRequest, sendDynamoDbRejection, sendDynamoDbResponse } from '../messages.ts';
 import { logEvent } from './event-data.ts';
 import {

@@ -4,8 +4,8 @@ import {
   type ProtocolEffect,
   setStateLabel,
   US_PER_MS,
-} from '../../../../src/sim/protocol.ts';
-import type { OperationValue } from '../../../../src/sim/trace.ts';
+} from '../../../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../../../packages/sim/src/trace.ts';
 import type { GlobalTableParams } from '../global-tables.ts';
 import type { DynamoDbApiMessage, DynamoDbRequest, LatestAttemptBySender } from '../messages.ts';
 

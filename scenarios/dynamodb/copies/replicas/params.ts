@@ -1,4 +1,4 @@
-import { choiceParam, distributionParam, numberParam, type ParamValues } from '../../../../src/sim/params.ts';
+import { choiceParam, distributionParam, numberParam, type ParamValues } from '../../../../packages/sim/src/params.ts';
 import { sharedDynamoDbReplicationParams } from '../params.ts';
 
 export const replicationGroupParams = {

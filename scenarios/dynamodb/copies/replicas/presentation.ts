@@ -1,6 +1,6 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../../src/lib/format.ts';
-import type { SimulationRun } from '../../../../src/sim/scenario.ts';
-import { getFaultEvents, getViolationHeadline } from '../../../../src/sim/trace-queries.ts';
+import { formatCountWithNoun, formatUsAsMs } from '../../../../packages/util/src/format.ts';
+import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
+import { getFaultEvents, getViolationHeadline } from '../../../../packages/sim/src/trace-queries.ts';
 import { findStalestReadSpan } from '../presentation.ts';
 import { findEvents } from './event-data.ts';
 import type { ReplicationGroupParams } from './params.ts';

@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../../../src/lib/invariants.ts';
-import { getClockRateRatio } from '../../../../src/sim/exemptions.ts';
-import type { CorrectnessProperty } from '../../../../src/sim/scenario.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { getClockRateRatio } from '../../../../packages/sim/src/exemptions.ts';
+import type { CorrectnessProperty } from '../../../../packages/sim/src/scenario.ts';
 import {
   AcknowledgedPutTracker,
   createReadConsistencyMonitor,

@@ -7,8 +7,8 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../../../src/sim/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../../../src/sim/selection.ts';
+} from '../../../../packages/sim/src/protocol.ts';
+import { getFirstNodeIdWithRole } from '../../../../packages/sim/src/selection.ts';
 import { sendDynamoDbRejection, sendDynamoDbResponse, withAttemptIfNew } from '../messages.ts';
 import {
   becomeDynamoDbPartitionLeader,

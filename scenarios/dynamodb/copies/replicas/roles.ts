@@ -1,5 +1,5 @@
-import type { StatesByRole } from '../../../../src/sim/scenario.ts';
-import { pickRandomElement, pickRoundRobin } from '../../../../src/sim/selection.ts';
+import type { StatesByRole } from '../../../../packages/sim/src/scenario.ts';
+import { pickRandomElement, pickRoundRobin } from '../../../../packages/sim/src/selection.ts';
 import { createDynamoDbAppProtocol, createPlannedDynamoDbOperation } from '../app.ts';
 import type { ReplicationGroupParams } from './params.ts';
 import { createPartitionReplicaProtocol } from './protocol.ts';

@@ -2,8 +2,8 @@ import type {
   LiveSimulationState,
   MetricDefinition,
   MetricsCollector,
-} from '../../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../../src/sim/scenario-group.ts';
+} from '../../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../../packages/sim/src/scenario-group.ts';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import {
   AppOperationStats,

@@ -3,8 +3,8 @@ import {
   type NodeContext,
   type ProtocolEffect,
   setStateLabel,
-} from '../../../../src/sim/protocol.ts';
-import type { OperationValue } from '../../../../src/sim/trace.ts';
+} from '../../../../packages/sim/src/protocol.ts';
+import type { OperationValue } from '../../../../packages/sim/src/trace.ts';
 import type { DynamoDbApiMessage, DynamoDbRequest, LatestAttemptBySender } from '../messages.ts';
 import type { ReplicationGroupParams } from './params.ts';
 

@@ -5,7 +5,7 @@ import {
   saveToDisk,
   send,
   setStateLabel,
-} from '../../../../src/sim/protocol.ts';
+} from '../../../../packages/sim/src/protocol.ts';
 import {
   type LatestAttemptBySender,
   sendDynamoDbRejection,

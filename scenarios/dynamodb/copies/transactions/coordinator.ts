@@ -1,5 +1,5 @@
 import { sumBy } from 'es-toolkit/math';
-import { requireDefined } from '../../../../src/lib/invariants.ts';
+import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -10,7 +10,7 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../../src/sim/protocol.ts';
+} from '../../../../packages/sim/src/protocol.ts';
 import {
   type DynamoDbRejectionReason,
   type DynamoDbRequest,

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../../../src/lib/invariants.ts';
-import type { OperationValue } from '../../../../src/sim/trace.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import type { OperationValue } from '../../../../packages/sim/src/trace.ts';
 import { type DynamoDbApiMessage, splitMultiItemKey } from '../messages.ts';
 
 /**

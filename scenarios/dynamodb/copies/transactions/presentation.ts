@@ -1,10 +1,10 @@
-import { formatUsAsMs } from '../../../../src/lib/format.ts';
-import type { SimulationRun } from '../../../../src/sim/scenario.ts';
+import { formatUsAsMs } from '../../../../packages/util/src/format.ts';
+import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
 import {
   getCompletedOperations,
   getEventsOfKind,
   getViolationHeadline,
-} from '../../../../src/sim/trace-queries.ts';
+} from '../../../../packages/sim/src/trace-queries.ts';
 import { getTimeWindowWithoutIdleEnd } from '../presentation.ts';
 import { findEvents } from './event-data.ts';
 import { ACCOUNT_IDS, type DynamoDbTransactionParams } from './params.ts';

@@ -1,5 +1,5 @@
-import { pickRandom } from '../../../../src/sim/random.ts';
-import type { QuestionGenerator } from '../../../../src/sim/scenario.ts';
+import { pickRandom } from '../../../../packages/sim/src/random.ts';
+import type { QuestionGenerator } from '../../../../packages/sim/src/scenario.ts';
 import { findEvents } from './event-data.ts';
 import type { DynamoDbTransactionParams } from './params.ts';
 

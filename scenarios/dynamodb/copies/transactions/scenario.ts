@@ -1,6 +1,6 @@
-import { REJECTION_STYLE } from '../../../../src/sim/message-styles.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../../src/sim/scenario.ts';
-import { defineVariant } from '../../../../src/sim/scenario-group.ts';
+import { REJECTION_STYLE } from '../../../../packages/sim/src/message-styles.ts';
+import type { MetricDefinition, MetricsCollector } from '../../../../packages/sim/src/scenario.ts';
+import { defineVariant } from '../../../../packages/sim/src/scenario-group.ts';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import {
   AppOperationStats,

@@ -3,7 +3,7 @@
  * `[x]`.
  */
 
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import {
   CORRECT_SCORE,
   INCORRECT_SCORE,

@@ -3,8 +3,8 @@
  * in the same unit.
  */
 
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { capitalize, stripMarkdown } from '../../../lib/text.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { capitalize, stripMarkdown } from '../../../../packages/util/src/text.ts';
 import {
   convertQuantity,
   type ExpectedNumericAnswer,

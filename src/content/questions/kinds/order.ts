@@ -1,7 +1,7 @@
 /** An ordering question lists its items in the correct order, as `1. first`, `2. second` and so on. */
 
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { stripMarkdown } from '../../../lib/text.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { stripMarkdown } from '../../../../packages/util/src/text.ts';
 import { assertNoDuplicateListTexts, ContentFileError } from '../../body.ts';
 import {
   CORRECT_SCORE,

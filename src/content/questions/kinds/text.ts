@@ -6,8 +6,8 @@
  *     - follow-up: a question about that point
  */
 
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { capitalize, stripMarkdown, truncateAtWord } from '../../../lib/text.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { capitalize, stripMarkdown, truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { ContentFileError, type NonEmptyListItems } from '../../body.ts';
 import { extractKeywordsNotInPrompt } from '../concepts.ts';
 import { CORRECT_SCORE, type QuestionBase, type WrittenQuestionHandler } from '../kind.ts';

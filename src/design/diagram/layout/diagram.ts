@@ -4,7 +4,7 @@ import type { ColorRole } from '../../../infra/render/palette.ts';
 import { measureTextWidth, truncateToWidth } from '../../../infra/render/text-metrics.ts';
 import { DIAGRAM_MARGIN_PX } from '../../../infra/render/timeline/captions.ts';
 import { DIAGRAM_WIDTH_PX } from '../../../infra/render/timeline/frame.ts';
-import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
+import { getElementOrThrow, requireDefined } from '../../../../packages/util/src/invariants.ts';
 import type { DiagramRect } from '../place/index.ts';
 import { type DiagramPlacement, type DiagramPoint, placeDiagram } from '../place/index.ts';
 import type { ArchitectureView, ComponentBoxView, GroupFrameView } from '../view.ts';

@@ -1,11 +1,11 @@
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import {
   formatDesignDuration,
   formatFractionAsPercent,
   formatRequestRate,
   formatRoundedCount,
-} from '../../model/format.ts';
+} from '../../../../packages/util/src/quantities.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
 import type {
   DesignClientMetrics,

@@ -1,7 +1,7 @@
 import { sumBy } from 'es-toolkit/math';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
-import { getOrThrow, type NonEmptyArray } from '../../../lib/invariants.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { getOrThrow, type NonEmptyArray } from '../../../../packages/util/src/invariants.ts';
 import type { Design, DesignComponent } from '../../model/design.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../../simulation/metrics.ts';
 import { formatZoneLabel } from './faults.ts';

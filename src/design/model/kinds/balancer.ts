@@ -1,6 +1,6 @@
-import { LOAD_BALANCER_LIMITS } from '../../../sim/aws/load-balancer.ts';
-import { choiceParam, numberParam } from '../../../sim/params.ts';
-import { toMonthlyInstanceHours } from '../cost.ts';
+import { LOAD_BALANCER_LIMITS } from '../../../../packages/sim/src/aws/load-balancer.ts';
+import { choiceParam, numberParam } from '../../../../packages/sim/src/params.ts';
+import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
 import { defineComponentKind } from '../kind.ts';
 import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';
 import { defineServiceTimeSetting } from './shared.ts';

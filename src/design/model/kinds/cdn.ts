@@ -1,6 +1,6 @@
-import { CLOUDFRONT_LIMITS } from '../../../sim/aws/cloudfront.ts';
-import { parseKeyDistribution } from '../../../sim/keys.ts';
-import { numberParam } from '../../../sim/params.ts';
+import { CLOUDFRONT_LIMITS } from '../../../../packages/sim/src/aws/cloudfront.ts';
+import { parseKeyDistribution } from '../../../../packages/sim/src/keys.ts';
+import { numberParam } from '../../../../packages/sim/src/params.ts';
 import { defineComponentKind } from '../kind.ts';
 import { FixedHitRateCache } from '../mechanisms/cache-models.ts';
 import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';

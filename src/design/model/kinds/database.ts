@@ -1,6 +1,6 @@
-import { RDS_LIMITS } from '../../../sim/aws/rds.ts';
-import { choiceParam, intParam, numberParam } from '../../../sim/params.ts';
-import { toMonthlyInstanceHours } from '../cost.ts';
+import { RDS_LIMITS } from '../../../../packages/sim/src/aws/rds.ts';
+import { choiceParam, intParam, numberParam } from '../../../../packages/sim/src/params.ts';
+import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
 import { defineComponentKind } from '../kind.ts';
 import { ShardRouter } from '../mechanisms/key-routers.ts';
 import { PartitionedKeySpace } from '../mechanisms/key-space.ts';

@@ -5,12 +5,12 @@ import {
   DYNAMODB_READ,
   DYNAMODB_WRITE,
   DynamoDbAdmissionController,
-} from '../../../sim/aws/admission.ts';
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../sim/aws/dynamodb.ts';
-import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../sim/aws/units.ts';
-import type { KeyDistribution } from '../../../sim/keys.ts';
-import { booleanParam, choiceParam, keyDistributionParam, numberParam } from '../../../sim/params.ts';
-import { toMonthlyInstanceHours } from '../cost.ts';
+} from '../../../../packages/sim/src/aws/admission.ts';
+import { DYNAMODB_CAPACITY_LIMITS } from '../../../../packages/sim/src/aws/dynamodb.ts';
+import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../../packages/sim/src/aws/units.ts';
+import type { KeyDistribution } from '../../../../packages/sim/src/keys.ts';
+import { booleanParam, choiceParam, keyDistributionParam, numberParam } from '../../../../packages/sim/src/params.ts';
+import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
 import { defineComponentKind } from '../kind.ts';
 import type { AdmissionGate, GateLimits } from '../mechanisms/gates.ts';
 import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-space.ts';

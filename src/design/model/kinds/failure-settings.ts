@@ -1,4 +1,4 @@
-import { numberParam } from '../../../sim/params.ts';
+import { numberParam } from '../../../../packages/sim/src/params.ts';
 import type { ComponentSettingDefinitions } from '../kind.ts';
 
 const YEAR_MS = 31_536_000_000;

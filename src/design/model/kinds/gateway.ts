@@ -1,4 +1,4 @@
-import { API_GATEWAY_LIMITS } from '../../../sim/aws/api-gateway.ts';
+import { API_GATEWAY_LIMITS } from '../../../../packages/sim/src/aws/api-gateway.ts';
 import { defineComponentKind } from '../kind.ts';
 import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';
 import {

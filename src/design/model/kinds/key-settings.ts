@@ -1,5 +1,5 @@
-import { type KeyDistribution, parseKeyDistribution } from '../../../sim/keys.ts';
-import { numberParam } from '../../../sim/params.ts';
+import { type KeyDistribution, parseKeyDistribution } from '../../../../packages/sim/src/keys.ts';
+import { numberParam } from '../../../../packages/sim/src/params.ts';
 import type { ComponentSetting, PhraseRewrite } from '../kind.ts';
 
 /**

@@ -2,9 +2,9 @@ import {
   DEFAULT_LAMBDA_POOL_RULES,
   LambdaEnvironmentPool,
   MAIN_LAMBDA_INDEX,
-} from '../../../sim/aws/environments.ts';
-import { LAMBDA_LIMITS } from '../../../sim/aws/lambda.ts';
-import { intParam, numberParam } from '../../../sim/params.ts';
+} from '../../../../packages/sim/src/aws/environments.ts';
+import { LAMBDA_LIMITS } from '../../../../packages/sim/src/aws/lambda.ts';
+import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
 import { defineComponentKind } from '../kind.ts';
 import { type AdmissionGate, describeOverallLimit, type GateLimits } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
@@ -78,7 +78,7 @@ export default defineComponentKind({
 
 /**
  * How long an idle environment is kept. AWS documents only that this is nondeterministic, so we use the same
- * assumption as `src/sim/aws/lambda.ts`.
+ * assumption as `packages/sim/src/aws/lambda.ts`.
  */
 const IDLE_LIFETIME_MS = 300_000;
 

@@ -1,8 +1,8 @@
-import { API_GATEWAY_LIMITS } from '../../../sim/aws/api-gateway.ts';
-import type { KeyDistribution } from '../../../sim/keys.ts';
-import { intParam, keyDistributionParam, numberParam } from '../../../sim/params.ts';
-import { TokenBucket } from '../../../sim/token-bucket.ts';
-import { toMonthlyInstanceHours } from '../cost.ts';
+import { API_GATEWAY_LIMITS } from '../../../../packages/sim/src/aws/api-gateway.ts';
+import type { KeyDistribution } from '../../../../packages/sim/src/keys.ts';
+import { intParam, keyDistributionParam, numberParam } from '../../../../packages/sim/src/params.ts';
+import { TokenBucket } from '../../../../packages/sim/src/token-bucket.ts';
+import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
 import { defineComponentKind } from '../kind.ts';
 import { type AdmissionGate, type GateLimits, RateLimitGate } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';

@@ -1,6 +1,6 @@
-import { HOUR_MS } from '../../../lib/durations.ts';
-import { intParam, numberParam } from '../../../sim/params.ts';
-import { toMonthlyInstanceHours } from '../cost.ts';
+import { HOUR_MS } from '../../../../packages/util/src/durations.ts';
+import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
+import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
 import { defineComponentKind } from '../kind.ts';
 import { defineServiceTimeSetting } from './shared.ts';
 

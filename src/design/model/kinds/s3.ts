@@ -1,8 +1,8 @@
 // biome-ignore-all lint/style/noNonNullAssertion: The gate indexes preallocated arrays on every request.
 
-import { S3BucketKeySpace } from '../../../sim/aws/keyspace.ts';
-import { S3_LIMITS } from '../../../sim/aws/s3.ts';
-import { intParam, numberParam } from '../../../sim/params.ts';
+import { S3BucketKeySpace } from '../../../../packages/sim/src/aws/keyspace.ts';
+import { S3_LIMITS } from '../../../../packages/sim/src/aws/s3.ts';
+import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
 import { defineComponentKind } from '../kind.ts';
 import { type AdmissionGate, describeOverallLimit, type GateLimits } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';

@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../../lib/format.ts';
-import { intParam, numberParam } from '../../../sim/params.ts';
-import { toMonthlyInstanceHours } from '../cost.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
+import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
 import { defineComponentKind } from '../kind.ts';
 import { defineCapacitySetting } from './capacity-settings.ts';
 import {

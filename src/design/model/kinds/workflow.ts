@@ -1,5 +1,5 @@
-import { STANDARD_WORKFLOW_LIMITS } from '../../../sim/aws/step-functions.ts';
-import { intParam } from '../../../sim/params.ts';
+import { STANDARD_WORKFLOW_LIMITS } from '../../../../packages/sim/src/aws/step-functions.ts';
+import { intParam } from '../../../../packages/sim/src/params.ts';
 import { defineComponentKind } from '../kind.ts';
 import { RateLimitGate } from '../mechanisms/gates.ts';
 import { defineServiceTimeSetting } from './shared.ts';

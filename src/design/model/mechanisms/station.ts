@@ -1,5 +1,5 @@
-import type { DistributionSampler } from '../../../sim/protocol.ts';
-import type { ArrivalProcess } from '../../../sim/random.ts';
+import type { DistributionSampler } from '../../../../packages/sim/src/protocol.ts';
+import type { ArrivalProcess } from '../../../../packages/sim/src/random.ts';
 import type { CacheModel } from './cache-models.ts';
 import type { AdmissionGate } from './gates.ts';
 import type { InstanceHealthView, KeyRouter } from './key-routers.ts';

@@ -1,4 +1,4 @@
-import { sampleStandardNormal } from '../../../sim/random.ts';
+import { sampleStandardNormal } from '../../../../packages/sim/src/random.ts';
 import type { LoadBalancingPolicy, QueueingStationSpec } from '../../model/mechanisms/station.ts';
 import { FluidQueue, type LoadVerdict } from './fluid-queue.ts';
 import {

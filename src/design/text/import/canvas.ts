@@ -3,7 +3,7 @@
  * shape, and an arrow often only ends near its target, so this module decides by position what belongs together.
  */
 import { minBy } from 'es-toolkit';
-import { formatCountWithNoun, formatThousands } from '../../../lib/format.ts';
+import { formatCountWithNoun, formatThousands } from '../../../../packages/util/src/format.ts';
 import type { ComponentKindId } from '../../model/kinds/index.ts';
 import {
   checkDiagramSize,

@@ -7,7 +7,7 @@ import {
   type DesignComponent,
   getDesignComponent,
 } from '../../model/design.ts';
-import { formatFractionAsPercent } from '../../model/format.ts';
+import { formatFractionAsPercent } from '../../../../packages/util/src/quantities.ts';
 import {
   createCall,
   createComponent,

@@ -22,7 +22,7 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { capitalize } from '../../../lib/text.ts';
+import { capitalize } from '../../../../packages/util/src/text.ts';
 import { listTimeZoneCompletions } from '../../../lib/time/index.ts';
 import { dailyActions } from '../actions.ts';
 import {

@@ -2,7 +2,7 @@ import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.
 import { buttons, type Form, privateReply, type Reply, text } from '../../../chat/index.ts';
 import type { DesignFault } from '../../../design/model/design.ts';
 import { DESIGN_FAULT_OPTIONS } from '../../../design/model/fault-description.ts';
-import { InvalidInputError } from '../../../lib/errors.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import { designActions } from '../actions.ts';
 import type { DesignOutline } from '../design-cache.ts';
 import { parseFaultJob } from '../jobs.ts';

@@ -16,7 +16,7 @@ import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { STARTER_DESIGN_TEXT } from '../../../design/text/help-topics.ts';
 import { looksLikeDrawing } from '../../../design/text/import/formats.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
-import { requireDefined } from '../../../lib/invariants.ts';
+import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import { designActions } from '../actions.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
 import { type ExtractedDesign, extractDesignJob, reviewDesignJob } from '../jobs.ts';

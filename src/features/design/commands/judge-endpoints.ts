@@ -2,8 +2,8 @@
 import { z } from 'zod';
 import { allowAll } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
-import { MAX_DESIGN_LENGTH } from '../../../design/judge/notation/read.ts';
-import type { Verdict } from '../../../design/judge/verdict.ts';
+import { MAX_DESIGN_LENGTH } from '../../../../packages/judge/src/notation/read.ts';
+import type { Verdict } from '../../../../packages/judge/src/verdict.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { DesignSubmission, JudgeApi, SubmissionDetails } from '../api.ts';
 import { MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';

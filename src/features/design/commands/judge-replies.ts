@@ -17,12 +17,12 @@ import {
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { type JudgedTarget, requireJudgedTarget } from '../../../design/examples/judged-targets.ts';
-import { NOTATION_HELP } from '../../../design/judge/notation/help.ts';
-import { createBrief, createStarter } from '../../../design/judge/problem/brief.ts';
-import { formatVerdictTitle } from '../../../design/judge/report.ts';
+import { NOTATION_HELP } from '../../../../packages/judge/src/notation/help.ts';
+import { createBrief, createStarter } from '../../../../packages/judge/src/problem/brief.ts';
+import { formatVerdictTitle } from '../../../../packages/judge/src/report.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { judgeActions } from '../actions.ts';
 import type { DesignSubmission, JudgedProblemSummary, JudgeTarget } from '../api.ts';
 import {

@@ -13,9 +13,9 @@ import {
 import { adaptMarkdownForChat } from '../../../content/markdown.ts';
 import { listJudgedProblemIds } from '../../../design/examples/judged-problems.ts';
 import type { DesignLibrary, ReferenceDesignCaseStudy } from '../../../design/examples/library.ts';
-import { formatRequestRate } from '../../../design/model/format.ts';
+import { formatRequestRate } from '../../../../packages/util/src/quantities.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { designActions, judgeActions } from '../actions.ts';
 import { assertNotInterviewedOn } from '../judge/submissions.ts';
 import type { DesignContext } from '../services.ts';

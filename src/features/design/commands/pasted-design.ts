@@ -1,9 +1,9 @@
 /** Answers a design that was sent to the bot without a command. */
 import { buttons, footnote, type Reply, reply, text } from '../../../chat/index.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
-import { InvalidInputError } from '../../../lib/errors.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { designActions, judgeActions } from '../actions.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
 import { recognizeDesignJob } from '../jobs.ts';

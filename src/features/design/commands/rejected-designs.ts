@@ -14,7 +14,7 @@ import {
 } from '../../../chat/index.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
-import { InvalidInputError } from '../../../lib/errors.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import { designActions } from '../actions.ts';
 import { saveDesign } from '../design-cache.ts';
 import { correctDesignJob } from '../jobs.ts';

@@ -13,9 +13,9 @@ import {
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { formatDesignIssue } from '../../../design/verdict/evaluate.ts';
 import { describeDesignReport } from '../../../design/verdict/report-text.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { designActions } from '../actions.ts';
 import { reviewSavedDesign, saveDesign } from '../design-cache.ts';

@@ -22,11 +22,11 @@ import {
 } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { listJudgedTitles } from '../../../design/examples/judged-targets.ts';
-import { MAX_DESIGN_LENGTH } from '../../../design/judge/notation/read.ts';
+import { MAX_DESIGN_LENGTH } from '../../../../packages/judge/src/notation/read.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
-import { InvalidInputError } from '../../../lib/errors.ts';
-import { formatThousands } from '../../../lib/format.ts';
-import { extractCodeBlock } from '../../../lib/text.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
+import { formatThousands } from '../../../../packages/util/src/format.ts';
+import { extractCodeBlock } from '../../../../packages/util/src/text.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';
 import { MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';

@@ -3,7 +3,7 @@ import { UserError } from '../../../bot/command.ts';
 import { cacheFormText } from '../../../bot/form-drafts.ts';
 import { type Button, code, type MessageBlock, text } from '../../../chat/index.ts';
 import { findListedDesign } from '../../../design/examples/judged-problems.ts';
-import { summarizeVerdict } from '../../../design/judge/report.ts';
+import { summarizeVerdict } from '../../../../packages/judge/src/report.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeContext } from '../services.ts';
 import { assertNotInterviewedOn } from './submissions.ts';

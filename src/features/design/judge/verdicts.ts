@@ -2,9 +2,9 @@
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { buildSequenceView } from '../../../design/diagram/sequence.ts';
 import { requireJudgedTarget } from '../../../design/examples/judged-targets.ts';
-import { type Brief, listBriefSections } from '../../../design/judge/problem/brief.ts';
-import { describeVerdict } from '../../../design/judge/report.ts';
-import { createTimeoutVerdict, type Verdict } from '../../../design/judge/verdict.ts';
+import { type Brief, listBriefSections } from '../../../../packages/judge/src/problem/brief.ts';
+import { describeVerdict } from '../../../../packages/judge/src/report.ts';
+import { createTimeoutVerdict, type Verdict } from '../../../../packages/judge/src/verdict.ts';
 import type { ImageWithAltText } from '../../../infra/render/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import type { JudgeTarget } from '../api.ts';

@@ -1,6 +1,6 @@
 /** The designs that learners submit to the judge, from which their statuses are derived. Times are epoch milliseconds. */
 import { and, desc, eq, gte, inArray, isNotNull, sql } from 'drizzle-orm';
-import type { Verdict } from '../../../design/judge/verdict.ts';
+import type { Verdict } from '../../../../packages/judge/src/verdict.ts';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
@@ -10,7 +10,7 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { DesignSubmission, JudgeTarget, ProblemStatus } from '../api.ts';
 import { deriveStatus, selectKeptSubmissions } from '../judge/rules.ts';
 

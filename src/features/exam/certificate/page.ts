@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { html, raw } from 'hono/html';
 import { LRUCache } from 'lru-cache';
-import { tryParseJson } from '../../../lib/text.ts';
+import { tryParseJson } from '../../../../packages/util/src/text.ts';
 import type { CertificateRepository } from '../store/certificates.ts';
 import {
   CERTIFICATE_CRITERIA,

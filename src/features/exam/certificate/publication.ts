@@ -5,7 +5,7 @@
 import { gzipSync } from 'node:zlib';
 import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
-import { requireDefined } from '../../../lib/invariants.ts';
+import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import type { CertificateRepository } from '../store/certificates.ts';
 import { type CertificateKeyStore, getDidFingerprint } from './keys.ts';
 import { CREDENTIALS_CONTEXT_URL, formatIsoTimestampToSecond, signJsonLdDocument } from './proof.ts';

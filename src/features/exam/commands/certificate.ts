@@ -11,7 +11,7 @@ import {
 } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
 import { buttons, footnote, formatTimeTag, type Reply, reply, text } from '../../../chat/index.ts';
-import { requireDefined } from '../../../lib/invariants.ts';
+import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import { examActions } from '../actions.ts';
 import { embedCredentialInPng } from '../certificate/baking.ts';
 import {

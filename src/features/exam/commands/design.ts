@@ -23,9 +23,9 @@ import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
 import { formatTargetResult } from '../../../design/verdict/report-text.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
-import { formatApproximateDuration } from '../../../lib/format.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { formatApproximateDuration } from '../../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { designJob, getCachedDesign, loadDesign, saveDesign } from '../../design/index.ts';
 import { examActions } from '../actions.ts';
 import {

@@ -34,9 +34,9 @@ import {
   type Question,
 } from '../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { InvalidInputError } from '../../../lib/errors.ts';
-import { formatApproximateDuration } from '../../../lib/format.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
+import { formatApproximateDuration } from '../../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { LearningService } from '../../practice/index.ts';
 import {
   buildAnswerFormById,

@@ -2,7 +2,7 @@
 
 import { buildRatingPrompt } from '../../../bot/rating.ts';
 import { buttons, formatTimeTag, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import { toScaledScore, toScoreInterval } from '../ability.ts';
 import { examActions } from '../actions.ts';
 import { getWaitingPeriodEnd, isEarlyRetake } from '../eligibility.ts';

@@ -10,8 +10,8 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import { toScaledScore, toScoreInterval } from '../ability.ts';
 import { examActions } from '../actions.ts';
 import { syncAndFindLatestAttempt } from '../attempt.ts';

@@ -15,8 +15,8 @@ import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published.ts';
 import { buildGradeReport } from '../../../grader/report.ts';
 import type { GradeReport } from '../../../grader/report-types.ts';
 import { assertStageExists, MAX_SEED } from '../../../grader/run-plan.ts';
-import { requireDefined } from '../../../lib/invariants.ts';
-import { truncate } from '../../../lib/text.ts';
+import { requireDefined } from '../../../../packages/util/src/invariants.ts';
+import { truncate } from '../../../../packages/util/src/text.ts';
 import type {
   AttemptSummary,
   ExerciseApi,

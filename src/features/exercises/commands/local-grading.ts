@@ -12,7 +12,7 @@ import {
 import type { CodingExercise } from '../../../grader/index.ts';
 import { loadJavaExerciseFiles } from '../../../grader/java/files.ts';
 import { decodeLocalGradeToken } from '../../../grader/submission-code.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import { exerciseActions } from '../actions.ts';
 import { saveAttemptAndAwardPoints } from '../scoring.ts';
 import type { ExerciseContext } from '../services.ts';

@@ -4,8 +4,8 @@ import { setImmediate } from 'node:timers/promises';
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { getCurrentCheckName } from '../../../grader/former-check-names.ts';
 import { type CodingExercise, listExerciseIds, loadExercise } from '../../../grader/index.ts';
-import { formatApproximateDuration, formatCountWithNoun } from '../../../lib/format.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { formatApproximateDuration, formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { ExerciseContext } from '../services.ts';
 import type { ExerciseAttempt } from '../store/exercise-attempts.ts';
 

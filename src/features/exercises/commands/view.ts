@@ -3,7 +3,7 @@
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import type { CodingExercise } from '../../../grader/index.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { ExerciseHintArgs } from '../actions.ts';
 import { exerciseActions } from '../actions.ts';
 import { type ExerciseProgress, formatExerciseProgress } from './progress.ts';

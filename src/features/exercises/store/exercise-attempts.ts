@@ -11,8 +11,8 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { upgradeRunConfigField } from '../../../sim/legacy-run-config.ts';
-import type { RunConfig } from '../../../sim/scenario.ts';
+import { upgradeRunConfigField } from '../../../../packages/sim/src/legacy-run-config.ts';
+import type { RunConfig } from '../../../../packages/sim/src/scenario.ts';
 
 /**
  * Few runs are saved, because a source file can be 500 kB and is useful only while its author is debugging.

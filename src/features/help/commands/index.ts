@@ -3,8 +3,8 @@ import { formatCommandUsage, getCommandOptionSpecs } from '../../../bot/argument
 import { allowAll, type Command, defineCommand, type Subcommand, UserError } from '../../../bot/command.ts';
 import { canOpenInBrowser } from '../../../bot/links.ts';
 import { footnote, heading, type Reply, text } from '../../../chat/index.ts';
-import { joinWithOr } from '../../../lib/format.ts';
-import { findClosestMatch } from '../../../lib/text.ts';
+import { joinWithOr } from '../../../../packages/util/src/format.ts';
+import { findClosestMatch } from '../../../../packages/util/src/text.ts';
 import type { HelpServices } from '../services.ts';
 
 /** The `/help` command, whose text is generated from the command definitions. */

@@ -13,7 +13,7 @@ import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';

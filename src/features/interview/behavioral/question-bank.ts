@@ -7,7 +7,7 @@ import { frequencySchema } from '../../../content/frequency.ts';
 import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { parseYamlContent } from '../../../content/yaml.ts';
 import { projectRoot } from '../../../infra/content-loader.ts';
-import { findClosestMatch } from '../../../lib/text.ts';
+import { findClosestMatch } from '../../../../packages/util/src/text.ts';
 
 const QUESTION_BANK_FILE = 'questions/behavioral.yaml';
 

@@ -4,8 +4,8 @@ import { sortBy } from 'es-toolkit/array';
 import { UserError } from '../../../chat/user-error.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
-import { HOUR_MS } from '../../../lib/durations.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { HOUR_MS } from '../../../../packages/util/src/durations.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import { type FollowUpId, findFollowUpPrompt } from './follow-ups.ts';
 import { type BehavioralQuestion, findQuestion, getPrinciples, type Principle } from './question-bank.ts';
 

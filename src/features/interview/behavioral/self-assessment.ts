@@ -7,7 +7,7 @@ import { disambiguateName, escapeDisplayName } from '../../../chat/display-names
 import { buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { UserError } from '../../../chat/user-error.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { behavioralActions } from './actions.ts';

@@ -13,8 +13,8 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

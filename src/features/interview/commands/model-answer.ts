@@ -19,8 +19,8 @@ import {
   type ModelAnswerSection,
   type Problem,
 } from '../../../content/problems/index.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { buildFigureBlock } from '../../course/index.ts';
 import { presentListedDesign } from '../../design/index.ts';
 import { loadInterview } from '../access.ts';

@@ -17,9 +17,9 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { createInterviewNotFoundError, findOwnParticipant, loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

@@ -3,8 +3,8 @@
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { footnote, heading, type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { INTERVIEW_STAGE_IDS, type InterviewStageId } from '../../../content/problems/index.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
-import { capitalize, truncateAtWord } from '../../../lib/text.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { capitalize, truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { createInterviewNotFoundError, loadInterview } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import type { Reviewer } from '../interview.ts';

@@ -13,7 +13,7 @@ import {
   type Reply,
 } from '../../../chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import { getScorecardInterviewId, loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

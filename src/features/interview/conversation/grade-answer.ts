@@ -1,6 +1,6 @@
 /** Grades the candidate's answer to an open check. */
 import type { Problem } from '../../../content/problems/index.ts';
-import type { Probe } from '../../../design/judge/probes.ts';
+import type { Probe } from '../../../../packages/judge/src/probes.ts';
 import {
   type ChoiceQuestion,
   getQuestionKey,

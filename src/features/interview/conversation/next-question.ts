@@ -4,8 +4,8 @@
  */
 
 import type { InterviewStageId, Problem, RubricPoint } from '../../../content/problems/index.ts';
-import type { Probe } from '../../../design/judge/probes.ts';
-import { createRandomStream } from '../../../sim/random.ts';
+import type { Probe } from '../../../../packages/judge/src/probes.ts';
+import { createRandomStream } from '../../../../packages/sim/src/random.ts';
 import {
   getQuestionKey,
   type InterviewState,

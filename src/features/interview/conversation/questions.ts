@@ -2,9 +2,9 @@
 
 import type { Problem } from '../../../content/problems/index.ts';
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
-import type { Probe } from '../../../design/judge/probes.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { createRandomStream, shuffleList } from '../../../sim/random.ts';
+import type { Probe } from '../../../../packages/judge/src/probes.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { createRandomStream, shuffleList } from '../../../../packages/sim/src/random.ts';
 import {
   type ChoiceQuestion,
   getQuestionKey,

@@ -1,6 +1,6 @@
 /** Replies to the candidate: answers their questions, reacts to their answer and asks the next question. */
 import type { Problem } from '../../../content/problems/index.ts';
-import { joinWithAnd } from '../../../lib/format.ts';
+import { joinWithAnd } from '../../../../packages/util/src/format.ts';
 import {
   asksForDesign,
   canDeferQuestion,

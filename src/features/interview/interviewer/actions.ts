@@ -5,8 +5,8 @@
  */
 import { z } from 'zod';
 import type { Problem } from '../../../content/problems/index.ts';
-import { formatVerdict } from '../../../design/judge/report.ts';
-import { InvalidInputError } from '../../../lib/errors.ts';
+import { formatVerdict } from '../../../../packages/judge/src/report.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import { getOpenCheck } from '../conversation/grade-answer.ts';
 import { countWords } from '../conversation/intents.ts';
 import { chooseNextQuestion } from '../conversation/next-question.ts';

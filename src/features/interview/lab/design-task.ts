@@ -4,14 +4,14 @@ import { crossFeatureActions } from '../../../bot/links.ts';
 import { type Button, buttons, code, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
 import { INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/index.ts';
 import { requireJudgedTarget } from '../../../design/examples/judged-targets.ts';
-import { MAX_DESIGN_LENGTH } from '../../../design/judge/notation/read.ts';
-import type { NotationError } from '../../../design/judge/notation/syntax.ts';
-import type { Probe } from '../../../design/judge/probes.ts';
-import { type Brief, createBrief, createStarter } from '../../../design/judge/problem/brief.ts';
-import { formatNotationErrors, formatVerdictTitle } from '../../../design/judge/report.ts';
-import type { Verdict } from '../../../design/judge/verdict.ts';
+import { MAX_DESIGN_LENGTH } from '../../../../packages/judge/src/notation/read.ts';
+import type { NotationError } from '../../../../packages/judge/src/notation/syntax.ts';
+import type { Probe } from '../../../../packages/judge/src/probes.ts';
+import { type Brief, createBrief, createStarter } from '../../../../packages/judge/src/problem/brief.ts';
+import { formatNotationErrors, formatVerdictTitle } from '../../../../packages/judge/src/report.ts';
+import type { Verdict } from '../../../../packages/judge/src/verdict.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
-import { formatThousands, joinWithAnd } from '../../../lib/format.ts';
+import { formatThousands, joinWithAnd } from '../../../../packages/util/src/format.ts';
 import {
   buildBriefBlocks,
   buildVerdictBlocks,

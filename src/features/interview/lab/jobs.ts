@@ -1,6 +1,6 @@
-import type { NotationError } from '../../../design/judge/notation/syntax.ts';
-import type { Probe, ProbeOptions } from '../../../design/judge/probes.ts';
-import type { Brief } from '../../../design/judge/problem/brief.ts';
+import type { NotationError } from '../../../../packages/judge/src/notation/syntax.ts';
+import type { Probe, ProbeOptions } from '../../../../packages/judge/src/probes.ts';
+import type { Brief } from '../../../../packages/judge/src/problem/brief.ts';
 import type { WorkerJobDescriptor } from '../../../infra/workers/job.ts';
 import type { DesignFeature } from './design-features.ts';
 

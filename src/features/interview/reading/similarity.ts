@@ -7,7 +7,7 @@ import { sum } from 'es-toolkit/math';
 import type { Problem } from '../../../content/problems/index.ts';
 import { createTypoCorrector, tokenizeWords } from '../../../content/questions/index.ts';
 import { cosineSimilarity, type EmbeddingModel } from '../../../infra/embeddings/index.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { MatchingMethod } from '../interview.ts';
 
 /** How much one text resembles one topic. */

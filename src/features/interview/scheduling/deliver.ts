@@ -7,7 +7,7 @@ import { runIfLeaseAvailable } from '../../../bot/exclusive-attempt.ts';
 import type { Outbox } from '../../../chat/adapter.ts';
 import { type MessageBlock, mention } from '../../../chat/index.ts';
 import { postOnce } from '../../../chat/post-once.ts';
-import { MINUTE_MS } from '../../../lib/durations.ts';
+import { MINUTE_MS } from '../../../../packages/util/src/durations.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Meeting, MeetingNotice } from '../store/meetings.ts';
 import {

@@ -4,8 +4,8 @@
  */
 
 import type { ChannelRef } from '../../../chat/index.ts';
-import { DAY_MS, HOUR_MS } from '../../../lib/durations.ts';
-import { getOrThrow } from '../../../lib/invariants.ts';
+import { DAY_MS, HOUR_MS } from '../../../../packages/util/src/durations.ts';
+import { getOrThrow } from '../../../../packages/util/src/invariants.ts';
 import {
   addDays,
   formatIsoDate,

@@ -12,8 +12,8 @@ import {
   mention,
   text,
 } from '../../../chat/index.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { capitalize } from '../../../lib/text.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { capitalize } from '../../../../packages/util/src/text.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getProblemTitle } from '../display-names.ts';
 import type { InterviewServices } from '../services.ts';

@@ -1,7 +1,7 @@
 /** The view model for a scorecard image, based on either the bot's score or the interviewers' ballots. */
 
 import type { VerdictBadgeView } from '../../../infra/render/timeline/frame.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import {
   formatHireDecision,
   type InterviewParticipant,

@@ -1,4 +1,4 @@
-import { renameLegacyTag } from '../../../lib/legacy-fields.ts';
+import { renameLegacyTag } from '../../../../packages/util/src/legacy-fields.ts';
 
 const CURRENT_TAGS: Readonly<Record<string, string>> = {
   alone: 'partner-absent',

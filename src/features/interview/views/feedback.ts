@@ -7,8 +7,8 @@ import {
   type Problem,
   type RubricPoint,
 } from '../../../content/problems/index.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
-import { capitalize } from '../../../lib/text.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { capitalize } from '../../../../packages/util/src/text.ts';
 import { findQuote } from '../conversation/next-question.ts';
 import { getQuestionKey, type InterviewCheckResult, type InterviewState } from '../interview.ts';
 import { listFalseClaims, listUncheckedPoints, type Scorecard, scoreStage } from '../score.ts';

@@ -11,8 +11,8 @@ import {
 } from '../../../chat/index.ts';
 import { INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/index.ts';
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
-import { MINUTE_MS } from '../../../lib/durations.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { MINUTE_MS } from '../../../../packages/util/src/durations.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getChoiceQuestion, type QuestionContext } from '../conversation/questions.ts';
 import {

@@ -2,8 +2,8 @@
 
 import type { ActionInteraction } from '../../../bot/command.ts';
 import type { FormField } from '../../../chat/index.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import { splitIntoLowercaseWords, truncateAtWord } from '../../../lib/text.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { splitIntoLowercaseWords, truncateAtWord } from '../../../../packages/util/src/text.ts';
 import type { InterviewerBallot, RubricLevelsByDimension } from '../participants.ts';
 import { RUBRIC_DIMENSIONS, RUBRIC_LEVEL_NAMES } from '../rubric.ts';
 

@@ -5,7 +5,7 @@ import { crossFeatureActions } from '../../../bot/links.ts';
 import { scoreFrequency } from '../../../content/frequency.ts';
 import { getProblemCatalog, type InterviewLevel, type Problem } from '../../../content/problems/index.ts';
 import { loadJudgedProblem } from '../../../design/examples/judged-problems.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import type { ProblemProgress } from '../../design/index.ts';
 import {
   type BehavioralRoundState,

@@ -5,7 +5,7 @@ import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts'
 import type { InterviewLevel } from '../../../content/problems/index.ts';
 import { getQuestionKindHandler } from '../../../content/questions/index.ts';
 import { listExerciseMetadata } from '../../../grader/library.ts';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import { getCurriculum, type Lesson } from '../../course/index.ts';
 import type { ReadinessArea, Review } from '../../practice/index.ts';
 import { planActions } from '../actions.ts';

@@ -2,7 +2,7 @@
 
 import { meanBy } from 'es-toolkit/math';
 import type { Learner } from '../../../infra/db/index.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { LearningStore } from '../learning-store.ts';
 import type { FsrsTrainingReport } from '../store/fsrs-parameters.ts';
 import type { Review } from '../store/reviews.ts';

@@ -10,7 +10,7 @@
 
 import { type CardInput, createEmptyCard, type FSRSParameters, fsrs } from 'ts-fsrs';
 import { createStudyCalendar } from '../../../bot/learner-days.ts';
-import { DAY_MS } from '../../../lib/durations.ts';
+import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import type { FsrsCardState, FsrsGrade } from '../store/cards.ts';
 import type { Review } from '../store/reviews.ts';
 

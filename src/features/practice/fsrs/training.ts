@@ -6,7 +6,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { clamp } from 'es-toolkit/math';
 import { LRUCache } from 'lru-cache';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { LearningStore } from '../learning-store.ts';
 import type { FsrsCardState } from '../store/cards.ts';
 import type { FsrsTrainingReport } from '../store/fsrs-parameters.ts';

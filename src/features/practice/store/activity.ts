@@ -12,7 +12,7 @@ import {
   sqlLeast,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { DAY_MS } from '../../../lib/durations.ts';
+import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import { type ReviewRow, reviewTables } from './reviews.ts';
 
 export interface DailyActivity {

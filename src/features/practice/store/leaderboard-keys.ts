@@ -1,4 +1,4 @@
-import { DAY_MS } from '../../../lib/durations.ts';
+import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 
 export const getChannelLeaderboardScope = (scope: string, channel: string): string => `${scope}/${channel}`;
 

@@ -1,5 +1,5 @@
 /** Converts the practice data that earlier versions stored. */
-import { renameLegacyFields } from '../../../lib/legacy-fields.ts';
+import { renameLegacyFields } from '../../../../packages/util/src/legacy-fields.ts';
 
 export const upgradeQuizFilter = <Filter extends object>(stored: Filter): Filter =>
   renameLegacyFields(stored, { about: 'focusRun', shuffle: 'shuffleSeed', onward: 'nextButton' });

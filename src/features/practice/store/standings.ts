@@ -16,7 +16,7 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { DAY_MS } from '../../../lib/durations.ts';
+import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import {
   getChannelLeaderboardScope,
   getLeaderboardPeriodKey,

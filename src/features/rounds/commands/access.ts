@@ -7,7 +7,7 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { formatMinutesAndSeconds } from '../../../lib/format.ts';
+import { formatMinutesAndSeconds } from '../../../../packages/util/src/format.ts';
 import type { RoundArgs } from '../actions.ts';
 import { assertRoundOpen } from '../game-rules.ts';
 import type { RoundContext, RoundServices } from '../services.ts';

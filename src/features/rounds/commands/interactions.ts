@@ -13,8 +13,8 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCountWithNoun, formatMinutesAndSeconds } from '../../../lib/format.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { formatCountWithNoun, formatMinutesAndSeconds } from '../../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { RoundArgs } from '../actions.ts';
 import { roundActions } from '../actions.ts';
 import { scheduleRoundClose } from '../close.ts';

@@ -1,6 +1,6 @@
 /** Converts the puzzles that earlier versions stored. */
-import { renameLegacyFields } from '../../../lib/legacy-fields.ts';
-import { upgradeFaultOption, upgradeRunConfigField } from '../../../sim/legacy-run-config.ts';
+import { renameLegacyFields } from '../../../../packages/util/src/legacy-fields.ts';
+import { upgradeFaultOption, upgradeRunConfigField } from '../../../../packages/sim/src/legacy-run-config.ts';
 import type { RoundImageSpec, RoundPuzzle } from '../puzzle.ts';
 
 const upgradeScene = (stored: RoundImageSpec) =>

@@ -12,10 +12,10 @@ import {
   toPlainText,
 } from '../../../chat/index.ts';
 import { chartRenderJob } from '../../../infra/render/jobs.ts';
-import { MINUTE_MS } from '../../../lib/durations.ts';
-import { formatCountWithNoun, formatMinutesAndSeconds } from '../../../lib/format.ts';
-import { getElementOrThrow, requireDefined } from '../../../lib/invariants.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
+import { MINUTE_MS } from '../../../../packages/util/src/durations.ts';
+import { formatCountWithNoun, formatMinutesAndSeconds } from '../../../../packages/util/src/format.ts';
+import { getElementOrThrow, requireDefined } from '../../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { formatRunAltText, timelineAnimationJob } from '../../run-view/index.ts';
 import { roundActions } from '../actions.ts';
 import { getRoundVotes, ROUND_PLAYER_LIMITS } from '../game-rules.ts';

@@ -9,8 +9,8 @@ import {
   placeholdersFor,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
-import { toLegacyRunConfig, upgradeRunConfig } from '../../../sim/legacy-run-config.ts';
-import type { RunConfig } from '../../../sim/scenario.ts';
+import { toLegacyRunConfig, upgradeRunConfig } from '../../../../packages/sim/src/legacy-run-config.ts';
+import type { RunConfig } from '../../../../packages/sim/src/scenario.ts';
 
 export const runConfigTables = defineTables(({ table, integer, text, json }) => ({
   /** The configuration of each simulation run that a message refers to. */

@@ -2,8 +2,8 @@
 
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { buttons, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
-import type { Scenario } from '../../../sim/scenario.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
+import type { Scenario } from '../../../../packages/sim/src/scenario.ts';
 import { getCurriculum } from '../../course/index.ts';
 import { simulateActions } from '../../run-view/index.ts';
 import type { SimulateCommandServices } from '../services.ts';

@@ -1,17 +1,17 @@
 /** Menus of what a run can be compared with. Every value is valid for the `against` option. */
 
 import { buttons, type MessageBlock, type SelectOption, text } from '../../../chat/index.ts';
-import { InvalidInputError } from '../../../lib/errors.ts';
-import { formatPercent } from '../../../lib/format.ts';
-import { capitalize, truncateAtWord } from '../../../lib/text.ts';
-import type { ParamDefinition } from '../../../sim/params.ts';
-import { describeDurationDistribution } from '../../../sim/params.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
+import { formatPercent } from '../../../../packages/util/src/format.ts';
+import { capitalize, truncateAtWord } from '../../../../packages/util/src/text.ts';
+import type { ParamDefinition } from '../../../../packages/sim/src/params.ts';
+import { describeDurationDistribution } from '../../../../packages/sim/src/params.ts';
 import {
   createRunConfig,
   stringifyRunSettings,
   validateAndResolveRunConfig,
-} from '../../../sim/run-config.ts';
-import type { RunConfig, Scenario } from '../../../sim/scenario.ts';
+} from '../../../../packages/sim/src/run-config.ts';
+import type { RunConfig, Scenario } from '../../../../packages/sim/src/scenario.ts';
 import { SELECT_MENU_LIMITS, simulateActions } from '../../run-view/index.ts';
 
 export function buildComparisonPicker(

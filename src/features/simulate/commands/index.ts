@@ -11,16 +11,16 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
-import { withInjectedFault } from '../../../sim/fault-options.ts';
+import { withInjectedFault } from '../../../../packages/sim/src/fault-options.ts';
 import {
   assertFaultIsMeaningful,
   createComparisonBaseConfig,
   parseRunSettingPairs,
   resolveConfigAliases,
   validateAndResolveRunConfig,
-} from '../../../sim/run-config.ts';
-import type { RunConfig } from '../../../sim/scenario.ts';
-import { formatVirtualTime } from '../../../sim/summary.ts';
+} from '../../../../packages/sim/src/run-config.ts';
+import type { RunConfig } from '../../../../packages/sim/src/scenario.ts';
+import { formatVirtualTime } from '../../../../packages/sim/src/summary.ts';
 import { renderQuizItem } from '../../practice/index.ts';
 import {
   buildFaultPicker,

@@ -7,8 +7,8 @@ import { listRecordingSummaries, loadRecordingLibrary } from '../../../content/r
 import { recordingImageJob } from '../../../histories/jobs.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { ColorTheme } from '../../../infra/render/palette.ts';
-import { truncateAtWord } from '../../../lib/text.ts';
-import { createRunConfig } from '../../../sim/run-config.ts';
+import { truncateAtWord } from '../../../../packages/util/src/text.ts';
+import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
 import {
   buildRunImageBlock,
   runTimelineImageJob,

@@ -15,7 +15,7 @@ import {
 } from '../../../chat/index.ts';
 import { loadJudgedProblem } from '../../../design/examples/judged-problems.ts';
 import { requireJudgedTarget } from '../../../design/examples/judged-targets.ts';
-import { formatDollars } from '../../../design/model/format.ts';
+import { formatDollars } from '../../../../packages/util/src/quantities.ts';
 import { buildVerdictBlocks, judgeInWorker, requireUnlockedTarget } from '../../design/index.ts';
 import { dropFormerMembers } from '../../practice/index.ts';
 import { weekActions } from '../actions.ts';

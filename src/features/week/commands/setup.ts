@@ -12,7 +12,7 @@ import { parseTimezoneOrThrow } from '../../../bot/timezone-prompt.ts';
 import { footnote, formatChannelTag, formatTimeTag, privateReply, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { type JudgedTarget, requireJudgedTarget } from '../../../design/examples/judged-targets.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import {
   formatTimeOfDay,
   formatWeekdays,

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { MaelstromSettings } from '../settings.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkLinearizability, createSequentialSpec } from '../../../sim/history.ts';
+import { checkLinearizability, createSequentialSpec } from '../../../../packages/sim/src/history.ts';
 import { SubmittedProgramError } from '../../program.ts';
 import { ackOnlyReplySchema } from '../wire.ts';
 import {

@@ -1,6 +1,6 @@
 /** The `broadcast` and `g-set` workloads. Both replicate a grow-only set, with different message formats. */
 import { z } from 'zod';
-import { formatCountWithNoun } from '../../../lib/format.ts';
+import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import type { MaelstromSettings } from '../settings.ts';
 import { ackOnlyReplySchema, createNullableListSchema, formatJsonExcerpt } from '../wire.ts';
 import {

@@ -1,6 +1,6 @@
 /** The `txn-rw-register` and `txn-list-append` workloads, which differ only in what a key holds. */
 import { z } from 'zod';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import {
   checkTransactions,
   formatAnomalyTitle,
@@ -11,7 +11,7 @@ import {
   type Transaction,
   type TransactionAnomaly,
   type TransactionModel,
-} from '../../../sim/history.ts';
+} from '../../../../packages/sim/src/history.ts';
 import { SubmittedProgramError } from '../../program.ts';
 import type { MaelstromSettings } from '../settings.ts';
 import {

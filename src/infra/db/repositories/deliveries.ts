@@ -3,7 +3,7 @@
 import { and, eq, inArray, isNull, lt, or, sql } from 'drizzle-orm';
 import type { ChatEvent, ChatUser } from '../../../chat/index.ts';
 import { upgradeChatEvent } from '../../../chat/legacy-events.ts';
-import { DAY_MS } from '../../../lib/durations.ts';
+import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import { toPlatformIdentity } from '../scope.ts';
 import {
   buildInsertSelectList,

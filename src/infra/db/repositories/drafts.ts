@@ -2,7 +2,7 @@
 import { and, desc, eq, inArray } from 'drizzle-orm';
 import { sumBy } from 'es-toolkit/math';
 import { DRAFT_LIMITS, type DraftSave, type DraftVersion, type Whiteboard } from '../../../lib/drafts.ts';
-import { InvalidInputError } from '../../../lib/errors.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import { type Database, type DatabaseConnection, defineTables } from '../sql/index.ts';
 import { defineLearnerForeignKey, lockLearners } from './learners.ts';
 

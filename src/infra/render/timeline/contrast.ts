@@ -1,6 +1,6 @@
-import { capitalize } from '../../../lib/text.ts';
-import type { SimulationRun } from '../../../sim/scenario.ts';
-import type { TraceEvent } from '../../../sim/trace.ts';
+import { capitalize } from '../../../../packages/util/src/text.ts';
+import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
+import type { TraceEvent } from '../../../../packages/sim/src/trace.ts';
 import { formatDecimal, formatTimelineDuration, sanitizeLabel } from '../text-metrics.ts';
 
 /** Generates the text that describes how two runs differ. */

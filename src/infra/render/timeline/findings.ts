@@ -1,16 +1,16 @@
 /** Decides how a diagram reports the run's checks: its badge, and the violation that it points to. */
 
-import { capitalize } from '../../../lib/text.ts';
-import { READ_OPERATION_NAMES } from '../../../sim/histories/operation.ts';
+import { capitalize } from '../../../../packages/util/src/text.ts';
+import { READ_OPERATION_NAMES } from '../../../../packages/sim/src/histories/operation.ts';
 import {
   findRunWarning,
   formatAllChecksPassed,
   formatFailedCheck,
   hasVisibleFailure,
   listFailedChecks,
-} from '../../../sim/outcome.ts';
-import type { PropertyVerdict, SimulationRun } from '../../../sim/scenario.ts';
-import { formatOperationCall } from '../../../sim/summary.ts';
+} from '../../../../packages/sim/src/outcome.ts';
+import type { PropertyVerdict, SimulationRun } from '../../../../packages/sim/src/scenario.ts';
+import { formatOperationCall } from '../../../../packages/sim/src/summary.ts';
 import { sanitizeLabel } from '../text-metrics.ts';
 import type { HighlightedAnomaly, VerdictBadgeView } from './frame.ts';
 

@@ -1,5 +1,5 @@
-import type { ResolvedMark } from '../../../sim/marks.ts';
-import type { MessageStyle, RunConfig, SimulationRun, StateStyle } from '../../../sim/scenario.ts';
+import type { ResolvedMark } from '../../../../packages/sim/src/marks.ts';
+import type { MessageStyle, RunConfig, SimulationRun, StateStyle } from '../../../../packages/sim/src/scenario.ts';
 import type { DiagramBuilder } from '../diagram-layout.ts';
 import type { ColorTheme } from '../palette.ts';
 

@@ -1,7 +1,7 @@
 /** Draws one lane per node, with its states as bars. */
 
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import type { StateStyle } from '../../../sim/scenario.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import type { StateStyle } from '../../../../packages/sim/src/scenario.ts';
 import { formatLinePath, roundPx } from '../diagram-layout.ts';
 import { findFittingLabel, measureTextWidth, sanitizeLabel, truncateToWidth } from '../text-metrics.ts';
 import type { FaultIntervalView } from './faults.ts';

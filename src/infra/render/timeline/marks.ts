@@ -1,7 +1,7 @@
 /** Draws circled numbers at the events that a lesson explains step by step. */
 
 import { clamp } from 'es-toolkit/math';
-import type { TraceEvent } from '../../../sim/trace.ts';
+import type { TraceEvent } from '../../../../packages/sim/src/trace.ts';
 import {
   type DiagramBuilder,
   formatCirclePath,

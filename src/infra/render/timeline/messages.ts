@@ -1,8 +1,8 @@
 /** Selects the messages to show and draws them as labeled arrows between lanes. */
 
-import { getElementOrThrow, getOrThrow } from '../../../lib/invariants.ts';
-import type { MessageStyle } from '../../../sim/scenario.ts';
-import type { MessageDropReason, TraceEventOfKind } from '../../../sim/trace.ts';
+import { getElementOrThrow, getOrThrow } from '../../../../packages/util/src/invariants.ts';
+import type { MessageStyle } from '../../../../packages/sim/src/scenario.ts';
+import type { MessageDropReason, TraceEventOfKind } from '../../../../packages/sim/src/trace.ts';
 import {
   type DiagramBuilder,
   formatCrossPath,

@@ -1,9 +1,9 @@
 /** Draws who owns which keys as rings, each with a bar chart of the load per node. */
 
-import { formatPercent } from '../../../lib/format.ts';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
-import type { KeyOwnership, KeyOwnershipAtMoment } from '../../../sim/evidence.ts';
-import type { StateStyle } from '../../../sim/scenario.ts';
+import { formatPercent } from '../../../../packages/util/src/format.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import type { KeyOwnership, KeyOwnershipAtMoment } from '../../../../packages/sim/src/evidence.ts';
+import type { StateStyle } from '../../../../packages/sim/src/scenario.ts';
 import { type DiagramBuilder, roundPx } from '../diagram-layout.ts';
 import { DIAGRAM_MARGIN_PX } from './captions.ts';
 import { DIAGRAM_WIDTH_PX } from './frame.ts';

@@ -1,5 +1,5 @@
 import { clamp } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import {
   type DiagramBuilder,
   formatCirclePath,

@@ -1,8 +1,8 @@
 /** Chooses the period of a run that its diagram shows. */
 
-import type { ResolvedMark } from '../../../sim/marks.ts';
-import { listFailedChecks } from '../../../sim/outcome.ts';
-import type { SimulationRun } from '../../../sim/scenario.ts';
+import type { ResolvedMark } from '../../../../packages/sim/src/marks.ts';
+import { listFailedChecks } from '../../../../packages/sim/src/outcome.ts';
+import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
 import { findAnomaly, listHeadlineFailures } from './findings.ts';
 import { findStartEvent } from './marks.ts';
 

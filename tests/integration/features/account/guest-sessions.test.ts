@@ -20,7 +20,7 @@ import mock from '../../../../src/features/interview/commands/index.ts';
 import plan from '../../../../src/features/plan/commands/index.ts';
 import leaderboard from '../../../../src/features/practice/commands/leaderboard/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../src/lib/durations.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../packages/util/src/durations.ts';
 import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
 import { skipToStage, startMockInterview } from '../../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';

@@ -14,7 +14,7 @@ import { parseSimulateCommandLine } from '../../../../src/features/course/embedd
 import { collectLessonPassages } from '../../../../src/features/course/passages.ts';
 import { recognizeRequest } from '../../../../src/features/course/requests.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
-import { validateAndResolveRunConfig } from '../../../../src/sim/run-config.ts';
+import { validateAndResolveRunConfig } from '../../../../packages/sim/src/run-config.ts';
 import { openStore, resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { createFakeLlmClient, startFakeLlmServer } from '../../../support/llm-server.ts';
 import { chooseSweepSize, sampleSweep } from '../../../support/sweep.ts';

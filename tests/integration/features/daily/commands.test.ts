@@ -23,8 +23,8 @@ import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import type { ChartViews } from '../../../../src/infra/render/index.ts';
-import { createRandomStream } from '../../../../src/sim/random.ts';
-import { createScenarioRegistry } from '../../../../src/sim/run.ts';
+import { createRandomStream } from '../../../../packages/sim/src/random.ts';
+import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import {
   createDailySchedule,
   createRecordingLog,

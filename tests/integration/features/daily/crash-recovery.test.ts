@@ -8,7 +8,7 @@ import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import { DAILY_POST_LEASE_MS } from '../../../../src/features/daily/post.ts';
 import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/timing.ts';
 import { localTimeToEpochMs } from '../../../../src/lib/time/index.ts';
-import { createScenarioRegistry } from '../../../../src/sim/run.ts';
+import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import { createCrashInjector } from '../../../support/crash-injector.ts';
 import {
   createDailySchedule,

@@ -4,7 +4,7 @@ import { createAppCore } from '../../../../src/app/create-core.ts';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { type Platform, toPlainText } from '../../../../src/chat/index.ts';
 import { createDailyScheduler } from '../../../../src/features/daily/index.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../src/lib/durations.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../packages/util/src/durations.ts';
 import type { TestChatUser } from '../../../contracts/adapter.ts';
 import { createRecordingLog, FakePlatform } from '../../../support/daily.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';

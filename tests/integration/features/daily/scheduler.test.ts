@@ -9,7 +9,7 @@ import daily from '../../../../src/features/daily/commands/index.ts';
 import { createDailyScheduler, type DailyScheduler } from '../../../../src/features/daily/scheduler.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import type { LearningService } from '../../../../src/features/practice/learning.ts';
-import { createScenarioRegistry } from '../../../../src/sim/run.ts';
+import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import {
   createDailySchedule,
   createRecordingLog,

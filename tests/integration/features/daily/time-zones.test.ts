@@ -15,7 +15,7 @@ import {
   toLocalTimeMs,
 } from '../../../../src/lib/time/index.ts';
 import { findOutdatedTimeZones } from '../../../../src/lib/time/outdated-zones.ts';
-import { createScenarioRegistry } from '../../../../src/sim/run.ts';
+import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import {
   createDailySchedule,
   createRecordingLog,

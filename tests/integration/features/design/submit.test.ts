@@ -7,7 +7,7 @@ import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
-import { DAY_MS } from '../../../../src/lib/durations.ts';
+import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import { BAD_DESIGNS, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 

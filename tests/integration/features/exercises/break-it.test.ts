@@ -19,10 +19,10 @@ import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts
 import {
   findShortestFaultSequence,
   findViolationCausedByMutant,
-} from '../../../../src/sim/explorer/faults.ts';
-import { listInjectableFaults } from '../../../../src/sim/fault-options.ts';
-import { createRunConfig } from '../../../../src/sim/run-config.ts';
-import { summarizeRun } from '../../../../src/sim/summary.ts';
+} from '../../../../packages/sim/src/explorer/faults.ts';
+import { listInjectableFaults } from '../../../../packages/sim/src/fault-options.ts';
+import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
+import { summarizeRun } from '../../../../packages/sim/src/summary.ts';
 import { FakePlatform } from '../../../support/daily.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';

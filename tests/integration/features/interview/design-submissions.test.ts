@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { loadJudgedProblem } from '../../../../src/design/examples/judged-problems.ts';
-import { createBrief, createStarter } from '../../../../src/design/judge/problem/brief.ts';
+import { createBrief, createStarter } from '../../../../packages/judge/src/problem/brief.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';

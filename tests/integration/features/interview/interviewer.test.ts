@@ -21,7 +21,7 @@ import {
 } from '../../../../src/infra/llm/interviewer-model.ts';
 import { createTokenBudget, UNLIMITED_BUDGET } from '../../../../src/infra/llm/token-budget.ts';
 import { checkToolCalling } from '../../../../src/infra/llm/tool-check.ts';
-import { MINUTE_MS } from '../../../../src/lib/durations.ts';
+import { MINUTE_MS } from '../../../../packages/util/src/durations.ts';
 import {
   findOptionLetter,
   finishPredictions,

@@ -7,7 +7,7 @@ import { INTERVIEW_STAGES } from '../../../../src/features/interview/stages.ts';
 import { runTimelineImageJob } from '../../../../src/features/run-view/jobs.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
-import { summarizeRun } from '../../../../src/sim/summary.ts';
+import { summarizeRun } from '../../../../packages/sim/src/summary.ts';
 import {
   findOptionLetter,
   getProblem,

@@ -11,7 +11,7 @@ import {
   measureInterviewing,
   measureStories,
 } from '../../../../src/features/plan/readiness/interview-skills.ts';
-import { DAY_MS } from '../../../../src/lib/durations.ts';
+import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { getListedDesign, startMockInterview } from '../../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';

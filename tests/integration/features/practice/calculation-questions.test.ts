@@ -11,7 +11,7 @@ import { createLearningService } from '../../../../src/features/practice/learnin
 import {
   generateRunQuestion,
   simulateAndEvaluateCalculation,
-} from '../../../../src/sim/question-generation.ts';
+} from '../../../../packages/sim/src/question-generation.ts';
 import { allScenarios, createGroupMember, TestStudyGroup } from '../../../support/group.ts';
 import { sampleBank } from '../../../support/test-app.ts';
 

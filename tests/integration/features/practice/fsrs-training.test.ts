@@ -21,7 +21,7 @@ import {
 import { describeForecastAccuracy } from '../../../../src/features/practice/progress-view.ts';
 import type { FsrsCardState, FsrsGrade } from '../../../../src/features/practice/store/cards.ts';
 import type { Review } from '../../../../src/features/practice/store/reviews.ts';
-import { createRandomStream } from '../../../../src/sim/random.ts';
+import { createRandomStream } from '../../../../packages/sim/src/random.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const NOON = Date.UTC(2026, 10, 22, 12);

@@ -34,7 +34,7 @@ import { computeEarnedPoints, deriveFsrsGrade } from '../../../../src/features/p
 import type { FsrsGrade } from '../../../../src/features/practice/store/cards.ts';
 import { computeStreak } from '../../../../src/features/practice/streak.ts';
 import { parseExpectedNumericAnswer } from '../../../../src/lib/units.ts';
-import type { SimulationRun } from '../../../../src/sim/scenario.ts';
+import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
 import { openStore } from '../../../support/engine.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
 import { createAnswer, createCardState, createChatUser } from '../../../support/store.ts';

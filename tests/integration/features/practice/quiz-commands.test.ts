@@ -22,7 +22,7 @@ import review from '../../../../src/features/practice/commands/review/index.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import type { ChartViews } from '../../../../src/infra/render/index.ts';
 import { chartRenderJob } from '../../../../src/infra/render/jobs.ts';
-import { createScenarioRegistry } from '../../../../src/sim/run.ts';
+import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import { openStore } from '../../../support/engine.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { getSampleOptionKeys, SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';

@@ -9,7 +9,7 @@ import { simulateIncident } from '../../../../src/features/rounds/observe.ts';
 import type { RunImageSpec } from '../../../../src/features/rounds/puzzle.ts';
 import { buildRoundImageView } from '../../../../src/features/rounds/scene.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
-import type { TraceEvent } from '../../../../src/sim/trace.ts';
+import type { TraceEvent } from '../../../../packages/sim/src/trace.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 
 const sims = await loadScenarios();

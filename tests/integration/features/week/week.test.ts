@@ -3,7 +3,7 @@ import { createInbox } from '../../../../src/bot/inbox.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { listTutorialIds } from '../../../../src/design/examples/judged-problems.ts';
 import { requireJudgedTarget } from '../../../../src/design/examples/judged-targets.ts';
-import { judgeDesign } from '../../../../src/design/judge/judge.ts';
+import { judgeDesign } from '../../../../packages/judge/src/judge.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import { waitForIdleStores } from '../../../support/engine.ts';
 import { createGroupMember, type GroupMember, TestStudyGroup } from '../../../support/group.ts';

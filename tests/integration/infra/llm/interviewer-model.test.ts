@@ -8,7 +8,7 @@ import { diagnoseLanguageModel } from '../../../../src/cli/doctor/models.ts';
 import type { ModelTurnRequest } from '../../../../src/infra/llm/interviewer-model.ts';
 import { createTokenBudget } from '../../../../src/infra/llm/token-budget.ts';
 import { getInterviewerModelSettings, readConfig } from '../../../../src/lib/config.ts';
-import { DAY_MS } from '../../../../src/lib/durations.ts';
+import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import {
   createFakeInterviewerModel,
   type ScriptedTurn,

@@ -22,11 +22,11 @@ import { convertSvgToPng, renderTimeline } from '../../../../src/infra/render/re
 import { startWorkers } from '../../../../src/infra/start-workers.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import type { WorkerPool } from '../../../../src/infra/workers/pool.ts';
-import { InvalidInputError } from '../../../../src/lib/errors.ts';
-import { chooseRunsToCompare } from '../../../../src/sim/compare.ts';
-import { createRunConfig } from '../../../../src/sim/run-config.ts';
-import type { RunConfig } from '../../../../src/sim/scenario.ts';
-import { summarizeRun } from '../../../../src/sim/summary.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
+import { chooseRunsToCompare } from '../../../../packages/sim/src/compare.ts';
+import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
+import type { RunConfig } from '../../../../packages/sim/src/scenario.ts';
+import { summarizeRun } from '../../../../packages/sim/src/summary.ts';
 
 /** No job runs out of time in this pool. Its threads run compiled code from dist/, which `npm test` builds first. */
 let generousPool: WorkerPool;

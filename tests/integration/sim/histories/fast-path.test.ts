@@ -4,17 +4,17 @@ import {
   generateSyntheticHistory,
   type SyntheticHistoryOptions,
 } from '../../../../bench/synthetic-history.ts';
-import { createSingleKeySearchModel } from '../../../../src/sim/histories/machines.ts';
-import { selectOperationsToCheck, splitHistoryByKey } from '../../../../src/sim/histories/order.ts';
-import { checkUniqueElementQueue } from '../../../../src/sim/histories/queue-fast-path.ts';
-import { checkUniqueValueRegister } from '../../../../src/sim/histories/register-fast-path.ts';
-import { sweepRegisterHistory, toRegisterHistory } from '../../../../src/sim/histories/register-sweep.ts';
-import { searchLinearization } from '../../../../src/sim/histories/search.ts';
+import { createSingleKeySearchModel } from '../../../../packages/sim/src/histories/machines.ts';
+import { selectOperationsToCheck, splitHistoryByKey } from '../../../../packages/sim/src/histories/order.ts';
+import { checkUniqueElementQueue } from '../../../../packages/sim/src/histories/queue-fast-path.ts';
+import { checkUniqueValueRegister } from '../../../../packages/sim/src/histories/register-fast-path.ts';
+import { sweepRegisterHistory, toRegisterHistory } from '../../../../packages/sim/src/histories/register-sweep.ts';
+import { searchLinearization } from '../../../../packages/sim/src/histories/search.ts';
 import {
   checkLinearizability,
   createSequentialSpec,
   type HistoryOperation,
-} from '../../../../src/sim/history.ts';
+} from '../../../../packages/sim/src/history.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 
 /**

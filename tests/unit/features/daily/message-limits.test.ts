@@ -19,8 +19,8 @@ import { buildDailyResultAnnouncement } from '../../../../src/features/daily/res
 import type { DailyAnswerWithLearnerName } from '../../../../src/features/daily/store/daily-answers.ts';
 import type { DailyPost } from '../../../../src/features/daily/store/daily-posts.ts';
 import { loadScenarios, projectRoot } from '../../../../src/infra/content-loader.ts';
-import { generateRunQuestion } from '../../../../src/sim/question-generation.ts';
-import { createRandomStream } from '../../../../src/sim/random.ts';
+import { generateRunQuestion } from '../../../../packages/sim/src/question-generation.ts';
+import { createRandomStream } from '../../../../packages/sim/src/random.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 import { createFakeWorkers } from '../../../support/workers.ts';
 

@@ -5,7 +5,7 @@ import {
   readEstimateAnswer,
 } from '../../../../src/features/interview/reading/estimates.ts';
 import { findQuantities } from '../../../../src/features/interview/reading/quantities.ts';
-import { requireDefined } from '../../../../src/lib/invariants.ts';
+import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import { listSpokenAnswers } from '../../../support/spoken-answers.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { buildComparisonPicker } from '../../../../src/features/simulate/commands/comparison-options.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { buildDiagramFooterLines, buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../../src/sim/run-config.ts';
-import type { SimulationRun } from '../../../../src/sim/scenario.ts';
+import { createRunConfig, validateAndResolveRunConfig } from '../../../../packages/sim/src/run-config.ts';
+import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
 
 const scenarios = await loadScenarios();
 const runPreset = (id: string, preset: string) => scenarios.run(createRunConfig(scenarios.get(id), preset));

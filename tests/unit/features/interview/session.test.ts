@@ -30,7 +30,7 @@ import {
 import { applyInterviewMove, type InterviewMove } from '../../../../src/features/interview/state-machine.ts';
 import { applyInterviewTick } from '../../../../src/features/interview/tick.ts';
 import type { InterviewTransition } from '../../../../src/features/interview/transitions.ts';
-import { InvalidInputError } from '../../../../src/lib/errors.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import { findOptionLetter, getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/interviews.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 

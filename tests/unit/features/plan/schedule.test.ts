@@ -9,7 +9,7 @@ import {
   LEADERSHIP_PRINCIPLES,
 } from '../../../../src/content/problems/index.ts';
 import { loadJudgedProblem } from '../../../../src/design/examples/judged-problems.ts';
-import { judgeDesign } from '../../../../src/design/judge/judge.ts';
+import { judgeDesign } from '../../../../packages/judge/src/judge.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { StudyHistory } from '../../../../src/features/plan/history.ts';
 import { findLessonForVerdict, rankProblems } from '../../../../src/features/plan/priorities.ts';
@@ -22,7 +22,7 @@ import {
 import type { PlanSources } from '../../../../src/features/plan/services.ts';
 import { collectTasks } from '../../../../src/features/plan/tasks.ts';
 import type { Learner } from '../../../../src/infra/db/index.ts';
-import { DESIGN_MISTAKES } from '../../../../src/lib/design-mistakes.ts';
+import { DESIGN_MISTAKES } from '../../../../packages/judge/src/mistakes.ts';
 import { addDays, getIsoWeekday } from '../../../../src/lib/time/index.ts';
 import { loadCourseContent } from '../../../../tools/eval/ask.ts';
 import { IS_FULL_SWEEP } from '../../../support/sweep.ts';

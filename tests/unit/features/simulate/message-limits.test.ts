@@ -12,10 +12,10 @@ import { showRunChecks } from '../../../../src/features/run-view/checks.ts';
 import { runTimelineImageJob, simulationSummaryJob } from '../../../../src/features/run-view/jobs.ts';
 import { showRunComparison, simulateAndShowRun } from '../../../../src/features/run-view/message.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
-import { chooseRunsToCompare } from '../../../../src/sim/compare.ts';
-import { createRunConfig } from '../../../../src/sim/run-config.ts';
-import type { RunConfig, SimulationRun } from '../../../../src/sim/scenario.ts';
-import { type RunSummary, summarizeRun } from '../../../../src/sim/summary.ts';
+import { chooseRunsToCompare } from '../../../../packages/sim/src/compare.ts';
+import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
+import type { RunConfig, SimulationRun } from '../../../../packages/sim/src/scenario.ts';
+import { type RunSummary, summarizeRun } from '../../../../packages/sim/src/summary.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 import { FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
 

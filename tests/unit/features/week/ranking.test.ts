@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { requireJudgedTarget } from '../../../../src/design/examples/judged-targets.ts';
-import { readFlowDesign } from '../../../../src/design/judge/notation/read.ts';
-import { isCopyOf, outlineDesign } from '../../../../src/design/judge/outline.ts';
-import { createBrief } from '../../../../src/design/judge/problem/brief.ts';
-import type { Specification } from '../../../../src/design/judge/problem/specification.ts';
+import { readFlowDesign } from '../../../../packages/judge/src/notation/read.ts';
+import { isCopyOf, outlineDesign } from '../../../../packages/judge/src/outline.ts';
+import { createBrief } from '../../../../packages/judge/src/problem/brief.ts';
+import type { Specification } from '../../../../packages/judge/src/problem/specification.ts';
 import { listWeeklyProblems } from '../../../../src/features/week/lifecycle.ts';
 import { rankEntries } from '../../../../src/features/week/ranking.ts';
 import { createUnlistedDesign, RIGHT_DESIGN } from '../../../support/judged-designs.ts';

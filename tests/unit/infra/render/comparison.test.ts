@@ -7,7 +7,7 @@ import {
   buildComparisonHeadline,
   findFirstTraceDifference,
 } from '../../../../src/infra/render/timeline/contrast.ts';
-import type { PropertyVerdict, RunConfig, SimulationRun } from '../../../../src/sim/scenario.ts';
+import type { PropertyVerdict, RunConfig, SimulationRun } from '../../../../packages/sim/src/scenario.ts';
 import { formatComparisonView } from '../../../support/format-view.ts';
 import { createAllFaultsRun, createCrashRun, createPartitionRun } from '../../../support/run-fixtures.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';

@@ -5,8 +5,8 @@ import {
   findAnomaly,
   listHeadlineFailures,
 } from '../../../../src/infra/render/timeline/findings.ts';
-import { createRunConfig } from '../../../../src/sim/run-config.ts';
-import { getEventsOfKind } from '../../../../src/sim/trace-queries.ts';
+import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
+import { getEventsOfKind } from '../../../../packages/sim/src/trace-queries.ts';
 
 const scenarios = await loadScenarios();
 const runPreset = (id: string, preset: string) => scenarios.run(createRunConfig(scenarios.get(id), preset));

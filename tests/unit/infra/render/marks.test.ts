@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { buildComparisonView } from '../../../../src/infra/render/timeline/comparison.ts';
 import { layoutTimeline } from '../../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import { InvalidInputError } from '../../../../src/lib/errors.ts';
-import { resolveMarks } from '../../../../src/sim/marks.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
+import { resolveMarks } from '../../../../packages/sim/src/marks.ts';
 import { createPartitionRun } from '../../../support/run-fixtures.ts';
 
 const run = createPartitionRun();

@@ -5,7 +5,7 @@ import {
   defineTextJobHandler,
   type WorkerJobDescriptor,
 } from '../../../../src/infra/workers/job.ts';
-import { InvalidInputError } from '../../../../src/lib/errors.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 
 class OutOfBudgetError extends Error {}
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { generateSyntheticHistory } from '../../../../bench/synthetic-history.ts';
-import { selectOperationsToCheck, splitHistoryByKey } from '../../../../src/sim/histories/order.ts';
-import { sweepRegisterHistory, toRegisterHistory } from '../../../../src/sim/histories/register-sweep.ts';
+import { selectOperationsToCheck, splitHistoryByKey } from '../../../../packages/sim/src/histories/order.ts';
+import { sweepRegisterHistory, toRegisterHistory } from '../../../../packages/sim/src/histories/register-sweep.ts';
 import {
   checkCausalConsistency,
   checkLinearizability,
@@ -13,8 +13,8 @@ import {
   findLostWrites,
   type HistoryOperation,
   type SequentialSpecName,
-} from '../../../../src/sim/history.ts';
-import type { OperationValue, TraceEvent } from '../../../../src/sim/trace.ts';
+} from '../../../../packages/sim/src/history.ts';
+import type { OperationValue, TraceEvent } from '../../../../packages/sim/src/trace.ts';
 import { KNOWN_HISTORIES } from '../../../support/histories.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 

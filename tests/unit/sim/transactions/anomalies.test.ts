@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { InvalidInputError } from '../../../../src/lib/errors.ts';
+import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import {
   checkTransactions,
   ISOLATION_LEVELS,
   type Transaction,
   type TransactionCheckOptions,
-} from '../../../../src/sim/history.ts';
+} from '../../../../packages/sim/src/history.ts';
 import { inferTransactionModel, parseTransactions } from '../../../support/transactions.ts';
 
 const check = (history: Transaction[], options: Partial<TransactionCheckOptions> = {}) =>

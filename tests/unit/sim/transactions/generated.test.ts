@@ -8,7 +8,7 @@ import {
   compareWithBruteForce,
   generateSmallHistory,
 } from '../../../../bench/transaction-brute-force.ts';
-import { checkTransactions, type IsolationLevel, TRANSACTION_MODELS } from '../../../../src/sim/history.ts';
+import { checkTransactions, type IsolationLevel, TRANSACTION_MODELS } from '../../../../packages/sim/src/history.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 
 it('decides histories of up to eight transactions as brute force does', () => {

@@ -19,7 +19,7 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../../lib/format.ts';
+import { formatCountWithNoun } from '../../../../../packages/util/src/format.ts';
 import { formatAnkiExport } from '../../../practice/index.ts';
 import { privacyActions } from '../../actions.ts';
 import type { AccountContext, AccountServices } from '../../services.ts';

@@ -9,7 +9,7 @@ import {
 import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';
 import type { Form } from '../../../../chat/index.ts';
 import type { Learner, StudyPreferencesUpdate } from '../../../../infra/db/index.ts';
-import { truncateAtWord } from '../../../../lib/text.ts';
+import { truncateAtWord } from '../../../../../packages/util/src/text.ts';
 import {
   formatDateRanges,
   formatTimeOfDay,

@@ -16,7 +16,7 @@ import {
 } from '../../../../chat/index.ts';
 import type { GlossaryEntry } from '../../../../content/lessons/glossary.ts';
 import { isOneEditAway } from '../../../../content/questions/index.ts';
-import { stripMarkdown, truncateAtWord } from '../../../../lib/text.ts';
+import { stripMarkdown, truncateAtWord } from '../../../../../packages/util/src/text.ts';
 import { askActions, learnActions } from '../../actions.ts';
 import { getGlossary, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';
 import { runAndRenderLessonSimulation } from '../../embedded-run.ts';

@@ -11,7 +11,7 @@ import { getOverviewLessonId } from '../../../../content/lessons/curriculum.ts';
 import { trimCommandToScenarioAndPreset } from '../../../../content/lessons/pages.ts';
 import type { Problem } from '../../../../content/problems/index.ts';
 import { listExerciseMetadata } from '../../../../grader/library.ts';
-import { formatCountWithNoun } from '../../../../lib/format.ts';
+import { formatCountWithNoun } from '../../../../../packages/util/src/format.ts';
 import { getCurriculum, getGlossary, getLessonSearch, type Lesson } from '../../course.ts';
 import { buildLessonQuizActionId } from '../../progress.ts';
 import { findNamedProblem, type LearnerRequest } from '../../requests.ts';

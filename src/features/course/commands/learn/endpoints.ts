@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { allowAll, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { buildQuestionDesignRunConfig } from '../../../../design/examples/question-runs.ts';
-import { stripMarkdown } from '../../../../lib/text.ts';
+import { stripMarkdown } from '../../../../../packages/util/src/text.ts';
 import { saveDesign } from '../../../design/index.ts';
 import { toQuizItemArgs } from '../../../practice/index.ts';
 import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';

@@ -11,8 +11,8 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import type { QuestionTopic } from '../../../../content/questions/index.ts';
-import { formatCountWithNoun } from '../../../../lib/format.ts';
-import { truncateAtWord } from '../../../../lib/text.ts';
+import { formatCountWithNoun } from '../../../../../packages/util/src/format.ts';
+import { truncateAtWord } from '../../../../../packages/util/src/text.ts';
 import { countDaysUntil } from '../../../practice/index.ts';
 import { askActions, learnActions } from '../../actions.ts';
 import type { Lesson } from '../../course.ts';

@@ -9,7 +9,7 @@ import {
   UserError,
 } from '../../../../bot/command.ts';
 import { type MessageBlock, reply } from '../../../../chat/index.ts';
-import { findClosestMatch, stripMarkdown } from '../../../../lib/text.ts';
+import { findClosestMatch, stripMarkdown } from '../../../../../packages/util/src/text.ts';
 import { renderQuizItem } from '../../../practice/index.ts';
 import type { LessonPageArgs } from '../../actions.ts';
 import { learnActions } from '../../actions.ts';

@@ -13,8 +13,8 @@ import {
 } from '../../../../chat/index.ts';
 import { isExerciseForLesson } from '../../../../content/lessons/curriculum.ts';
 import { listExerciseMetadata } from '../../../../grader/library.ts';
-import { getElementOrThrow } from '../../../../lib/invariants.ts';
-import { truncateAtWord } from '../../../../lib/text.ts';
+import { getElementOrThrow } from '../../../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../../../packages/util/src/text.ts';
 import { learnActions } from '../../actions.ts';
 import { getCurriculum, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';
 import {

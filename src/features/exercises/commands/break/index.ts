@@ -24,7 +24,7 @@ import {
   listBreakItTasks,
 } from '../../../../grader/break-tasks.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { findViolationCausedByMutant } from '../../../../sim/explorer/faults.ts';
+import { findViolationCausedByMutant } from '../../../../../packages/sim/src/explorer/faults.ts';
 import { getSelectedFault } from '../../../run-view/index.ts';
 import { exerciseActions } from '../../actions.ts';
 import {

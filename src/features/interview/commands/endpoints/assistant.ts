@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { type Endpoint, PermissionError, UserError } from '../../../../bot/command.ts';
 import { type MessageBlock, toPlainText } from '../../../../chat/index.ts';
-import { formatJudgeNotationHelp } from '../../../../design/judge/notation/help.ts';
+import { formatJudgeNotationHelp } from '../../../../../packages/judge/src/notation/help.ts';
 import { sanitizeTurnText } from '../../../../infra/llm/interviewer-model.ts';
 import { isInterviewOver, isPractice } from '../../interview.ts';
 import {

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { type AuthorizationPolicy, allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../../design/text/parse.ts';
-import { formatThousands } from '../../../../lib/format.ts';
+import { formatThousands } from '../../../../../packages/util/src/format.ts';
 import {
   enterOpenChannel,
   interviewAnswerPolicy,

@@ -14,7 +14,7 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import type { WorkspaceIdentity } from '../../../../infra/db/index.ts';
-import { requireDefined } from '../../../../lib/invariants.ts';
+import { requireDefined } from '../../../../../packages/util/src/invariants.ts';
 import { formatTimeOfDay, WEEKDAY_NAMES } from '../../../../lib/time/parse-and-format.ts';
 import type { MeetingIdArgs, MockInterviewActionArgs } from '../../actions.ts';
 import { mockInterviewActions } from '../../actions.ts';

@@ -14,7 +14,7 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import { getProblemCatalog } from '../../../../content/problems/index.ts';
-import { requireDefined } from '../../../../lib/invariants.ts';
+import { requireDefined } from '../../../../../packages/util/src/invariants.ts';
 import {
   addDays,
   formatIsoDate,

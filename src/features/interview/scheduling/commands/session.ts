@@ -2,7 +2,7 @@
 
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
 import { footnote, heading, type MessageBlock, type Reply, reply, text } from '../../../../chat/index.ts';
-import { requireDefined } from '../../../../lib/invariants.ts';
+import { requireDefined } from '../../../../../packages/util/src/invariants.ts';
 import type { MeetingIdArgs } from '../../actions.ts';
 import { chooseInterviewProblem, chooseInterviewSetup, startInterview } from '../../commands/start.ts';
 import { createInterviewState, isInterviewOver } from '../../interview.ts';

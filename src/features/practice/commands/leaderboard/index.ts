@@ -6,7 +6,7 @@ import { disambiguateNames } from '../../../../chat/display-names.ts';
 import { buttons, footnote, type Reply, reply, text } from '../../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { chartRenderJob } from '../../../../infra/render/jobs.ts';
-import { DAY_MS } from '../../../../lib/durations.ts';
+import { DAY_MS } from '../../../../../packages/util/src/durations.ts';
 import { quizActions } from '../../actions.ts';
 import type { ProgressApi } from '../../api.ts';
 import { MAX_FORMER_MEMBERS, takeCurrentMembers } from '../../current-members.ts';

@@ -23,7 +23,7 @@ import {
 } from '../../../../chat/index.ts';
 import { getWorkspaceScope, type Learner } from '../../../../infra/db/index.ts';
 import { chartRenderJob } from '../../../../infra/render/jobs.ts';
-import { getElementOrThrow } from '../../../../lib/invariants.ts';
+import { getElementOrThrow } from '../../../../../packages/util/src/invariants.ts';
 import { quizActions, reviewActions } from '../../actions.ts';
 import { dropFormerMembers } from '../../current-members.ts';
 import { MIN_GROUP_SIZE_FOR_PRIVACY } from '../../group.ts';

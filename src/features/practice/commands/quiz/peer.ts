@@ -24,8 +24,8 @@ import {
   getQuestionKindHandler,
 } from '../../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { getElementOrThrow } from '../../../../lib/invariants.ts';
-import { truncateAtWord } from '../../../../lib/text.ts';
+import { getElementOrThrow } from '../../../../../packages/util/src/invariants.ts';
+import { truncateAtWord } from '../../../../../packages/util/src/text.ts';
 import type { QuizItemArgs } from '../../actions.ts';
 import { quizActions } from '../../actions.ts';
 import { buildAnswerGradingForm, parseAnswerGradingForm } from '../../forms.ts';

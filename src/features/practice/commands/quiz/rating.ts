@@ -4,7 +4,7 @@ import type { ActionArgs } from '../../../../bot/action-id.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../../bot/command.ts';
 import { buildRatingPrompt, recordFeedbackRating } from '../../../../bot/rating.ts';
 import type { MessageBlock, Reply } from '../../../../chat/index.ts';
-import { WEEK_MS } from '../../../../lib/durations.ts';
+import { WEEK_MS } from '../../../../../packages/util/src/durations.ts';
 import { quizActions } from '../../actions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import type { PracticeSession } from '../../store/sessions.ts';

@@ -1,0 +1,135 @@
+/** Prices a component at AWS list prices. Data transfer is left out, because it is about the same for every design. */
+import { sumBy } from 'es-toolkit';
+import {
+  type AwsPriceId,
+  estimateMonthlyCost,
+  HOURS_PER_MONTH,
+  type MonthlyCostEstimate,
+} from '../../../sim/src/aws/cost.ts';
+import { type Catalog, getSize, VCPUS } from '../catalog.ts';
+import type { Component, ComponentType, FlowDesign } from '../notation/syntax.ts';
+import { type Demand, GB } from './demand.ts';
+import { countInstances, listAccesses, listUses, QUEUE_BATCH_SIZE } from './resources.ts';
+import { countShards, getAccessCost } from './stores.ts';
+
+/** The memory of the `cache.r7g.large` node. Larger nodes cost the same per GB, and we price smaller ones that way too. */
+export const REDIS_NODE_GB = 13.07;
+
+/** A stream is priced as Kafka with a day of retention, on the smallest MSK Express brokers. The partition count is our assumption. */
+export const PARTITIONS_PER_BROKER = 100;
+export const BROKER_MB_PER_SECOND = 15.6;
+
+/** The prices that each type is billed at. */
+export const BILLED_PRICES = {
+  service: ['ec2.m7g.vcpu'],
+  postgres: ['rds.postgresql.m6g.vcpu', 'rds.storage'],
+  dynamodb: ['dynamodb.writes', 'dynamodb.reads', 'dynamodb.storage'],
+  redis: ['cache.valkey.r7g.large'],
+  cassandra: ['ec2.m7g.vcpu', 'ebs.gp3'],
+  s3: ['s3.writes', 's3.reads', 's3.storage'],
+  opensearch: ['opensearch.m6g.vcpu', 'ebs.gp3'],
+  cdn: ['cloudfront.requests'],
+  local: [],
+  queue: ['sqs.standard', 'sqs.fifo'],
+  stream: ['msk.brokers', 'msk.in', 'msk.storage', 'kinesis.shards', 'kinesis.puts'],
+} as const satisfies Record<ComponentType, readonly AwsPriceId[]>;
+
+function listUsage(
+  design: FlowDesign,
+  demand: Demand,
+  component: Component,
+  catalog: Catalog,
+  peakToAverage: number,
+): Partial<Record<(typeof BILLED_PRICES)[ComponentType][number], number>> {
+  const secondsAtPeak = (HOURS_PER_MONTH * 3600) / peakToAverage;
+  const gigabytes =
+    sumBy(design.tables, ({ name, store }) =>
+      store === component.name ? (demand.tableBytes.get(name) ?? 0) : 0,
+    ) / GB;
+  const countUnits = (isWrite: boolean) =>
+    secondsAtPeak *
+    sumBy(listAccesses(demand, component), ({ access }) =>
+      access.isWrite === isWrite
+        ? access.perSecond * getAccessCost(access, catalog).units * (isWrite ? 1 + access.indexes : 1)
+        : 0,
+    );
+  const copies = 1 + getSize(component, 'replicas') + getSize(component, 'standby');
+  const serverHours = countShards(component) * copies * HOURS_PER_MONTH;
+  const nodes = getSize(component, 'nodes');
+  const sends = listUses(demand).filter(({ step }) => step.send?.queue === component);
+  switch (component.type) {
+    case 'service':
+      return { 'ec2.m7g.vcpu': countInstances(demand, component, catalog) * VCPUS.service * HOURS_PER_MONTH };
+    case 'postgres':
+      return {
+        'rds.postgresql.m6g.vcpu': serverHours * getSize(component, 'vcpus'),
+        'rds.storage': gigabytes * copies,
+      };
+    case 'redis':
+      return {
+        'cache.valkey.r7g.large':
+          serverHours * Math.max(0.5, getSize(component, 'gigabytes') / REDIS_NODE_GB),
+      };
+    case 'dynamodb':
+      return {
+        'dynamodb.writes': countUnits(true),
+        'dynamodb.reads': countUnits(false),
+        'dynamodb.storage': gigabytes,
+      };
+    case 'cassandra':
+      return { 'ec2.m7g.vcpu': nodes * VCPUS.cassandra * HOURS_PER_MONTH, 'ebs.gp3': 3 * gigabytes };
+    case 'opensearch':
+      return { 'opensearch.m6g.vcpu': nodes * VCPUS.opensearch * HOURS_PER_MONTH, 'ebs.gp3': 2 * gigabytes };
+    case 's3':
+      return { 's3.writes': countUnits(true), 's3.reads': countUnits(false), 's3.storage': gigabytes };
+    case 'cdn':
+      return { 'cloudfront.requests': countUnits(false) };
+    case 'queue': {
+      // Consumers receive and delete in batches.
+      const calls = sumBy(
+        sends,
+        ({ flow, step }) =>
+          step.perSecond * ((flow.isBulk ? 1 / QUEUE_BATCH_SIZE : 1) + 2 / QUEUE_BATCH_SIZE),
+      );
+      return { [component.key ? 'sqs.fifo' : 'sqs.standard']: calls * secondsAtPeak };
+    }
+    case 'stream': {
+      if (component.size.kinesis)
+        return {
+          'kinesis.shards': getSize(component, 'partitions') * HOURS_PER_MONTH,
+          'kinesis.puts': sumBy(sends, ({ step }) => step.perSecond) * secondsAtPeak,
+        };
+      const bytesPerSecond = sumBy(sends, ({ step }) => step.perSecond * (step.send?.bytes ?? 0));
+      const brokers = Math.max(
+        3,
+        getSize(component, 'partitions') / PARTITIONS_PER_BROKER,
+        bytesPerSecond / 1e6 / BROKER_MB_PER_SECOND,
+      );
+      const writtenGb = (bytesPerSecond * secondsAtPeak) / GB;
+      return {
+        'msk.brokers': Math.ceil(brokers) * HOURS_PER_MONTH,
+        'msk.in': writtenGb,
+        'msk.storage': (writtenGb * 24) / HOURS_PER_MONTH,
+      };
+    }
+    default:
+      return {};
+  }
+}
+
+/** Returns the monthly bill, with a line for each price. */
+export function estimateComponentCost(
+  design: FlowDesign,
+  demand: Demand,
+  component: Component,
+  catalog: Catalog,
+  peakToAverage: number,
+): MonthlyCostEstimate {
+  const usage = Object.entries(listUsage(design, demand, component, catalog, peakToAverage)) as [
+    AwsPriceId,
+    number,
+  ][];
+  return estimateMonthlyCost(
+    usage.map(([price, quantity]) => ({ component: component.name, price, quantity })),
+  );
+}

@@ -1,0 +1,604 @@
+/** Multiplies the sampled visits by the problem's rates and row counts, which gives the work of every statement. */
+import { sum, sumBy, uniqBy } from 'es-toolkit';
+import { requireDefined } from '../../../util/src/invariants.ts';
+import { type Catalog, getSize } from '../catalog.ts';
+import type { Lineage } from '../lineage.ts';
+import { listLookupColumns } from '../notation/access.ts';
+import { findStore, getComponent, getTable, hasCounter } from '../notation/names.ts';
+import {
+  type Cache,
+  type Component,
+  type Expression,
+  type Flow,
+  flattenStatements,
+  isIncrement,
+  isTableStatement,
+  listOperands,
+  type Statement,
+  type StatementOf,
+  type TableStatement,
+} from '../notation/syntax.ts';
+import type { CallSpecification, Traffic } from '../problem/specification.ts';
+import type { Program } from '../races/program.ts';
+import { listCacheChain } from '../races/storage.ts';
+import {
+  estimateMisses,
+  getDistinctRate,
+  getHottestShare,
+  getPopularity,
+  type Popularity,
+  spreadOverKeys,
+} from './popularity.ts';
+import { RowEstimator } from './rows.ts';
+import type { FlowSample, VisitSample } from './sample.ts';
+import { type Access, countShards, getAccessCost } from './stores.ts';
+
+export const GB = 1e9;
+
+/** We assume that a row that the design deletes again, such as an outbox entry, lives this long. */
+const TRANSIENT_ROW_SECONDS = 60;
+
+/** The work of one statement for one kind of traffic. */
+export interface StepDemand {
+  /** The query of a `for each row` appears as a `select`. */
+  readonly statement: Statement;
+  /** The executions per second at the peak, after a batch has combined them. */
+  readonly perSecond: number;
+  /** The mean time that one execution takes when nothing is busy. */
+  readonly latencyMs: number;
+  readonly isAfterReply: boolean;
+  /** What it asks of stores. A read through caches has an access for each level, and one for each fill. */
+  readonly accesses: readonly Access[];
+  readonly send?: { readonly queue: Component; readonly bytes: number; readonly hottestKeyPerSecond: number };
+  readonly call?: CallSpecification;
+}
+
+/** The work of one flow for one kind of traffic. */
+export interface FlowDemand {
+  readonly traffic: Traffic;
+  readonly flow: Flow;
+  /** How often the trigger fires per second at the peak. */
+  readonly triggersPerSecond: number;
+  /** The runs per second, which is more than that if `for each row` finds several rows. */
+  readonly runsPerSecond: number;
+  /** The runs per second that must wait for one another, because they have the most popular lease or ordering key. */
+  readonly serialRunsPerSecond: number;
+  /** Its runs share requests to the stores, because they are batched or are the rows of a fan-out. */
+  readonly isBulk: boolean;
+  readonly steps: readonly StepDemand[];
+}
+
+export interface Demand {
+  /** A flow comes after the flows that trigger it. */
+  readonly flows: readonly FlowDemand[];
+  readonly tableBytes: ReadonlyMap<string, number>;
+  readonly maxDatabaseReadsPerSecond?: number;
+}
+
+const toRowQuery = ({ forEachRow, line }: Flow): StatementOf<'select'> | undefined =>
+  forEachRow && {
+    verb: 'select',
+    ...forEachRow,
+    outputs: [],
+    text: `for each row in ${forEachRow.table}`,
+    line,
+  };
+
+/** Whether a statement can start a flow, or give its timer a row to pick up. */
+export function canTrigger(statement: Statement, { trigger, forEachRow }: Flow): boolean {
+  if (trigger.kind === 'message') return statement.verb === 'send' && statement.queue === trigger.queue;
+  const table =
+    trigger.kind === 'change' ? trigger.table : trigger.kind === 'timer' ? forEachRow?.table : undefined;
+  return (statement.verb === 'insert' || statement.verb === 'update') && statement.table === table;
+}
+
+/** Works out the demand of one kind of traffic. */
+class TrafficEstimator {
+  readonly #program: Program;
+  readonly #lineage: Lineage;
+  readonly #rows: RowEstimator;
+  readonly #catalog: Catalog;
+  readonly #traffic: Traffic;
+  readonly #invalidatedCaches = new Set<string>();
+
+  constructor(program: Program, lineage: Lineage, rows: RowEstimator, catalog: Catalog, traffic: Traffic) {
+    this.#program = program;
+    this.#lineage = lineage;
+    this.#rows = rows;
+    this.#catalog = catalog;
+    this.#traffic = traffic;
+  }
+
+  #getColumnPopularity(table: string, columns: readonly string[]): Popularity {
+    const origins = columns.flatMap((column) => this.#lineage.listColumnOrigins(table, column));
+    return getPopularity(this.#program.specification, this.#traffic, origins);
+  }
+
+  #listNameOrigins(flow: Flow, name: string): string[] {
+    return this.#lineage.listOrigins(flow, { kind: 'name', name });
+  }
+
+  #getHottestShareOfNames(flow: Flow, names: readonly string[]): number {
+    return getHottestShare(
+      getPopularity(
+        this.#program.specification,
+        this.#traffic,
+        names.flatMap((name) => this.#listNameOrigins(flow, name)),
+      ),
+    );
+  }
+
+  /** A column can be looked up by another field than the one it holds, such as a reader's own posts by author. */
+  #getHottestShareOfValues(flow: Flow, values: readonly Expression[]): number {
+    const { specification } = this.#program;
+    return Math.max(
+      ...values.map((value) =>
+        getHottestShare(getPopularity(specification, this.#traffic, this.#lineage.listOrigins(flow, value))),
+      ),
+    );
+  }
+
+  /** @param perSecond How many real executions per second one execution in the sample stands for. */
+  estimateFlows(samples: readonly FlowSample[], perSecond: number): FlowDemand[] {
+    for (const statement of samples.flatMap(({ statements }) => [...statements.keys()]))
+      if (statement.verb === 'delete') this.#invalidatedCaches.add(statement.table);
+    const weights = new Map<Statement, number>();
+    const earlierSteps: StepDemand[] = [];
+    return samples.map((sample) => {
+      // A flow inherits the fan-out or the batching of the statement that triggered it.
+      const causes = [...weights].filter(([statement]) => canTrigger(statement, sample.flow));
+      const demand = this.#estimateFlow(
+        sample,
+        causes.length > 0 ? Math.max(...causes.map(([, weight]) => weight)) : perSecond,
+        earlierSteps.filter(({ statement }) => canTrigger(statement, sample.flow)),
+      );
+      earlierSteps.push(...demand.steps);
+      for (const step of demand.steps)
+        weights.set(step.statement, step.perSecond / (sample.statements.get(step.statement)?.runs ?? 1));
+      return demand;
+    });
+  }
+
+  /** Returns the demand of a timer that has work in every period, and of the flows that it triggers. */
+  estimateEndlessTick(samples: readonly FlowSample[]): FlowDemand[] {
+    const { flow } = requireDefined(samples[0], 'the timer');
+    const query = toRowQuery(flow);
+    const rows = query ? this.#rows.estimate(query, this.#traffic, () => 1).matched : 1;
+    return this.estimateFlows(samples, flow.trigger.kind === 'timer' ? rows / flow.trigger.periodSeconds : 0);
+  }
+
+  /** Returns the query with which a timer looks for rows, which runs in every period whether or not it finds any. */
+  estimatePolling(flow: Flow): FlowDemand[] {
+    const query = toRowQuery(flow);
+    if (!query || flow.trigger.kind !== 'timer') return [];
+    const perSecond = 1 / flow.trigger.periodSeconds;
+    const steps = [
+      this.#estimateStep(
+        flow,
+        query,
+        { perSecond, foundShare: 1, isBulk: false, isAfterReply: false },
+        new Map(),
+      ),
+    ];
+    return [
+      {
+        traffic: this.#traffic,
+        flow,
+        triggersPerSecond: perSecond,
+        runsPerSecond: perSecond,
+        serialRunsPerSecond: 0,
+        isBulk: false,
+        steps,
+      },
+    ];
+  }
+
+  #estimateFlow(
+    { flow, triggers, rows, statements }: FlowSample,
+    weight: number,
+    causes: readonly StepDemand[],
+  ): FlowDemand {
+    const { trigger, forEachRow, batchSeconds } = flow;
+    const listLengths = new Map(
+      Object.entries(this.#program.specification.fields).map(([name, { list }]) => [name, list?.length ?? 1]),
+    );
+    let triggersPerSecond = triggers * weight;
+    if (trigger.kind === 'timer' && forEachRow && weight === this.#traffic.perSecond) {
+      // A row that changes many times in one period is picked up once.
+      const popularity = this.#getColumnPopularity(
+        forEachRow.table,
+        getTable(this.#program.design, forEachRow.table).key,
+      );
+      triggersPerSecond = getDistinctRate(popularity, triggersPerSecond, trigger.periodSeconds);
+    }
+    const query = trigger.kind === 'timer' ? undefined : toRowQuery(flow);
+    const steps = query
+      ? [
+          this.#estimateStep(
+            flow,
+            query,
+            { perSecond: triggersPerSecond, foundShare: 1, isBulk: false, isAfterReply: false },
+            listLengths,
+          ),
+        ]
+      : [];
+    const rowsPerTrigger = !query
+      ? 1
+      : rows === 0
+        ? 0
+        : this.#rows.estimate(query, this.#traffic, (one) => countValues(listLengths, one)).matched;
+    const runsPerSecond = triggersPerSecond * rowsPerTrigger;
+    const isBulk = batchSeconds !== undefined || rowsPerTrigger > 1;
+    for (const [statement, { runs, found, isAfterReply }] of statements) {
+      const perSecond = (runsPerSecond * runs) / (query ? rows : triggers);
+      steps.push(
+        this.#estimateStep(
+          flow,
+          statement,
+          { perSecond, foundShare: found / runs, isBulk, isAfterReply },
+          listLengths,
+        ),
+      );
+    }
+    // A row changes only as often as it is written, which a batch may have reduced far more than the average.
+    const maxChangesPerSecond =
+      trigger.kind === 'change'
+        ? sumBy(causes, ({ accesses }) => accesses[0]?.hottestRowPerSecond ?? 0)
+        : Infinity;
+    const orderedPerSecond = Math.min(
+      triggersPerSecond * this.#getHottestLaneShare(flow),
+      maxChangesPerSecond,
+    );
+    const leasedPerSecond = flow.lease ? runsPerSecond * this.#getHottestShareOfNames(flow, [flow.lease]) : 0;
+    return {
+      traffic: this.#traffic,
+      flow,
+      triggersPerSecond,
+      runsPerSecond,
+      serialRunsPerSecond: Math.max(orderedPerSecond, leasedPerSecond),
+      isBulk,
+      steps,
+    };
+  }
+
+  #getHottestLaneShare(flow: Flow): number {
+    const { design } = this.#program;
+    const { trigger } = flow;
+    if (trigger.kind === 'change')
+      return getHottestShare(this.#getColumnPopularity(trigger.table, getTable(design, trigger.table).key));
+    const key = trigger.kind === 'message' ? getComponent(design, trigger.queue).key : undefined;
+    return key ? this.#getHottestShareOfNames(flow, key) : 0;
+  }
+
+  /** @param listLengths The lengths of the names that hold lists. The statement's outputs are added. */
+  #estimateStep(
+    flow: Flow,
+    statement: Statement,
+    usage: Usage,
+    listLengths: Map<string, number>,
+  ): StepDemand {
+    const { specification, design, flows } = this.#program;
+    const { perSecond, isAfterReply } = usage;
+    const step = { statement, perSecond, isAfterReply, accesses: [] };
+    if (statement.verb === 'send') {
+      const queue = getComponent(design, statement.queue);
+      const receivers = flows.filter(({ flow: receiver }) => canTrigger(statement, receiver));
+      const names = new Set(receivers.flatMap(({ instructions }) => [...(instructions[0]?.liveNames ?? [])]));
+      const bytes = sumBy([...names], (name) => this.#rows.getBytes(this.#listNameOrigins(flow, name)));
+      const hottestKeyPerSecond = queue.key ? perSecond * this.#getHottestShareOfNames(flow, queue.key) : 0;
+      return { ...step, latencyMs: this.#catalog.sendLatencyMs, send: { queue, bytes, hottestKeyPerSecond } };
+    }
+    if (statement.verb === 'call') {
+      const call = requireDefined(specification.calls?.[statement.name], `the call ${statement.name}`);
+      return { ...step, latencyMs: call.medianMs, call };
+    }
+    // The leases have no store of their own, so checking one costs only a round trip.
+    if (!isTableStatement(statement) || !findStore(design, statement.table))
+      return { ...step, latencyMs: this.#catalog.roundTripMs };
+
+    const accesses = this.#listAccesses(flow, statement, usage, listLengths);
+    const executions = accesses[0]?.perSecond ?? 0;
+    const totalMs = sumBy(
+      accesses,
+      (access) => access.perSecond * getAccessCost(access, this.#catalog).latencyMs,
+    );
+    return { ...step, perSecond: executions, latencyMs: executions > 0 ? totalMs / executions : 0, accesses };
+  }
+
+  #listAccesses(
+    flow: Flow,
+    statement: TableStatement,
+    { perSecond, foundShare, isBulk }: Usage,
+    listLengths: Map<string, number>,
+  ): Access[] {
+    const { design } = this.#program;
+    const table = getTable(design, statement.table);
+    const store = getComponent(design, table.store);
+    const { path, keys, examined, matched } = this.#rows.estimate(statement, this.#traffic, (one) =>
+      countValues(listLengths, one),
+    );
+    const outputs = 'outputs' in statement ? statement.outputs : [];
+    for (const { name, aggregate } of outputs) listLengths.set(name, aggregate ? 1 : matched);
+
+    const isWrite = statement.verb !== 'select';
+    const isLocking = isWrite || statement.isForUpdate === true;
+    const popularity = this.#getColumnPopularity(
+      table.name,
+      path.equalities.map(({ column }) => column),
+    );
+    const partitionPopularity = this.#getColumnPopularity(table.name, table.key.slice(0, 1));
+    const partitionShare = path.partition
+      ? Math.min(
+          getHottestShare(partitionPopularity),
+          this.#getHottestShareOfValues(flow, path.partition.values),
+        )
+      : 0;
+    // Each writer that skips locked rows gets a different row.
+    const rowShare =
+      isLocking && !('skipsLocked' in statement && statement.skipsLocked)
+        ? getHottestShare(this.#getColumnPopularity(table.name, table.key))
+        : 0;
+    // A counter can be split into pieces, and so can a partition with many rows. Any other row has to stay whole.
+    const { pieces = 1 } = table;
+    const rowPieces = isIncrement(statement) ? pieces : 1;
+    const readPieces =
+      isWrite || (path.isUnique && table.key.length > 1 && !hasCounter(design, table.name)) ? 1 : pieces;
+
+    const window = path.isUnique ? flow.batchSeconds : undefined;
+    const executions = window ? getDistinctRate(popularity, perSecond, window) : perSecond;
+    const hottestRow = Math.min(perSecond * rowShare, window ? 1 / window : Infinity);
+    // A batch combines the writes to the hottest row, which is taken to be in the hottest partition.
+    const hottestPartition = Math.min(
+      executions,
+      window && rowShare <= partitionShare
+        ? hottestRow + perSecond * (partitionShare - rowShare)
+        : perSecond * partitionShare,
+    );
+    // An insert with an `else` needs an answer of its own, so it cannot share a write with other rows.
+    const rowsPerWrite =
+      window && executions > 0 && statement.verb === 'insert' && !statement.exit
+        ? Math.max(1, executions / getDistinctRate(partitionPopularity, perSecond / pieces, window) / pieces)
+        : 1;
+    const rowBytes = this.#rows.getRowBytes(table);
+    const resultRows = outputs.some(({ aggregate }) => aggregate) ? 1 : matched;
+    const transaction = flattenStatements(flow.statements).find(
+      (one) => one.verb === 'transaction' && one.statements.includes(statement),
+    );
+    const inTransaction =
+      transaction?.verb === 'transaction' ? transaction.statements.filter(isTableStatement) : undefined;
+    const access: Access = {
+      store,
+      table: table.name,
+      isWrite,
+      perSecond: executions,
+      keys,
+      rows: Math.max(examined, keys),
+      shards: path.partition ? countVisited(countShards(store), keys) : countShards(store),
+      rowBytes,
+      bytes: isWrite
+        ? rowBytes
+        : resultRows *
+          sumBy(outputs, ({ column }) =>
+            this.#rows.getBytes(this.#lineage.listColumnOrigins(table.name, column ?? '')),
+          ),
+      hottestPartitionPerSecond: hottestPartition / (isWrite && table.key.length > 1 ? pieces : rowPieces),
+      hottestRowPerSecond: (hottestRow * foundShare) / rowPieces,
+      laterStatements: inTransaction && inTransaction.length - 1 - inTransaction.indexOf(statement),
+      isBulk,
+      rowsPerWrite,
+      isConditional:
+        statement.verb === 'insert'
+          ? typeof statement.onConflict !== 'object' || statement.where !== undefined
+          : isWrite && listOperands(statement.where).length > 2 * table.key.length,
+      isOnReplica: this.#program.laggingReads.has(statement) && store.type !== 'opensearch',
+      indexes: table.indexes.length + table.uniqueKeys.length,
+    };
+    const caches = listCacheChain(design, statement.table);
+    if (isWrite && caches[0]) return [this.#toCacheAccess(caches[0], { ...access, bytes: 0 })];
+
+    // A list that is empty in the sample has rows in reality, but a single row that is missing stays so.
+    const isMissing = foundShare === 0 && matched <= keys;
+    // A cache never hits if the read finds no row to store, or if the same visit invalidates it.
+    const usedCaches = caches.map((cache) =>
+      isMissing || this.#invalidatedCaches.has(cache.name) ? { ...cache, ttlSeconds: 0 } : cache,
+    );
+    const entryPopularity = this.#getColumnPopularity(table.name, listLookupColumns(statement.where));
+    const accesses = this.#readThrough(
+      usedCaches,
+      access,
+      spreadOverKeys(entryPopularity, keys),
+      perSecond * getHottestShare(entryPopularity),
+    );
+    // A cache holds the combined result, so only a read that reaches the table visits all the pieces.
+    return accesses.map((one) => (one.table === table.name ? visitPieces(one, readPieces) : one));
+  }
+
+  #toCacheAccess(cache: Cache, access: Access): Access {
+    const store = getComponent(this.#program.design, cache.store);
+    return {
+      ...access,
+      store,
+      table: cache.name,
+      rows: access.keys,
+      shards: countVisited(countShards(store), access.keys),
+      hottestRowPerSecond: 0,
+      indexes: 0,
+    };
+  }
+
+  /** Each cache passes its misses on to the next, and the last one to the table. */
+  #readThrough(
+    [cache, ...behind]: readonly Cache[],
+    read: Access,
+    popularity: Popularity,
+    hottestPerSecond: number,
+  ): Access[] {
+    if (!cache) return [read];
+    const { design } = this.#program;
+    const catalog = this.#catalog;
+    const store = getComponent(design, cache.store);
+    // An origin shield gathers the misses of all edges, so the origin sees only those of a single cache.
+    const edges = getSize(store, 'shield') > 0 ? 1 : catalog.cdnEdges;
+    const copies = store.type === 'local' ? catalog.localCopies : store.type === 'cdn' ? edges : 1;
+    const tableBytes = sumBy(design.tables, (table) =>
+      table.store === store.name ? this.#rows.getTableBytes(table) : 0,
+    );
+    const memory =
+      store.type === 'cdn'
+        ? Infinity
+        : store.type === 'local'
+          ? catalog.localGb * GB
+          : getSize(store, 'gigabytes') * countShards(store) * GB - tableBytes;
+    const maxEntries =
+      memory /
+      design.caches.filter((one) => one.store === store.name).length /
+      (read.bytes / read.keys + CACHE_ENTRY_BYTES);
+    const { missRate, missed } = estimateMisses(
+      popularity,
+      (read.perSecond * read.keys) / copies,
+      cache.ttlSeconds,
+      maxEntries,
+    );
+    const anyMiss = Math.max(1e-12, 1 - (1 - missRate) ** read.keys);
+    const scale = missRate / anyMiss;
+    const keys = Math.max(1, read.keys * scale);
+    const hottestMisses = Math.min(hottestPerSecond, copies / cache.ttlSeconds);
+    const miss: Access = {
+      ...read,
+      perSecond: read.perSecond * anyMiss,
+      keys,
+      rows: (read.rows * keys) / read.keys,
+      bytes: (read.bytes * keys) / read.keys,
+      shards: read.keys > 1 ? countVisited(countShards(read.store), keys) : read.shards,
+      hottestPartitionPerSecond: Math.min(
+        read.hottestPartitionPerSecond,
+        read.perSecond * anyMiss,
+        read.hottestPartitionPerSecond * (hottestMisses / hottestPerSecond),
+      ),
+    };
+    const fill = this.#toCacheAccess(cache, { ...miss, isWrite: true });
+    const lookup = this.#toCacheAccess(cache, {
+      ...read,
+      hitRate: 1 - missRate,
+      hottestPartitionPerSecond: hottestPerSecond,
+    });
+    return [
+      lookup,
+      ...this.#readThrough(behind, miss, missed, hottestMisses),
+      ...(store.type === 'redis' ? [fill] : []),
+    ];
+  }
+}
+
+const CACHE_ENTRY_BYTES = 100;
+
+interface Usage {
+  readonly perSecond: number;
+  readonly foundShare: number;
+  readonly isBulk: boolean;
+  readonly isAfterReply: boolean;
+}
+
+const countValues = (listLengths: ReadonlyMap<string, number>, expression: Expression) =>
+  (expression.kind === 'name' && listLengths.get(expression.name)) || 1;
+
+/** Returns the expected number of shards that this many random keys fall on. */
+const countVisited = (shards: number, keys: number) => shards * (1 - (1 - 1 / shards) ** keys);
+
+function visitPieces(read: Access, pieces: number): Access {
+  if (pieces === 1) return read;
+  const keys = read.keys * pieces;
+  const shards = Math.max(read.shards, countVisited(countShards(read.store), keys));
+  return { ...read, keys, rows: Math.max(read.rows, keys), shards };
+}
+
+/** Limits the tables whose rows don't stay by the rate at which they arrive and the time for which they live. */
+function findMaxRows(
+  { specification, design }: Program,
+  visits: readonly VisitSample[],
+  flows: readonly FlowDemand[],
+): Map<string, number> {
+  const steps = flows.flatMap((flow) => flow.steps);
+  return new Map(
+    design.tables.flatMap(({ name, initialRows }) => {
+      const isTransient = !visits.some(({ filledTables }) => filledTables.has(name));
+      const counts = steps.flatMap(({ statement, perSecond }) => {
+        if (statement.verb !== 'insert' || statement.table !== name) return [];
+        const seconds = statement.ttlSeconds ?? (isTransient ? TRANSIENT_ROW_SECONDS : Infinity);
+        // A peak doesn't last for more than an hour or so.
+        return (perSecond * seconds) / (seconds > 3600 ? specification.peakToAverage : 1);
+      });
+      const total = sum(counts);
+      return initialRows || counts.length === 0 || !Number.isFinite(total) ? [] : [[name, total] as const];
+    }),
+  );
+}
+
+/** A `delete` that names no key empties a whole cache, so its entries last only until the next one. */
+function shortenFlushedCaches(program: Program, visits: readonly VisitSample[]): Program {
+  const caches = program.design.caches.map((cache) => {
+    const isFlush = (statement: Statement) =>
+      statement.verb === 'delete' &&
+      statement.table === cache.name &&
+      listLookupColumns(statement.where).length === 0;
+    const flushesPerSecond = sumBy(visits, ({ traffic, flows }) =>
+      flows.some(({ statements }) => [...statements.keys()].some(isFlush)) ? traffic.perSecond : 0,
+    );
+    return { ...cache, ttlSeconds: Math.min(cache.ttlSeconds, 1 / flushesPerSecond) };
+  });
+  return { ...program, design: { ...program.design, caches } };
+}
+
+export function estimateDemand(
+  program: Program,
+  lineage: Lineage,
+  visits: readonly VisitSample[],
+  catalog: Catalog,
+): Demand {
+  const { specification, design } = program;
+  const endlessTicks = uniqBy(
+    visits.flatMap((visit) => visit.endlessTicks),
+    (samples) => samples[0]?.flow,
+  );
+  const isEndless = (flow: Flow) => endlessTicks.some(([timer]) => timer?.flow === flow);
+
+  function estimateFlows(rows: RowEstimator): FlowDemand[] {
+    const createEstimator = (traffic: Traffic) =>
+      new TrafficEstimator(shortenFlushedCaches(program, visits), lineage, rows, catalog, traffic);
+    // A timer's own work belongs to no visit, so no visit's hot keys, ranges or deadline apply to it.
+    const timers = createEstimator({ name: 'timers', perSecond: 0, clients: [] });
+    return [
+      ...visits.flatMap(({ traffic, flows }) =>
+        createEstimator(traffic).estimateFlows(
+          flows.filter(({ flow }) => !isEndless(flow)),
+          traffic.perSecond,
+        ),
+      ),
+      ...endlessTicks.flatMap((samples) => timers.estimateEndlessTick(samples)),
+      ...design.flows.flatMap((flow) => timers.estimatePolling(flow)),
+    ];
+  }
+
+  // The sizes of short-lived tables depend on the rates, and some rates on the sizes, so this takes two passes.
+  const maxRows = findMaxRows(
+    program,
+    visits,
+    estimateFlows(new RowEstimator(specification, design, lineage)),
+  );
+  const rows = new RowEstimator(specification, design, lineage, maxRows);
+  return {
+    flows: estimateFlows(rows),
+    maxDatabaseReadsPerSecond: specification.maxDatabaseReadsPerSecond,
+    tableBytes: new Map(design.tables.map((table) => [table.name, rows.getTableBytes(table)])),
+  };
+}
+
+/** Returns how long one run keeps its thread, its lease or its place in an ordered queue, in milliseconds. */
+export function getRunDurationMs({ steps, runsPerSecond, isBulk }: FlowDemand, catalog: Catalog): number {
+  // The runs of a batch share their round trips, which leaves each only its part of the stores' work. Calls are not batched.
+  const getMs = (step: StepDemand) =>
+    isBulk && !step.call
+      ? sumBy(step.accesses, (access) => getAccessCost(access, catalog).cpuMs)
+      : step.latencyMs;
+  return runsPerSecond > 0 ? sumBy(steps, (step) => step.perSecond * getMs(step)) / runsPerSecond : 0;
+}

@@ -1,0 +1,166 @@
+/** The Capacity test: do the CPU time, the bytes, the hottest keys and the deadlines fit, and is the bill within budget? */
+import { maxBy, orderBy, sumBy } from 'es-toolkit';
+import { formatCountWithNoun } from '../../../util/src/format.ts';
+import { capitalize } from '../../../util/src/text.ts';
+import { formatDesignSeconds, formatDollars } from '../../../util/src/quantities.ts';
+import { type Catalog, describeComponent, VCPUS } from '../catalog.ts';
+import { findStore, getComponent, getTable } from '../notation/names.ts';
+import { flattenStatements, type Statement } from '../notation/syntax.ts';
+import { describeBudget, describeDeadline } from '../problem/brief.ts';
+import type { Program } from '../races/program.ts';
+import type { ComponentUsage, TestFailure, Verdict } from '../verdict.ts';
+import { estimateComponentCost } from './bill.ts';
+import type { Demand, FlowDemand } from './demand.ts';
+import { countInstances, formatAmount, getUtilization, listResources, type Resource } from './resources.ts';
+
+/** An explanation lists this many of the largest parts. */
+const MAX_PARTS = 3;
+
+/** Far beyond the peak, limits that the judge doesn't know would come first, such as the quotas of an account. */
+const MAX_HEADROOM = 100;
+
+export interface CapacityResult extends Pick<Verdict, 'monthlyCost' | 'headroom' | 'components'> {
+  readonly failure?: TestFailure;
+}
+
+export function describeOverload(
+  resource: Resource,
+  components: readonly ComponentUsage[] = [],
+): TestFailure {
+  const { name, unit, capacity, parts, owner, isStorage } = resource;
+  const needed = sumBy(parts, ({ amount }) => amount);
+  const largest = orderBy(parts, ['amount'], ['desc']).filter(
+    ({ amount }, index) => index < MAX_PARTS && amount > needed / 20,
+  );
+  const component = components.find((one) => one.name === owner);
+  return {
+    headline: `${capitalize(name)} needs ${formatAmount(needed)} ${unit}, and the limit is ${formatAmount(capacity)}.`,
+    requirement: isStorage
+      ? 'The design holds all the data that must be kept.'
+      : 'The design carries the peak load.',
+    mistake: isStorage ? 'sizing' : 'overload',
+    counterexample: [
+      ...largest.map(({ amount, description, line }) => ({
+        text: `${description}. That is ${formatAmount(amount)} ${unit}.`,
+        line,
+      })),
+      ...(component && component.description !== owner
+        ? [{ text: `\`${owner}\` is \`${component.description}\`.` }]
+        : []),
+    ],
+  };
+}
+
+/** The work of one visit can't finish sooner than its calls take, or than the store could do it with nothing else to do. */
+function findMissedDeadline({ design }: Program, demand: Demand, catalog: Catalog): TestFailure | undefined {
+  for (const flow of demand.flows) {
+    const { name, perSecond, deadlineSeconds } = flow.traffic;
+    if (!deadlineSeconds) continue;
+    const reject = (seconds: number, text: string): TestFailure => ({
+      headline: `For one of the ${name}, \`${flow.flow.text}\` takes at least ${formatDesignSeconds(seconds)}.`,
+      requirement: describeDeadline(name, deadlineSeconds),
+      counterexample: [{ text, line: flow.flow.line }],
+    });
+    const callSeconds = sumBy(flow.steps, ({ call }) => call?.medianMs ?? 0) / 1000;
+    if (callSeconds > deadlineSeconds)
+      return reject(callSeconds, 'One run makes these calls one after another.');
+    const rows = flow.runsPerSecond / flow.triggersPerSecond;
+    if (flow.flow.forEachRow && rows > 1) {
+      // One instance works through the rows of one trigger, unless the table's pieces let several share them.
+      const { pieces = 1 } = getTable(design, flow.flow.forEachRow.table);
+      const service = getComponent(design, flow.flow.service);
+      const instances = Math.min(pieces, countInstances(demand, service, catalog));
+      const rowsPerSecond = (instances * VCPUS.service * 1000) / catalog.serviceBatchedRunCpuMs;
+      if (rows / rowsPerSecond > deadlineSeconds)
+        return reject(
+          rows / rowsPerSecond,
+          `It has ${formatAmount(rows)} rows to go through on ${formatCountWithNoun(instances, 'instance')}, at ${formatAmount(rowsPerSecond)} rows per second.`,
+        );
+    }
+    // Utilization is seconds of work per second, so dividing by the rate of visits gives the seconds for one visit.
+    const resource = maxBy(
+      listResources(design, { ...demand, flows: [flow] }, catalog).filter(({ isStorage }) => !isStorage),
+      getUtilization,
+    );
+    const seconds = resource ? getUtilization(resource) / perSecond : 0;
+    if (seconds > deadlineSeconds)
+      return reject(
+        seconds,
+        `It runs ${formatAmount(flow.runsPerSecond / perSecond)} times, which is that much work for ${resource?.name} even if nothing else uses it.`,
+      );
+  }
+  return undefined;
+}
+
+/** A sample has one visit, so a cache that a flow fills by hand always misses in it, and its load would be overstated. */
+function findHandWrittenCache({ design }: Program): FlowDemand['flow'] | undefined {
+  return design.flows.find(({ trigger, statements }) => {
+    const all = flattenStatements(statements);
+    const reads = all.filter((one) => one.verb === 'select').map(({ table }) => getTable(design, table).name);
+    const isFill = (one: Statement) =>
+      one.verb === 'insert' && findStore(design, one.table)?.type === 'redis' && one.table === reads[0];
+    return trigger.kind === 'operation' && reads.some((table) => table !== reads[0]) && all.some(isFill);
+  });
+}
+
+export function testCapacity(program: Program, demand: Demand, catalog: Catalog): CapacityResult {
+  const { design, specification } = program;
+  const resources = listResources(design, demand, catalog);
+  const bills = design.components.map((component) =>
+    estimateComponentCost(design, demand, component, catalog, specification.peakToAverage),
+  );
+  const components = design.components.map((component, index): ComponentUsage => {
+    const own = resources.filter(({ owner }) => owner === component.name).map(getUtilization);
+    const size =
+      component.type === 'service'
+        ? { instances: countInstances(demand, component, catalog) }
+        : component.size;
+    return {
+      name: component.name,
+      description: describeComponent({ ...component, size }),
+      monthlyCost: Math.round(bills[index]?.dollars ?? 0),
+      utilization: own.length > 0 ? Math.max(...own) : null,
+    };
+  });
+  const monthlyCost = sumBy(components, (component) => component.monthlyCost);
+  const busiest = maxBy(
+    resources.filter((resource) => !resource.isStorage && getUtilization(resource) >= 1 / MAX_HEADROOM),
+    getUtilization,
+  );
+  const headroom = busiest
+    ? { factor: Number((1 / getUtilization(busiest)).toPrecision(2)), limitedBy: busiest.name }
+    : null;
+
+  const fullest = maxBy(resources, getUtilization);
+  const overBudget: TestFailure = {
+    headline: `The design costs ${formatDollars(monthlyCost)} per month.`,
+    requirement: describeBudget(specification.monthlyBudget),
+    mistake: 'sizing',
+    counterexample: orderBy(
+      bills.flatMap(({ lines }) => lines),
+      ['dollars'],
+      ['desc'],
+    )
+      .slice(0, MAX_PARTS)
+      .map(({ component, description, quantity, unit, dollars }) => ({
+        text: `\`${component}\` (${description}) costs ${formatDollars(dollars)} for ${formatAmount(quantity)} ${unit}.`,
+      })),
+  };
+  const failure =
+    fullest && getUtilization(fullest) > 1
+      ? describeOverload(fullest, components)
+      : (findMissedDeadline(program, demand, catalog) ??
+        (monthlyCost > specification.monthlyBudget ? overBudget : undefined));
+
+  const cacheFlow = failure && findHandWrittenCache(program);
+  if (!cacheFlow) return { monthlyCost, headroom, components, failure };
+  const text = `\`${cacheFlow.text}\` seems to fill a cache by hand, and without any hits the design would fail: ${failure.headline}`;
+  const headline =
+    'The judge can derive a hit rate only for a cache that is declared, as in `cache NAME of TABLE in STORE, ttl 1 min`.';
+  return {
+    monthlyCost,
+    headroom,
+    components,
+    failure: { isUndecided: true, headline, counterexample: [{ text, line: cacheFlow.line }] },
+  };
+}

@@ -1,0 +1,431 @@
+/** Lists everything that can fill up, with how much of it a design needs at the peak and how much it has. */
+import { groupBy, maxBy, sumBy } from 'es-toolkit';
+import { formatCountWithNoun } from '../../../util/src/format.ts';
+import { formatDesignDuration, formatRequestRate } from '../../../util/src/quantities.ts';
+import { type Catalog, getSize, VCPUS } from '../catalog.ts';
+import { type Component, type FlowDesign, STORE_TYPES, type Statement } from '../notation/syntax.ts';
+import { type Demand, type FlowDemand, GB, getRunDurationMs, type StepDemand } from './demand.ts';
+import { type Access, countShards, getAccessCost } from './stores.ts';
+
+/** The judge sizes a service so that this much of it is in use at the peak. */
+export const TARGET_UTILIZATION = 0.6;
+
+/** A service keeps an instance in each of three zones. */
+export const MIN_INSTANCES = 3;
+
+/** SQS sends and receives up to 10 messages per call. */
+export const QUEUE_BATCH_SIZE = 10;
+
+/** What one line of the design asks of a resource. */
+export interface Part {
+  readonly amount: number;
+  readonly line: number;
+  /** The arithmetic, as a phrase without the amount. */
+  readonly description: string;
+  /** The work that it comes from. Stored data has no flow, and what a whole run holds has no step. */
+  readonly flow?: FlowDemand;
+  readonly step?: StepDemand;
+  /** How long one execution keeps one of the resource's servers. */
+  readonly holdMs?: number;
+  /** The share (0 to 1) of the executions that need the resource, if only a hot key or a cache miss does. */
+  readonly share?: number;
+}
+
+export interface Resource {
+  /** The component or third party that it belongs to. A lease, an ordering key or a problem's own limit has none. */
+  readonly owner?: string;
+  /** A noun phrase, such as "the hottest row of `stock`". */
+  readonly name: string;
+  readonly unit: string;
+  readonly capacity: number;
+  readonly parts: readonly Part[];
+  /** How many executions it serves at once. A quota has no such number. */
+  readonly servers?: number;
+  /** It holds data, so a higher request rate doesn't fill it. */
+  readonly isStorage?: boolean;
+}
+
+export const getUtilization = ({ parts, capacity }: Resource): number =>
+  sumBy(parts, ({ amount }) => amount) / capacity;
+
+export const formatAmount = (amount: number): string =>
+  amount.toLocaleString('en-US', { maximumSignificantDigits: amount < 10 ? 2 : 3 });
+
+interface Use {
+  readonly flow: FlowDemand;
+  readonly step: StepDemand;
+}
+
+export const listUses = ({ flows }: Demand): Use[] =>
+  flows.flatMap((flow) => flow.steps.map((step) => ({ flow, step })));
+
+export const listAccesses = (demand: Demand, store: Component): (Use & { readonly access: Access })[] =>
+  listUses(demand).flatMap((use) =>
+    use.step.accesses.filter((access) => access.store === store).map((access) => ({ ...use, access })),
+  );
+
+/** Names a statement at the start of a sentence. */
+export const describeStatement = (statement: Statement): string =>
+  'table' in statement && !statement.text.startsWith('for each')
+    ? `The \`${statement.verb}\` on \`${statement.table}\``
+    : `\`${statement.text}\``;
+
+/** A read through caches has several accesses. The first is the lookup, and the others follow a miss. */
+function describeUse({ step, access }: Use & { readonly access?: Access }): string {
+  if (!access || access === step.accesses[0]) return describeStatement(step.statement);
+  return `${access.isWrite ? 'Filling' : 'Reading'} \`${access.table}\` after a cache miss`;
+}
+
+function toPart(
+  use: Use & { readonly access?: Access },
+  amount: number,
+  arithmetic: string,
+  queueing?: Pick<Part, 'holdMs' | 'share'>,
+): Part {
+  const { flow, step } = use;
+  const description = `${describeUse(use)}, for ${flow.traffic.name}: ${arithmetic}`;
+  return { amount, line: step.statement.line, description, flow, step, ...queueing };
+}
+
+function describeExecutions({ perSecond, keys, rows, isWrite }: Access): string {
+  const counts = [
+    ...(keys >= 1.5 ? [`${formatAmount(keys)} keys`] : []),
+    ...(rows > 1.5 * keys ? [`${formatAmount(rows)} rows`] : []),
+  ];
+  return `${formatRequestRate(perSecond)}${counts.length > 0 ? `, each ${isWrite ? 'touching' : 'reading'} ${counts.join(' and ')}` : ''}`;
+}
+
+function listCpuResources(demand: Demand, store: Component, catalog: Catalog): Resource[] {
+  const cores = {
+    postgres: getSize(store, 'vcpus'),
+    redis: 1,
+    cassandra: 3 * VCPUS.cassandra,
+    opensearch: getSize(store, 'nodes') * VCPUS.opensearch,
+  }[store.type as string];
+  if (!cores) return [];
+  const shards = countShards(store);
+  const replicas = getSize(store, 'replicas');
+  const groups = groupBy(listAccesses(demand, store), ({ access }) =>
+    access.isOnReplica && replicas > 0 ? 'replicas' : 'primary',
+  );
+  const shard = shards > 1 ? `busiest ${store.type === 'cassandra' ? 'replica set' : 'shard'}` : undefined;
+  const replicaPool = shard ? `replica pool of the ${shard}` : 'replica pool';
+  return Object.entries(groups).map(([group, uses]) => ({
+    owner: store.name,
+    name: `the ${group === 'replicas' ? replicaPool : (shard ?? 'CPU')} of \`${store.name}\``,
+    unit: 'cores',
+    capacity: cores * (group === 'replicas' ? replicas : 1),
+    servers: cores * (group === 'replicas' ? replicas : 1),
+    parts: uses.map((use) => {
+      const { perSecond, hottestPartitionPerSecond, keys } = use.access;
+      const { cpuMs } = getAccessCost(use.access, catalog);
+      const hottest = hottestPartitionPerSecond / keys;
+      const hotKey =
+        shards > 1 && hottest > perSecond / shards / 10
+          ? `, with ${formatRequestRate(hottestPartitionPerSecond)} on one key`
+          : '';
+      const spread =
+        shards > 1
+          ? `, over ${formatAmount(shards)} ${store.type === 'cassandra' ? 'replica sets' : 'shards'}${hotKey}`
+          : '';
+      return toPart(
+        use,
+        ((hottest + (perSecond - hottest) / shards) * cpuMs) / 1000,
+        `${describeExecutions(use.access)}, at ${formatAmount(cpuMs)} ms of CPU${spread}`,
+        { holdMs: cpuMs / Math.max(keys, use.access.shards), share: perSecond / use.step.perSecond },
+      );
+    }),
+  }));
+}
+
+function listHotKeyResources(demand: Demand, store: Component, catalog: Catalog): Resource[] {
+  return Object.entries(groupBy(listAccesses(demand, store), ({ access }) => access.table)).flatMap(
+    ([table, uses]): Resource[] => {
+      if (store.type === 'postgres') {
+        const parts = uses.map((use) => {
+          const { hottestRowPerSecond, laterStatements = 0 } = use.access;
+          const lockMs =
+            catalog.postgresCommitMs + laterStatements * (catalog.roundTripMs + catalog.postgresWriteCpuMs);
+          return toPart(
+            use,
+            hottestRowPerSecond * lockMs,
+            `${formatRequestRate(hottestRowPerSecond)} on one row, each locking it for ${formatAmount(lockMs)} ms`,
+            { holdMs: lockMs, share: hottestRowPerSecond / use.step.perSecond },
+          );
+        });
+        return [
+          {
+            owner: store.name,
+            name: `the hottest row of \`${table}\``,
+            unit: 'ms of lock time per second',
+            capacity: 1000,
+            servers: 1,
+            parts,
+          },
+        ];
+      }
+      if (store.type !== 'dynamodb' && store.type !== 's3') return [];
+      const limits =
+        store.type === 's3'
+          ? { read: catalog.s3KeyReads, write: catalog.s3KeyWrites }
+          : { read: catalog.dynamodbKeyReadUnits, write: catalog.dynamodbKeyWriteUnits };
+      const largest = uses.map((use) => toPart(use, use.access.rowBytes / 1024, 'one row')).slice(0, 1);
+      return [
+        ...(['write', 'read'] as const).map((kind) => ({
+          owner: store.name,
+          name: `the hottest ${store.type === 's3' ? 'prefix' : 'partition key'} of \`${table}\``,
+          unit: `${kind}${store.type === 's3' ? 's' : ' units'} per second`,
+          capacity: limits[kind],
+          parts: uses
+            .filter(({ access }) => access.isWrite === (kind === 'write'))
+            .map((use) => {
+              const { hottestPartitionPerSecond, keys } = use.access;
+              const units = getAccessCost(use.access, catalog).units / keys;
+              return toPart(
+                use,
+                hottestPartitionPerSecond * units,
+                `${formatRequestRate(hottestPartitionPerSecond)} on one key${units === 1 ? '' : `, at ${formatAmount(units)} units each`}`,
+                { share: hottestPartitionPerSecond / use.step.perSecond },
+              );
+            }),
+        })),
+        ...(store.type === 's3'
+          ? []
+          : [
+              {
+                owner: store.name,
+                name: `an item of \`${table}\``,
+                unit: 'KB',
+                capacity: catalog.dynamodbItemKb,
+                parts: largest,
+                isStorage: true,
+              },
+            ]),
+      ];
+    },
+  );
+}
+
+function listStorageResources(
+  design: FlowDesign,
+  demand: Demand,
+  store: Component,
+  catalog: Catalog,
+): Resource[] {
+  const nodes = getSize(store, 'nodes');
+  const [gigabytes, copies = 1] =
+    {
+      postgres: [catalog.postgresShardGb * countShards(store)],
+      redis: [getSize(store, 'gigabytes') * countShards(store)],
+      cassandra: [catalog.cassandraNodeGb * nodes, 3],
+      opensearch: [catalog.searchNodeGb * nodes, 2],
+    }[store.type as string] ?? [];
+  if (!gigabytes) return [];
+  const parts = design.tables
+    .filter((table) => table.store === store.name)
+    .map(({ name, line }) => ({
+      amount: (copies * (demand.tableBytes.get(name) ?? 0)) / GB,
+      line,
+      description: `The rows of \`${name}\`${copies > 1 ? `, in ${copies} copies` : ''}`,
+    }));
+  return [
+    {
+      owner: store.name,
+      name: `the ${store.type === 'redis' ? 'memory' : 'storage'} of \`${store.name}\``,
+      unit: 'GB',
+      capacity: gigabytes,
+      parts,
+      isStorage: true,
+    },
+  ];
+}
+
+function listQueueResources(demand: Demand, queue: Component, catalog: Catalog): Resource[] {
+  const sends = listUses(demand).flatMap((use) =>
+    use.step.send?.queue === queue ? [{ ...use, ...use.step.send }] : [],
+  );
+  const { name: owner, type } = queue;
+  if (type === 'queue') {
+    const parts = sends.map((send) => toPart(send, send.hottestKeyPerSecond, 'the messages with one key'));
+    const largest = maxBy(sends, ({ bytes }) => bytes);
+    const message: Resource = {
+      owner,
+      name: `a message in \`${owner}\``,
+      unit: 'KB',
+      capacity: catalog.queueMessageKb,
+      parts: largest ? [toPart(largest, largest.bytes / 1024, 'the names that its receiver uses')] : [],
+      isStorage: true,
+    };
+    return queue.key
+      ? [
+          message,
+          {
+            owner,
+            name: `the hottest key of \`${owner}\``,
+            unit: 'messages per second',
+            capacity: catalog.queueKeyMessages * QUEUE_BATCH_SIZE,
+            parts,
+          },
+        ]
+      : [message];
+  }
+  if (type !== 'stream') return [];
+  const partitions = getSize(queue, 'partitions');
+  const toResource = (unit: string, capacity: number, getWeight: (bytes: number) => number): Resource => ({
+    owner,
+    name: `the busiest partition of \`${owner}\``,
+    unit,
+    capacity,
+    parts: sends.map((send) => {
+      const { step, hottestKeyPerSecond, bytes } = send;
+      const hotKey =
+        hottestKeyPerSecond >= 1 ? `, with ${formatRequestRate(hottestKeyPerSecond)} on one key` : '';
+      const perSecond = hottestKeyPerSecond + (step.perSecond - hottestKeyPerSecond) / partitions;
+      return toPart(
+        send,
+        perSecond * getWeight(bytes),
+        `${formatRequestRate(step.perSecond)} of ${formatAmount(bytes)} bytes over ${formatCountWithNoun(partitions, 'partition')}${hotKey}`,
+      );
+    }),
+  });
+  const [records, megabytes] = queue.size.kinesis
+    ? [catalog.kinesisPartitionRecords, catalog.kinesisPartitionBytes / 1e6]
+    : [catalog.streamPartitionRecords, catalog.streamPartitionMb];
+  return [
+    toResource('records per second', records, () => 1),
+    toResource('MB per second', megabytes, (bytes) => bytes / 1e6),
+  ];
+}
+
+/** A request that only reads through a CDN is answered there, and reaches the service only on a miss. */
+function getShareReachingService({ flow, steps }: FlowDemand): number {
+  const [first] = steps[0]?.accesses ?? [];
+  return flow.trigger.kind === 'operation' && steps.length === 1 && first?.store.type === 'cdn'
+    ? 1 - (first.hitRate ?? 0)
+    : 1;
+}
+
+function listServiceResources(
+  demand: Demand,
+  service: Component,
+  instances: number,
+  catalog: Catalog,
+): Resource[] {
+  const toResource = (unit: string, capacity: number, getMs: (flow: FlowDemand) => number): Resource => ({
+    owner: service.name,
+    name: `\`${service.name}\``,
+    unit,
+    capacity: capacity * instances,
+    servers: capacity * instances,
+    parts: demand.flows
+      .filter(({ flow }) => flow.service === service.name)
+      .map((flow) => {
+        const perSecond = flow.runsPerSecond * getShareReachingService(flow);
+        const description = `\`${flow.flow.text}\`, for ${flow.traffic.name}: ${formatRequestRate(perSecond)} at ${formatAmount(getMs(flow))} ms each`;
+        const holdMs = getMs(flow);
+        return { amount: (perSecond * holdMs) / 1000, line: flow.flow.line, description, flow, holdMs };
+      }),
+  });
+  return [
+    toResource('cores', VCPUS.service, (flow) => getRunCpuMs(flow, catalog)),
+    toResource('concurrent runs', catalog.serviceConcurrency, (flow) => getRunDurationMs(flow, catalog)),
+  ];
+}
+
+function getRunCpuMs({ steps, runsPerSecond, isBulk }: FlowDemand, catalog: Catalog): number {
+  const tasksMs =
+    runsPerSecond > 0
+      ? sumBy(steps, ({ call, perSecond }) => (call?.cpuMs ?? 0) * perSecond) / runsPerSecond
+      : 0;
+  return (isBulk ? catalog.serviceBatchedRunCpuMs : catalog.serviceRunCpuMs) + tasksMs;
+}
+
+/** Returns the stated number of instances, or else the number that the judge gives the service. */
+export function countInstances(demand: Demand, service: Component, catalog: Catalog): number {
+  const needed = Math.max(...listServiceResources(demand, service, 1, catalog).map(getUtilization));
+  return service.size.instances ?? Math.max(MIN_INSTANCES, Math.ceil(needed / TARGET_UTILIZATION));
+}
+
+/** The runs that have the same lease or ordering key go one at a time, however many instances there are. */
+function listSerialResources(demand: Demand, catalog: Catalog): Resource[] {
+  const serial = demand.flows.filter(({ serialRunsPerSecond }) => serialRunsPerSecond > 0);
+  const groups = groupBy(serial, ({ flow }) =>
+    flow.lease ? `the busiest lease on \`:${flow.lease}\`` : `the hottest key of \`${flow.text}\``,
+  );
+  return Object.entries(groups).map(([name, flows]) => ({
+    name,
+    unit: 'ms of work per second',
+    capacity: 1000,
+    servers: 1,
+    parts: flows.map((flow) => {
+      const ms = getRunDurationMs(flow, catalog);
+      const description = `\`${flow.flow.text}\`, for ${flow.traffic.name}: ${formatRequestRate(flow.serialRunsPerSecond)} with one key, one at a time, at ${formatDesignDuration(ms)} each`;
+      const share = flow.serialRunsPerSecond / flow.runsPerSecond;
+      return {
+        amount: flow.serialRunsPerSecond * ms,
+        line: flow.flow.line,
+        description,
+        flow,
+        holdMs: ms,
+        share,
+      };
+    }),
+  }));
+}
+
+function listThirdPartyResources(demand: Demand): Resource[] {
+  const limited = listUses(demand).filter(({ step }) => step.call?.limitPerSecond);
+  return Object.entries(groupBy(limited, ({ step }) => step.call?.party ?? '')).map(([owner, uses]) => ({
+    owner,
+    name: `\`${owner}\``,
+    unit: 'calls per second',
+    capacity: uses[0]?.step.call?.limitPerSecond ?? Infinity,
+    parts: uses.map((use) => toPart(use, use.step.perSecond, formatRequestRate(use.step.perSecond))),
+  }));
+}
+
+/** What a request reads passes through its service on the way to the client, unless a CDN answers it. */
+function listEgressResources({ flows }: Demand): Resource[] {
+  return flows.flatMap((flow) => {
+    const { maxEgressGbps, name } = flow.traffic;
+    if (!maxEgressGbps || flow.flow.trigger.kind !== 'operation') return [];
+    const share = getShareReachingService(flow);
+    const parts = flow.steps.flatMap((step) => {
+      const [access] = step.accesses;
+      if (!access || access.isWrite) return [];
+      const perSecond = step.perSecond * share;
+      const arithmetic = `${formatRequestRate(perSecond)} reach \`${flow.flow.service}\`, at ${formatAmount(access.bytes)} bytes each`;
+      return toPart({ flow, step }, (8 * perSecond * access.bytes) / GB, arithmetic, { share });
+    });
+    return { name: `the Region's bandwidth for ${name}`, unit: 'Gbps', capacity: maxEgressGbps, parts };
+  });
+}
+
+function listDatabaseReadResources(design: FlowDesign, demand: Demand): Resource[] {
+  const capacity = demand.maxDatabaseReadsPerSecond;
+  if (!capacity) return [];
+  const parts = design.components
+    .filter(({ type }) => type !== 'redis' && STORE_TYPES.some((one) => one === type))
+    .flatMap((store) => listAccesses(demand, store))
+    .filter(({ access }) => !access.isWrite)
+    .map((use) => toPart(use, use.access.perSecond * use.access.keys, describeExecutions(use.access)));
+  return [{ name: 'the database', unit: 'reads per second', capacity, parts }];
+}
+
+export function listResources(design: FlowDesign, demand: Demand, catalog: Catalog): Resource[] {
+  return [
+    ...design.components.flatMap((component) => [
+      ...listHotKeyResources(demand, component, catalog),
+      ...listCpuResources(demand, component, catalog),
+      ...listStorageResources(design, demand, component, catalog),
+      ...listQueueResources(demand, component, catalog),
+      ...(component.size.instances
+        ? listServiceResources(demand, component, component.size.instances, catalog)
+        : []),
+    ]),
+    ...listSerialResources(demand, catalog),
+    ...listThirdPartyResources(demand),
+    ...listEgressResources(demand),
+    ...listDatabaseReadResources(design, demand),
+  ];
+}

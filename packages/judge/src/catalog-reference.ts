@@ -1,0 +1,72 @@
+/** Generates `docs/reference/judge-catalog.md` from the figures that the judge uses. */
+import { formatPercent } from '../../util/src/format.ts';
+import { estimateMonthlyCost, HOURS_PER_MONTH } from '../../sim/src/aws/cost.ts';
+import {
+  BILLED_PRICES,
+  BROKER_MB_PER_SECOND,
+  PARTITIONS_PER_BROKER,
+  REDIS_NODE_GB,
+} from './capacity/bill.ts';
+import { MIN_INSTANCES, TARGET_UTILIZATION } from './capacity/resources.ts';
+import { CATALOG_FIGURES, type CatalogFigure, COMPONENT_SIZES, SIZE_UNITS } from './catalog.ts';
+import { COMPONENT_TYPES, type ComponentSize } from './notation/syntax.ts';
+
+const formatNumber = (value: number) => value.toLocaleString('en-US', { maximumFractionDigits: 10 });
+
+const formatTable = (headings: readonly string[], rows: readonly (readonly string[])[]) =>
+  [headings, headings.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+
+const listFigureRows = () =>
+  Object.values<CatalogFigure>(CATALOG_FIGURES).map(({ description, value, unit, url }) => [
+    description,
+    `${formatNumber(value)} ${unit}`,
+    url ? `[Published](${url})` : 'Assumed',
+  ]);
+
+const listSizeRows = () =>
+  COMPONENT_TYPES.map((type) => {
+    const sizes = Object.entries(COMPONENT_SIZES[type]).map(([name, { min, max }]) => {
+      const { singular, plural } = SIZE_UNITS[name as keyof ComponentSize];
+      return plural
+        ? `${formatNumber(min)} to ${formatNumber(max)} \`${plural}\``
+        : `an optional \`${singular}\``;
+    });
+    return [`\`${type}\``, sizes.join(', ') || 'None'];
+  });
+
+const listPriceRows = () =>
+  COMPONENT_TYPES.flatMap((type) =>
+    estimateMonthlyCost(
+      BILLED_PRICES[type].map((price) => ({ component: type, price, quantity: 1 })),
+    ).lines.map(({ description, url, price, perQuantity, unit, accessedOn }) => [
+      `\`${type}\``,
+      `[${description}](${url})`,
+      `$${formatNumber(price)}`,
+      perQuantity === 1 ? unit : `${formatNumber(perQuantity)} ${unit}`,
+      accessedOn,
+    ]),
+  );
+
+export const buildCatalogMarkdown = (): string =>
+  `${[
+    "# The judge's catalog",
+    '<!-- Generated from packages/judge/src/catalog.ts. To update it, run `npm test -- catalog-reference -u`. -->',
+    'Every problem uses the same components. You choose their sizes, and this catalog supplies their speeds and prices.',
+    '## Figures',
+    'A **published** figure is a limit that AWS documents. An **assumed** figure is our round estimate for ordinary hardware and small rows, so use it to compare designs and not to plan a real system. `npm run bench -- judge-catalog` compares the CPU times of PostgreSQL and Redis with real servers whose data fits in memory. Redis takes about as long for a command as assumed, and the other times are about a third to two thirds of ours. The other assumed figures have not been measured.',
+    formatTable(['Figure', 'Value', 'Basis'], listFigureRows()),
+    '## Sizes',
+    `A size that you leave out is the smallest. The vCPUs, memory and replicas are per shard. Unless you state its instances, a service gets enough to be ${formatPercent(TARGET_UTILIZATION)} busy at the peak, and at least ${MIN_INSTANCES}. The judge never rejects a design because such a service is too small, even in a spike.`,
+    formatTable(['Type', 'Sizes'], listSizeRows()),
+    '## Prices',
+    `These are AWS list prices in US East (N. Virginia), for a month of ${HOURS_PER_MONTH} hours. Where a price falls with volume, the table shows the first tier, and the bill uses them all. Servers are billed for the whole month, and requests at the problem's average rate. Data transfer is left out.`,
+    formatTable(['Type', 'Item', 'Price', 'Billed in', 'Read on'], listPriceRows()),
+    [
+      '- A standby or a replica costs as much as its primary.',
+      `- A Redis node is billed in proportion to its memory, as a multiple of a node with ${REDIS_NODE_GB} GB, and at least as half of one.`,
+      '- Cassandra stores 3 copies, and OpenSearch stores 2.',
+      '- A queue with a key is billed as FIFO.',
+      `- A stream keeps its records for a day. It has a broker for every ${PARTITIONS_PER_BROKER} partitions or ${BROKER_MB_PER_SECOND} MB/s, and at least 3.`,
+      '- A `local` cache is free.',
+    ].join('\n'),
+  ].join('\n\n')}\n`;

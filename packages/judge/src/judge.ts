@@ -1,0 +1,123 @@
+/**
+ * The judge tells whether a design meets a problem's requirements. It uses no host API, so it also runs in a browser.
+ *
+ *   problem/     What a problem requires (`specification.ts`), and what a learner is told of it (`brief.ts`).
+ *   notation/    Turns text into tables and flows (`read.ts`).
+ *   catalog.ts   What each component can do.
+ *   paths.ts     Test 1: the data can reach each operation, and the stores support the statements.
+ *   races/       Test 2: the rules hold in every order of events (`search.ts`).
+ *   capacity/    Test 3: the peak load and the bill fit.
+ *   load/        Tests 4 and 5: latency targets and deadlines are met (`index.ts`), and failures survived (`faults.ts`).
+ *   verdict.ts   The result.
+ *   outline.ts   What a design does, whatever its names and layout, by which copies are recognized.
+ *   forms/       The menus with which the web app edits a design.
+ *   probes.ts    Questions about a design, which an interviewer asks before and after the verdict.
+ */
+import { formatCountWithNoun } from '../../util/src/format.ts';
+import { estimateDemand } from './capacity/demand.ts';
+import { type CapacityResult, testCapacity } from './capacity/index.ts';
+import { findLostRecord } from './capacity/retention.ts';
+import { sampleVisit, type VisitSample } from './capacity/sample.ts';
+import { type Catalog, getCatalog } from './catalog.ts';
+import { traceLineage } from './lineage.ts';
+import { testFaults } from './load/faults.ts';
+import { testLoad } from './load/index.ts';
+import { readFlowDesign } from './notation/read.ts';
+import type { FlowDesign } from './notation/syntax.ts';
+import { testPaths } from './paths.ts';
+import { createBrief } from './problem/brief.ts';
+import type { Specification } from './problem/specification.ts';
+import { describeViolation } from './races/counterexample.ts';
+import { compileProgram } from './races/program.ts';
+import { searchForViolation } from './races/search.ts';
+import { isUndecidable } from './races/sequential.ts';
+import { createSearchBudget } from './races/state.ts';
+import { createUnjudgedVerdict, type TestFailure, type TestName, type Verdict } from './verdict.ts';
+
+export interface JudgeOptions {
+  /** Called often. Once it returns true, the verdict is `not-judged`. */
+  readonly shouldStop?: () => boolean;
+  /** Replaces the catalog's figures, to see whether a verdict depends on them. */
+  readonly catalog?: Catalog;
+}
+
+type TestResult = { readonly test: TestName } & Partial<CapacityResult>;
+
+/** Yields the result of each test. The caller stops at the first failure, so the later tests never run. */
+function* runTests(
+  specification: Specification,
+  design: FlowDesign,
+  { shouldStop, catalog = getCatalog() }: JudgeOptions,
+): Generator<TestResult> {
+  const lineage = traceLineage(specification, design);
+  yield { test: 'Paths', failure: testPaths(specification, design, lineage) };
+
+  const program = compileProgram(specification, design);
+  const budget = createSearchBudget(shouldStop);
+  if (specification.scenarios.length > 0)
+    yield runWithinLimits('Races', () => {
+      const { violation } = searchForViolation(program, specification.scenarios, budget);
+      return { failure: violation && describeViolation(violation) };
+    });
+  if (specification.traffic.length === 0) return;
+
+  let visits: VisitSample[] = [];
+  yield runWithinLimits('Capacity', () => {
+    visits = specification.traffic.map((traffic) =>
+      sampleVisit(program, traffic, createSearchBudget(shouldStop)),
+    );
+    const failure = findLostRecord(specification, design, lineage, visits);
+    if (failure) return { failure: { ...failure, mistake: 'data-model' } };
+    return testCapacity(program, estimateDemand(program, lineage, visits, catalog), catalog);
+  });
+  if (specification.sizingOnly) return;
+
+  yield { test: 'Load', failure: testLoad(program, lineage, visits, catalog, shouldStop) };
+  if (specification.faults.length > 0)
+    yield { test: 'Faults', failure: testFaults(program, lineage, visits, catalog) };
+}
+
+function runWithinLimits(test: TestName, run: () => Partial<CapacityResult>): TestResult {
+  try {
+    return { test, ...run() };
+  } catch (error) {
+    if (!isUndecidable(error)) throw error;
+    const failure: TestFailure = { isUndecided: true, headline: error.message, counterexample: [] };
+    return { test, failure };
+  }
+}
+
+/**
+ * Judges a design. This is deterministic, and can take seconds of CPU time, so a server must call it in a worker.
+ *
+ * @returns The first test that fails, or `accepted`. Mistakes in the text, and a search that runs out of memory or is
+ *   stopped, give `not-judged`.
+ * @example
+ * const { verdict, headline, counterexample } = judgeDesign(payments, text);
+ */
+export function judgeDesign(specification: Specification, text: string, options: JudgeOptions = {}): Verdict {
+  const { design, errors } = readFlowDesign(createBrief(specification), text);
+  const mistakes = `The text has ${formatCountWithNoun(errors.length, 'mistake')}, so no test has run.`;
+  let verdict: Verdict = { ...createUnjudgedVerdict(mistakes, specification.notJudged), errors };
+  if (errors.length > 0) return verdict;
+
+  for (const { test, failure, ...figures } of runTests(specification, design, options)) {
+    verdict = { ...verdict, ...figures };
+    if (failure) {
+      const { isUndecided, headline, requirement = null, mistake, counterexample } = failure;
+      return {
+        ...verdict,
+        verdict: isUndecided ? 'not-judged' : 'rejected',
+        test,
+        headline,
+        requirement,
+        ...(mistake && { mistake }),
+        counterexample,
+      };
+    }
+    verdict = { ...verdict, passedTests: [...verdict.passedTests, test] };
+  }
+  return specification.sizingOnly
+    ? { ...verdict, headline: `The sizes fit. ${specification.sizingOnly.reason}` }
+    : { ...verdict, verdict: 'accepted', headline: 'The design meets every requirement that is judged.' };
+}

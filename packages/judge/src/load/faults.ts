@@ -1,0 +1,219 @@
+/**
+ * The Faults test: does the design recover from the failures that the problem lists? Each failure leaves a design that
+ * either can or cannot carry the peak, however long one waits, so the outcome is computed and has no noise.
+ */
+import { maxBy } from 'es-toolkit';
+import { formatDesignSeconds } from '../../../util/src/quantities.ts';
+import { type Demand, estimateDemand } from '../capacity/demand.ts';
+import { describeOverload } from '../capacity/index.ts';
+import { getUtilization, listResources } from '../capacity/resources.ts';
+import type { VisitSample } from '../capacity/sample.ts';
+import { type Catalog, describeComponent, getSize } from '../catalog.ts';
+import type { Lineage } from '../lineage.ts';
+import { findTable } from '../notation/names.ts';
+import {
+  type Component,
+  type Flow,
+  type FlowDesign,
+  flattenStatements,
+  isTableStatement,
+  type Statement,
+} from '../notation/syntax.ts';
+import { describeFault } from '../problem/brief.ts';
+import { DEFAULT_WARM_UP_SECONDS, type Fault } from '../problem/specification.ts';
+import type { Program } from '../races/program.ts';
+import type { CounterexampleStep, TestFailure } from '../verdict.ts';
+
+const FAULT_MISTAKES = {
+  'lose a server': 'lost-server',
+  outage: 'outage',
+  'cold cache': 'cold-cache',
+} as const;
+
+/** Returns what is overloaded at the peak, if anything is, once the design has changed in this way. */
+export type OverloadFinder = (change: Partial<FlowDesign>) => TestFailure | undefined;
+
+const describeLoss = (component: Component): CounterexampleStep => ({
+  text: `A server of \`${component.name}\` (${describeComponent(component)}) fails.`,
+  line: component.line,
+});
+
+/** The other types of store keep several copies by themselves, and a store that holds only caches just misses. */
+function findOnlyCopy(design: FlowDesign, store: Component): TestFailure | undefined {
+  if (store.type !== 'postgres' && store.type !== 'redis') return undefined;
+  if (getSize(store, 'standby') + getSize(store, 'replicas') > 0) return undefined;
+  for (const flow of design.flows) {
+    const uses = [
+      ...(flow.forEachRow ? [{ table: flow.forEachRow.table, line: flow.line }] : []),
+      ...flattenStatements(flow.statements).filter(isTableStatement),
+    ];
+    for (const { table: name, line } of uses) {
+      const table = findTable(design, name);
+      if (table?.store !== store.name) continue;
+      return {
+        headline: `When a server of \`${store.name}\` fails, \`${flow.text}\` stops working and does not recover.`,
+        counterexample: [
+          describeLoss(store),
+          { text: `No other server has its rows of \`${table.name}\`.`, line: table.line },
+          { text: `\`${flow.text}\` needs them.`, line },
+        ],
+      };
+    }
+  }
+  return undefined;
+}
+
+function findOnlyInstance(design: FlowDesign, service: Component): TestFailure | undefined {
+  const flow = design.flows.find((one) => one.service === service.name);
+  if (!flow || service.size.instances !== 1) return undefined;
+  return {
+    headline: `When the only instance of \`${service.name}\` fails, \`${flow.text}\` stops working.`,
+    counterexample: [describeLoss(service), { text: `Nothing else runs \`${flow.text}\`.`, line: flow.line }],
+  };
+}
+
+/** The other instances take over the work of a lost one. When the last read replica is lost, the primary does. */
+function findOverloadedSurvivors(
+  design: FlowDesign,
+  component: Component,
+  findOverload: OverloadFinder,
+): TestFailure | undefined {
+  const sizeName = component.type === 'service' ? 'instances' : 'replicas';
+  const count = component.size[sizeName];
+  if (!count) return undefined;
+  const smaller = { ...component, size: { ...component.size, [sizeName]: count - 1 } };
+  const overload = findOverload({
+    components: design.components.map((one) => (one === component ? smaller : one)),
+  });
+  return (
+    overload && {
+      headline: `When a server of \`${component.name}\` fails, the others cannot carry the peak load.`,
+      counterexample: [describeLoss(component), { text: overload.headline }, ...overload.counterexample],
+    }
+  );
+}
+
+/** Returns what goes wrong when one server of a component fails, if anything does. */
+export const loseServerOf = (
+  design: FlowDesign,
+  component: Component,
+  findOverload: OverloadFinder,
+): TestFailure | undefined =>
+  findOnlyCopy(design, component) ??
+  findOnlyInstance(design, component) ??
+  findOverloadedSurvivors(design, component, findOverload);
+
+function loseServer(design: FlowDesign, findOverload: OverloadFinder): TestFailure | undefined {
+  for (const component of design.components) {
+    const failure = loseServerOf(design, component, findOverload);
+    if (failure) return failure;
+  }
+  return undefined;
+}
+
+/** A flow has a fallback if it still replies `ok` after the call's `else`, or after an `if not found` that follows it. */
+function hasFallback({ statements }: Flow, call: Statement): boolean {
+  const next = statements[statements.indexOf(call) + 1];
+  const test = next?.verb === 'if' && next.condition.kind === 'found' ? next.condition : undefined;
+  // After `if found`, the rest of the flow is the fallback.
+  const fallback = call.exit ?? (test && (test.isNegated ? next?.exit : statements));
+  const reply = fallback?.findLast((one) => one.verb === 'return');
+  return fallback !== undefined && (reply?.status ?? 'ok') === 'ok';
+}
+
+/** Background work only has to wait for the third party, because deadlines pause during an outage. */
+function failThirdParty(
+  { flows }: Demand,
+  { party, operations }: Extract<Fault, { kind: 'outage' }>,
+): TestFailure | undefined {
+  for (const { flow, steps } of flows) {
+    if (flow.trigger.kind !== 'operation' || !operations.includes(flow.trigger.operation)) continue;
+    const step = steps.find(
+      ({ call, statement, isAfterReply }) =>
+        call?.party === party && !isAfterReply && !hasFallback(flow, statement),
+    );
+    if (!step) continue;
+    const { text, line } = step.statement;
+    return {
+      headline: `While \`${party}\` is down, \`${flow.trigger.operation}\` fails.`,
+      counterexample: [
+        { text: `\`${party}\` fails every call.` },
+        { text: `\`${flow.text}\` cannot reply \`ok\` until \`${text}\` has succeeded.`, line },
+      ],
+    };
+  }
+  return undefined;
+}
+
+/**
+ * A cache whose entries last for T seconds holds as many entries as it has misses in T seconds. So if the source can
+ * carry the misses of such a cache, it can also fill an empty one that far within T, and otherwise it can't.
+ */
+function emptyCaches(
+  design: FlowDesign,
+  seconds: number,
+  findOverload: OverloadFinder,
+): TestFailure | undefined {
+  const slowest = maxBy(design.caches, ({ ttlSeconds }) => ttlSeconds);
+  const overload = findOverload({
+    caches: design.caches.map((cache) => ({ ...cache, ttlSeconds: Math.min(cache.ttlSeconds, seconds) })),
+  });
+  const duration = formatDesignSeconds(seconds);
+  return (
+    overload && {
+      headline: `After the caches start empty, their misses overload the design for more than ${duration}.`,
+      counterexample: [
+        {
+          text: 'The caches start empty, and fill only as fast as their misses are served.',
+          line: slowest?.line,
+        },
+        { text: `Suppose that they have everything that was read in ${duration}. ${overload.headline}` },
+        ...overload.counterexample,
+      ],
+    }
+  );
+}
+
+export function createOverloadFinder(
+  program: Program,
+  lineage: Lineage,
+  visits: readonly VisitSample[],
+  catalog: Catalog,
+): OverloadFinder {
+  return (change) => {
+    const design = { ...program.design, ...change };
+    const resources = listResources(
+      design,
+      estimateDemand({ ...program, design }, lineage, visits, catalog),
+      catalog,
+    );
+    const fullest = maxBy(resources, getUtilization);
+    return fullest && getUtilization(fullest) > 1 ? describeOverload(fullest) : undefined;
+  };
+}
+
+/** @param visits The samples with which the design has passed the Capacity test. */
+export function testFaults(
+  program: Program,
+  lineage: Lineage,
+  visits: readonly VisitSample[],
+  catalog: Catalog,
+): TestFailure | undefined {
+  const findOverload = createOverloadFinder(program, lineage, visits, catalog);
+  function inject(fault: Fault): TestFailure | undefined {
+    switch (fault.kind) {
+      case 'lose a server':
+        return loseServer(program.design, findOverload);
+      case 'outage':
+        return failThirdParty(estimateDemand(program, lineage, visits, catalog), fault);
+      case 'cold cache':
+        return emptyCaches(program.design, fault.seconds ?? DEFAULT_WARM_UP_SECONDS, findOverload);
+    }
+  }
+  for (const fault of program.specification.faults) {
+    const failure = inject(fault);
+    if (failure)
+      return { ...failure, requirement: describeFault(fault), mistake: FAULT_MISTAKES[fault.kind] };
+  }
+  return undefined;
+}

@@ -1,0 +1,139 @@
+/**
+ * The Load test: do replies meet their latency targets, and background work its deadlines, at the peak and in a spike?
+ *
+ *   routes.ts       What each reply and each piece of background work waits for.
+ *   bottlenecks.ts  Where a route queues.
+ *   simulate.ts     Runs a route and its bottleneck in the load simulator.
+ */
+import { median, orderBy } from 'es-toolkit';
+import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { capitalize } from '../../../util/src/text.ts';
+import { formatDesignDuration, formatDesignSeconds, formatFractionAsPercent } from '../../../util/src/quantities.ts';
+import { estimateDemand } from '../capacity/demand.ts';
+import { describeOverload } from '../capacity/index.ts';
+import { getUtilization, listResources } from '../capacity/resources.ts';
+import type { VisitSample } from '../capacity/sample.ts';
+import type { Catalog } from '../catalog.ts';
+import type { Lineage } from '../lineage.ts';
+import type { Program } from '../races/program.ts';
+import type { CounterexampleStep, TestFailure } from '../verdict.ts';
+import { type Bottleneck, findOverload, findSteadyBottleneck } from './bottlenecks.ts';
+import { type Delay, listRoutes, type Route } from './routes.ts';
+import { simulateRoute } from './simulate.ts';
+
+const SEEDS = [1, 2, 3];
+
+/** A design is rejected only if every seed misses the target by this factor. Anything closer could be noise. */
+const REJECTION_MARGIN = 1.05;
+
+/** An explanation lists this many of the longest delays. */
+const MAX_DELAYS = 3;
+
+/** One route under one load. */
+interface Trial {
+  readonly route: Route;
+  readonly bottleneck?: Bottleneck;
+  /** A sentence that describes the spike, if there is one. */
+  readonly spike?: string;
+}
+
+/** Yields the simplest circumstances first, so that a slow statement is never blamed on a queue. */
+function* listTrials(
+  program: Program,
+  lineage: Lineage,
+  visits: readonly VisitSample[],
+  catalog: Catalog,
+): Generator<Trial> {
+  const estimate = (samples: readonly VisitSample[]) => {
+    const demand = estimateDemand(program, lineage, samples, catalog);
+    return {
+      routes: listRoutes(program.specification, demand, catalog),
+      resources: listResources(program.design, demand, catalog),
+    };
+  };
+  const peak = estimate(visits);
+  for (const route of peak.routes) if (route.delays.length > 0) yield { route };
+  for (const route of peak.routes) {
+    const bottleneck = findSteadyBottleneck(route, peak.resources);
+    if (bottleneck && route.delays.length > 0) yield { route, bottleneck };
+  }
+  for (const visit of visits) {
+    const { name, perSecond, spike } = visit.traffic;
+    if (!spike) continue;
+    // The demand doesn't simply multiply, because caches and batches absorb more at a higher rate.
+    const traffic = { ...visit.traffic, perSecond: perSecond * spike.factor };
+    const { routes, resources } = estimate(visits.map((one) => (one === visit ? { ...one, traffic } : one)));
+    const text = `${capitalize(name)} arrive at ${spike.factor} times their peak rate for ${formatDesignSeconds(spike.seconds)}.`;
+    for (const route of routes) {
+      const bottleneck = findOverload(route, traffic, resources, peak.resources);
+      if (bottleneck) yield { route, bottleneck, spike: text };
+    }
+  }
+}
+
+function explainDelays(route: Route, p99Ms: number): CounterexampleStep[] {
+  const simulateAlone = (delay: Delay) => simulateRoute({ ...route, delays: [delay] }, undefined, 1);
+  const longest = orderBy(
+    route.delays.map((delay) => ({ ...delay, ms: simulateAlone(delay) })),
+    ['ms'],
+    ['desc'],
+  ).filter(({ ms }, index) => index === 0 || (index < MAX_DELAYS && ms > p99Ms / 10));
+  const isDominant = longest.length === 1 && getElementOrThrow(longest, 0).ms > 0.8 * p99Ms;
+  return [
+    ...longest.map(({ subject, predicate, share, line }) => ({
+      text: `${subject} ${predicate}${share < 1 ? `, in ${formatFractionAsPercent(share)} of the runs` : ''}.${isDominant ? ' That is nearly all of the time.' : ''}`,
+      line,
+    })),
+    { text: 'It takes that long even when no server is busy.' },
+  ];
+}
+
+function explainWait({ route, spike }: Trial, { resource }: Bottleneck): CounterexampleStep[] {
+  const { headline, counterexample } = describeOverload(resource);
+  if (!spike) {
+    const utilization = formatFractionAsPercent(getUtilization(resource));
+    const text = `${capitalize(resource.name)} is ${utilization} busy, so runs that arrive close together wait for it.`;
+    return [{ text }, ...counterexample];
+  }
+  const text = route.isReply
+    ? 'Requests pile up for as long as the spike lasts.'
+    : `A backlog builds up for as long as the spike lasts, and the work of ${route.last.traffic.name} waits in it.`;
+  return [{ text: spike }, { text: headline }, ...counterexample, { text, line: route.last.flow.line }];
+}
+
+function describeMiss(trial: Trial, p99sMs: readonly number[]): TestFailure {
+  const { route, bottleneck, spike } = trial;
+  const { last, isReply, targetMs, requirement } = route;
+  const [lowest, highest] = [Math.min(...p99sMs), Math.max(...p99sMs)];
+  const subject = `${spike ? 'In a spike' : 'At the peak'}, \`${last.flow.text}\` ${isReply ? 'replies' : 'finishes'} after`;
+  const counterexample = bottleneck ? explainWait(trial, bottleneck) : explainDelays(route, lowest);
+  if (lowest > targetMs * REJECTION_MARGIN) {
+    const headline = `${subject} ${formatDesignDuration(median(p99sMs))} at p99, for ${last.traffic.name}.`;
+    return { headline, requirement, counterexample };
+  }
+  const headline = `${subject} up to ${formatDesignDuration(highest)} at p99, which is too close to the limit of ${formatDesignDuration(targetMs)} to decide.`;
+  return { isUndecided: true, headline, requirement, counterexample };
+}
+
+/** @param visits The samples with which the design has passed the Capacity test. */
+export function testLoad(
+  program: Program,
+  lineage: Lineage,
+  visits: readonly VisitSample[],
+  catalog: Catalog,
+  shouldStop?: () => boolean,
+): TestFailure | undefined {
+  let undecided: TestFailure | undefined;
+  for (const trial of listTrials(program, lineage, visits, catalog)) {
+    if (shouldStop?.())
+      return { isUndecided: true, headline: 'The simulation ran out of time.', counterexample: [] };
+    const { route, bottleneck } = trial;
+    const p99sMs = SEEDS.map((seed) => simulateRoute(route, bottleneck, seed));
+    if (p99sMs.every((ms) => ms <= route.targetMs)) continue;
+    const failure = describeMiss(trial, p99sMs);
+    if (!failure.isUndecided) return failure;
+    // A later trial may still fail clearly.
+    undecided ??= failure;
+  }
+  return undecided;
+}

@@ -1,0 +1,287 @@
+/** Checks that everything a design refers to exists, and that each statement is complete and allowed where it is. */
+import { joinWithAnd, joinWithOr } from '../../../util/src/format.ts';
+import { findClosestMatch } from '../../../util/src/text.ts';
+import type { Brief } from '../problem/brief.ts';
+import {
+  COPY_NUMBER_COLUMN,
+  findCache,
+  findKnownNames,
+  findTable,
+  type KnownNames,
+  listColumns,
+} from './names.ts';
+import {
+  CACHE_TYPES,
+  type ComponentType,
+  type Condition,
+  type Expression,
+  type Flow,
+  type FlowDesign,
+  flattenStatements,
+  isTableStatement,
+  LEASES_TABLE,
+  listAssignments,
+  listExpressions,
+  listOperands,
+  listReferences,
+  listTerms,
+  type NotationError,
+  RETRY_STATUS,
+  receivesFrom,
+  STORE_TYPES,
+  type Statement,
+  type StatementOf,
+  type Table,
+  type TableStatement,
+} from './syntax.ts';
+
+const quoteAll = (names: Iterable<string>, prefix = '') => [...names].map((name) => `\`${prefix}${name}\``);
+
+/** Completes an error about an unknown name with the closest name, or else with all of them. */
+function describeOptions(name: string, options: readonly string[], prefix = ''): string {
+  const closest = findClosestMatch(name, options);
+  if (closest) return ` Did you mean \`${prefix}${closest}\`?`;
+  return options.length > 0 ? ` You can use ${joinWithOr(quoteAll(options, prefix))}.` : '';
+}
+
+const usesFound = (condition: Condition | undefined): boolean =>
+  condition?.kind === 'found' ||
+  (condition !== undefined && 'operands' in condition && condition.operands.some(usesFound));
+
+/** Each function yields the messages for one line. */
+type Messages = Generator<string>;
+
+class ReferenceChecker {
+  readonly #brief: Brief;
+  readonly #design: FlowDesign;
+  readonly #known: KnownNames;
+
+  constructor(brief: Brief, design: FlowDesign) {
+    this.#brief = brief;
+    this.#design = design;
+    this.#known = findKnownNames(brief, design);
+  }
+
+  listErrors(): NotationError[] {
+    const { components, tables, caches, flows } = this.#design;
+    const check = <Part extends { line: number }>(
+      parts: readonly Part[],
+      checkPart: (part: Part) => Messages,
+    ) => parts.flatMap((part) => [...checkPart(part)].map((message) => ({ line: part.line, message })));
+    const declarationErrors = [
+      ...check(components, (component) => this.#checkUniqueName(component, components)),
+      ...check([...tables, ...caches], (table) => this.#checkUniqueName(table, [...tables, ...caches])),
+      ...check(tables, (table) => this.#checkTable(table)),
+      ...check(caches, (cache) => this.#checkCache(cache)),
+    ];
+    return [
+      ...declarationErrors,
+      ...check(flows, (flow) => this.#checkFlow(flow)),
+      ...flows.flatMap((flow) =>
+        check(flattenStatements(flow.statements), (one) => this.#checkStatement(flow, one)),
+      ),
+      ...check(components, (component) => this.#checkServiceIsUsed(component)),
+    ];
+  }
+
+  *#checkUniqueName(part: { name: string }, parts: readonly { name: string }[]): Messages {
+    if (part.name === LEASES_TABLE)
+      yield '`leases` is the built-in table for `with lease on`. Choose another name.';
+    if (parts.find(({ name }) => name === part.name) !== part) yield `\`${part.name}\` is already declared.`;
+  }
+
+  *#checkServiceIsUsed({ name, type }: { name: string; type: ComponentType }): Messages {
+    if (
+      type === 'service' &&
+      this.#design.flows.length > 0 &&
+      name !== 'api' &&
+      name !== 'worker' &&
+      !this.#design.flows.some(({ service }) => service === name)
+    )
+      yield `No flow runs in \`${name}\`. Operations run in \`api\` and other flows in \`worker\`, unless the trigger ends with \`, in ${name}:\`.`;
+  }
+
+  *#checkComponent(name: string, types: readonly ComponentType[]): Messages {
+    const component = this.#design.components.find((one) => one.name === name);
+    if (!component)
+      yield `There is no component \`${name}\`. Declare it with a line such as \`${name}: ${types[0]}\`.`;
+    else if (!types.includes(component.type))
+      yield `\`${name}\` is a \`${component.type}\` component, but this needs ${joinWithOr(quoteAll(types))}.`;
+  }
+
+  *#checkTable(table: Table): Messages {
+    yield* this.#checkComponent(table.store, STORE_TYPES);
+    if (table.initialRows) {
+      const { copies, values } = table.initialRows;
+      const expressions = [...values.map(({ value }) => value), ...(copies ? [copies] : [])];
+      const names = listReferences('name', expressions);
+      const data = Object.values(this.#brief.data).map(({ fields }) => fields);
+      if (names.length > 0 && !data.some((fields) => names.every((name) => fields.includes(name))))
+        yield data.length === 0
+          ? 'This problem has no existing data, so `starts with` can use only literal values.'
+          : `\`starts with\` can use the names of one kind of existing data: ${joinWithOr(data.map((fields) => `\`(:${fields.join(', :')})\``))}.`;
+      yield* this.#checkColumns(undefined, listReferences('column', expressions));
+      if (copies && !table.key.includes(COPY_NUMBER_COLUMN))
+        yield `The copies of a row are numbered in the column \`${COPY_NUMBER_COLUMN}\`, so add it to the key.`;
+      yield* this.#checkKeyIsGiven(table, [
+        ...values.map(({ column }) => column),
+        ...(copies ? [COPY_NUMBER_COLUMN] : []),
+      ]);
+    }
+    // A table that nothing fills yet is part of an unfinished design, which the Paths test rejects.
+    if (listColumns(this.#design, table.name).length > table.key.length)
+      yield* this.#checkColumns(table.name, [...table.uniqueKeys, ...table.indexes].flat());
+  }
+
+  *#checkCache({ name, source, store }: FlowDesign['caches'][number]): Messages {
+    yield* this.#checkComponent(store, CACHE_TYPES);
+    if (source === LEASES_TABLE) yield 'The leases cannot be cached.';
+    else if (findCache(this.#design, source) && !findTable(this.#design, name))
+      yield 'A chain of caches must end at a table.';
+    else yield* this.#checkTableExists(source);
+  }
+
+  *#checkTableExists(name: string): Messages {
+    const names = [...this.#design.tables, ...this.#design.caches].map((one) => one.name);
+    if (name === LEASES_TABLE || names.includes(name)) return;
+    const closest = findClosestMatch(name, names);
+    yield `There is no table \`${name}\`. ${closest ? `Did you mean \`${closest}\`?` : `Declare it with \`table ${name} in STORE, key (column)\`.`}`;
+  }
+
+  *#checkKeyIsGiven(table: Table, columns: readonly string[]): Messages {
+    const missing = table.key.filter((column) => !columns.includes(column));
+    if (missing.length > 0)
+      yield `A row of \`${table.name}\` needs a value for ${joinWithAnd(quoteAll(missing))}, which its key has.`;
+  }
+
+  /** Without a table, no column is available. */
+  *#checkColumns(table: string | undefined, used: readonly string[]): Messages {
+    const columns = table === undefined ? [] : listColumns(this.#design, table);
+    for (const column of used.filter((one) => !columns.includes(one))) {
+      const advice = `A name that the flow knows is written \`:${column}\`, and a string \`'${column}'\`.`;
+      const closest = findClosestMatch(column, columns);
+      yield table === undefined
+        ? `\`${column}\` would be a column, but there is no row here. ${advice}`
+        : `\`${table}\` has no column \`${column}\`, because nothing writes one. ${closest ? `Did you mean \`${closest}\`?` : advice}`;
+    }
+  }
+
+  /** `known` is undefined in a flow that never runs, which is reported once, on its trigger. */
+  *#checkNames(known: ReadonlySet<string> | undefined, used: readonly string[], purpose = ''): Messages {
+    for (const name of used.filter((one) => known && !known.has(one)))
+      yield `The flow doesn't know \`:${name}\` here${purpose}.${describeOptions(name, [...(known ?? [])], ':')}`;
+  }
+
+  *#checkWhere(
+    table: string,
+    where: Condition | undefined,
+    known: ReadonlySet<string> | undefined,
+  ): Messages {
+    if (usesFound(where)) yield '`found` can be used only in an `if`.';
+    if (findTable(this.#design, table))
+      yield* this.#checkColumns(table, listReferences('column', listOperands(where)));
+    yield* this.#checkNames(known, listReferences('name', listOperands(where)));
+  }
+
+  *#checkRows(table: string, where: Condition | undefined, known: ReadonlySet<string> | undefined): Messages {
+    if (findCache(this.#design, table) || table === LEASES_TABLE)
+      yield `A trigger needs one of your tables, and \`${table}\` is not one.`;
+    yield* this.#checkTableExists(table);
+    yield* this.#checkWhere(table, where, known);
+  }
+
+  *#checkFlow(flow: Flow): Messages {
+    const { trigger, forEachRow, lease } = flow;
+    const known = this.#known.fromTrigger.get(flow);
+    yield* this.#checkComponent(flow.service, ['service']);
+    if (trigger.kind === 'operation') {
+      const { operation } = trigger;
+      if (!known)
+        yield `This problem has no operation \`${operation}\`.${describeOptions(operation, Object.keys(this.#brief.operations))}`;
+      if (
+        this.#design.flows.find(
+          (one) => one.trigger.kind === 'operation' && one.trigger.operation === operation,
+        ) !== flow
+      )
+        yield `\`${operation}\` already has a flow.`;
+      if (forEachRow)
+        yield 'A request has one reply, so it cannot run for each row. Use `in (:name)`, or `send` to a queue whose flow does.';
+    }
+    if (trigger.kind === 'message' && !known) yield `No flow that can run has \`send to ${trigger.queue}\`.`;
+    if (trigger.kind === 'change') yield* this.#checkRows(trigger.table, trigger.where, known);
+    if (forEachRow) yield* this.#checkRows(forEachRow.table, forEachRow.where, known);
+    const rowNames = forEachRow ? listColumns(this.#design, forEachRow.table) : [];
+    if (lease) yield* this.#checkNames(known && new Set([...known, ...rowNames]), [lease]);
+  }
+
+  *#checkStatement(flow: Flow, statement: Statement): Messages {
+    const known = this.#known.beforeStatement.get(statement);
+    const expressions = listExpressions(statement);
+    yield* this.#checkNames(known, listReferences('name', expressions));
+    if (isTableStatement(statement)) return yield* this.#checkTableStatement(statement, known);
+    yield* this.#checkColumns(undefined, listReferences('column', expressions));
+    if (statement.verb === 'transaction') {
+      if (statement.statements.some(({ verb }) => verb === 'transaction' || verb === 'return'))
+        yield 'A transaction cannot contain another, and only its `else` and `if` can return. To reply after the commit, indent `return` less.';
+    } else if (statement.verb === 'send') {
+      const { queue } = statement;
+      yield* this.#checkComponent(queue, ['queue', 'stream']);
+      if (!this.#design.flows.some((one) => receivesFrom(one, queue)))
+        yield `Nothing receives from \`${queue}\`. Add a flow \`on message in ${queue}:\`.`;
+      const key = this.#design.components.find(({ name }) => name === queue)?.key ?? [];
+      yield* this.#checkNames(known, key, `, which is the key of \`${queue}\``);
+    } else if (statement.verb === 'call') {
+      const { name } = statement;
+      const call = this.#brief.calls[name];
+      if (!call)
+        yield `This problem has no call \`${name}\`.${describeOptions(name, Object.keys(this.#brief.calls))}`;
+      yield* this.#checkNames(known, call?.fields ?? [], `, which \`call ${name}\` needs`);
+    } else if (statement.verb === 'return' && flow.trigger.kind === 'operation') {
+      const { operation } = flow.trigger;
+      const replies = ['ok', ...(this.#brief.operations[operation]?.refusals ?? []), RETRY_STATUS];
+      if (known && !replies.includes(statement.status))
+        yield `\`${operation}\` has no reply \`${statement.status}\`. It can return ${joinWithOr([...quoteAll(replies), 'values such as `:name`'])}.`;
+    }
+  }
+
+  *#checkTableStatement(statement: TableStatement, known: ReadonlySet<string> | undefined): Messages {
+    const { verb, table: name } = statement;
+    const table = findTable(this.#design, name);
+    if (!table) return yield* this.#checkTableExists(name);
+    if (name === LEASES_TABLE && verb !== 'select') return yield 'The `leases` table can only be read.';
+    if (findCache(this.#design, name) && verb !== 'select' && verb !== 'delete')
+      return yield `A cache fills itself on a miss. Write to \`${table.name}\`, and \`delete from ${name}\` to invalidate.`;
+    yield* this.#checkWhere(name, statement.where, known);
+    const outputs = verb === 'delete' ? [] : statement.outputs.flatMap(({ column }) => column ?? []);
+    const order = verb === 'select' && statement.orderBy ? [statement.orderBy.column] : [];
+    yield* this.#checkColumns(name, [
+      ...listReferences('column', listExpressions(statement)),
+      ...outputs,
+      ...order,
+    ]);
+    if (verb === 'insert') yield* this.#checkInsert(statement, table);
+    const updates = listAssignments(statement).slice(verb === 'insert' ? statement.values.length : 0);
+    const keyColumn = updates.find(({ column }) => table.key.includes(column))?.column;
+    if (keyColumn)
+      yield `\`${keyColumn}\` is in the key, so it cannot be updated. Delete the row and insert a new one.`;
+  }
+
+  *#checkInsert({ values, onConflict, exit }: StatementOf<'insert'>, table: Table): Messages {
+    const expressions: Expression[] = values.map(({ value }) => value);
+    if (listReferences('column', expressions).length > 0)
+      yield 'A new row has no columns to read yet. To add to an existing row, write `on conflict do update set n = n + 1`.';
+    yield* this.#checkKeyIsGiven(
+      table,
+      values.map(({ column }) => column),
+    );
+    const hasRandomKey = values.some(
+      ({ column, value }) =>
+        table.key.includes(column) && listTerms([value]).some(({ kind }) => kind === 'uuid'),
+    );
+    if (!onConflict && !exit && !(hasRandomKey && table.uniqueKeys.length === 0))
+      yield 'Say what happens if the key is taken: add `on conflict do nothing`, `on conflict do update`, or `else return ...`.';
+  }
+}
+
+export const checkReferences = (brief: Brief, design: FlowDesign): NotationError[] =>
+  new ReferenceChecker(brief, design).listErrors();

@@ -1,0 +1,128 @@
+/** Looks up the parts of a design, and works out which columns and `:names` exist where. */
+import { requireDefined } from '../../../util/src/invariants.ts';
+import type { Brief } from '../problem/brief.ts';
+import {
+  type Component,
+  type Flow,
+  type FlowDesign,
+  flattenStatements,
+  isIncrement,
+  isTableStatement,
+  LEASES_TABLE,
+  listAssignments,
+  type Statement,
+  type Table,
+} from './syntax.ts';
+
+/** The column that numbers the copies in `starts with 5 rows (...)`. */
+export const COPY_NUMBER_COLUMN = 'n';
+
+const LEASES: Table = { name: LEASES_TABLE, store: '', key: ['name'], uniqueKeys: [], indexes: [], line: 1 };
+
+export const listStatements = (design: FlowDesign): Statement[] =>
+  design.flows.flatMap((flow) => flattenStatements(flow.statements));
+
+/** Returns the flow that a statement on this line would belong to. */
+export const findEnclosingFlow = (design: FlowDesign, line: number): Flow | undefined =>
+  design.flows.findLast((flow) => flow.line < line);
+
+export const findCache = (design: FlowDesign, name: string) =>
+  design.caches.find((cache) => cache.name === name);
+
+/** Returns the table with this name, or the one behind the cache with this name. */
+export function findTable(design: FlowDesign, name: string): Table | undefined {
+  let source = name;
+  // Following one link per cache ends even if the caches form a cycle.
+  for (const _ of design.caches) source = findCache(design, source)?.source ?? source;
+  return (
+    design.tables.find((table) => table.name === source) ?? (source === LEASES_TABLE ? LEASES : undefined)
+  );
+}
+
+/** Like `findTable`, for a design that has no errors. */
+export const getTable = (design: FlowDesign, name: string): Table =>
+  requireDefined(findTable(design, name), `the table ${name}`);
+
+export const getComponent = (design: FlowDesign, name: string): Component =>
+  requireDefined(
+    design.components.find((component) => component.name === name),
+    `the component ${name}`,
+  );
+
+/** Returns the component that holds a table or a cache. The leases have none, because they live wherever they are checked. */
+export function findStore(design: FlowDesign, name: string): Component | undefined {
+  const store = (findCache(design, name) ?? findTable(design, name))?.store;
+  return design.components.find((component) => component.name === store);
+}
+
+/** Lists the columns of a table or a cache. A column exists if the key has it or something writes it. */
+export function listColumns(design: FlowDesign, name: string): string[] {
+  const table = findTable(design, name);
+  if (!table) return [];
+  if (table === LEASES) return ['name', 'token'];
+  const writes = listStatements(design).filter((one) => isTableStatement(one) && one.table === table.name);
+  const assignments = [...(table.initialRows?.values ?? []), ...writes.flatMap(listAssignments)];
+  const copyNumber = table.initialRows?.copies ? [COPY_NUMBER_COLUMN] : [];
+  return [...new Set([...table.key, ...copyNumber, ...assignments.map(({ column }) => column)])];
+}
+
+/** Lists the names that a statement makes known if it succeeds. */
+export function listNewNames(brief: Pick<Brief, 'calls'>, statement: Statement): readonly string[] {
+  if (statement.verb === 'call') return brief.calls[statement.name]?.returns ?? [];
+  return 'outputs' in statement ? statement.outputs.map(({ name }) => name) : [];
+}
+
+/** Whether a flow's runs arrive in order for each key, in which case each has an `:offset` that rises. */
+export const isOrdered = (design: FlowDesign, { trigger }: Flow): boolean =>
+  trigger.kind === 'change' ||
+  (trigger.kind === 'message' && design.components.some(({ name, key }) => name === trigger.queue && key));
+
+export interface KnownNames {
+  /** The names that a flow's trigger supplies, before `for each row` and the lease. A flow that never runs has none. */
+  readonly fromTrigger: ReadonlyMap<Flow, ReadonlySet<string>>;
+  readonly beforeStatement: ReadonlyMap<Statement, ReadonlySet<string>>;
+}
+
+/** A message carries the names that all its senders know, and a change carries the columns of its row. */
+export function findKnownNames(brief: Brief, design: FlowDesign): KnownNames {
+  const fromTrigger = new Map<Flow, Set<string>>();
+  const beforeStatement = new Map<Statement, Set<string>>();
+  const inMessages = new Map<string, string[]>();
+
+  function visit(statements: readonly Statement[], known: Set<string>): void {
+    for (const statement of statements) {
+      beforeStatement.set(statement, new Set(known));
+      if (statement.verb === 'send')
+        inMessages.set(
+          statement.queue,
+          (inMessages.get(statement.queue) ?? [...known]).filter((name) => known.has(name)),
+        );
+      if (statement.verb === 'transaction') visit(statement.statements, known);
+      visit(statement.exit ?? [], new Set(known));
+      for (const name of listNewNames(brief, statement)) known.add(name);
+    }
+  }
+
+  function listTriggerNames({ trigger }: Flow): readonly string[] | undefined {
+    if (trigger.kind === 'operation') return brief.operations[trigger.operation]?.fields;
+    if (trigger.kind === 'message') return inMessages.get(trigger.queue);
+    return trigger.kind === 'change' ? listColumns(design, trigger.table) : [];
+  }
+
+  // Each round carries the names through at least one more queue.
+  for (const _ of design.flows) {
+    for (const flow of design.flows) {
+      const names = listTriggerNames(flow);
+      if (!names) continue;
+      const triggerNames = [...names, ...(isOrdered(design, flow) ? ['offset'] : [])];
+      fromTrigger.set(flow, new Set(triggerNames));
+      const rowNames = flow.forEachRow ? listColumns(design, flow.forEachRow.table) : [];
+      visit(flow.statements, new Set([...triggerNames, ...rowNames, ...(flow.lease ? ['token'] : [])]));
+    }
+  }
+  return { fromTrigger, beforeStatement };
+}
+
+/** Whether anything increments a column of a table, in which case `split` divides its rows and not just its partitions. */
+export const hasCounter = (design: FlowDesign, table: string): boolean =>
+  listStatements(design).some((one) => isTableStatement(one) && one.table === table && isIncrement(one));

@@ -1,0 +1,189 @@
+/** Parses the lines at the top level of a design: components, tables, caches and the triggers of flows. */
+import { formatThousands, joinWithOr } from '../../../util/src/format.ts';
+import { COMPONENT_SIZES, SIZE_UNITS } from '../catalog.ts';
+import { readAssignment, readCount, readDuration, readExpression, readWhere } from './expressions.ts';
+import { readStatements, VERBS } from './statements.ts';
+import {
+  type Cache,
+  COMPONENT_TYPES,
+  type Component,
+  type ComponentSize,
+  type ComponentType,
+  type Flow,
+  type FlowDesign,
+  type Table,
+  type Trigger,
+} from './syntax.ts';
+import { type Line, NotationSyntaxError, splitIntoLines, TokenReader } from './tokens.ts';
+
+/** This also bounds how deeply the parser recurses. */
+const MAX_TOKENS_PER_LINE = 250;
+
+const readColumns = (reader: TokenReader) =>
+  reader.readListInParentheses(() => reader.acceptToken('name', 'a column') ?? reader.readWord('a column'));
+
+/** Reads a size such as `8 vCPUs` or `standby`. */
+function readSize(reader: TokenReader, type: ComponentType): ComponentSize {
+  const ranges = COMPONENT_SIZES[type];
+  const count = reader.acceptNumber();
+  const word = reader.peek()?.value;
+  const options = (Object.keys(ranges) as (keyof ComponentSize)[]).map((key) => ({
+    key,
+    ...SIZE_UNITS[key],
+  }));
+  const option = options.find(({ singular, plural }) =>
+    count === undefined
+      ? !plural && reader.accept(singular)
+      : plural && reader.accept(word === singular.toLowerCase() ? word : plural.toLowerCase()),
+  );
+  if (!option) {
+    const sizes = options.map(({ singular, plural }) => (plural ? `\`N ${plural}\`` : `\`${singular}\``));
+    if (type === 'queue' || type === 'stream') sizes.push('`key (name)`');
+    const message =
+      sizes.length > 0
+        ? `A \`${type}\` component takes ${joinWithOr(sizes)}.`
+        : `A \`${type}\` component takes no settings.`;
+    reader.failUnexpected([], `${message} Speeds and hit rates come from the catalog.`);
+  }
+  const { min = 0, max = 1 } = ranges[option.key] ?? {};
+  if (count !== undefined && !(Number.isInteger(count) && count >= min && count <= max))
+    reader.fail(`A \`${type}\` component can have ${min} to ${formatThousands(max)} ${option.plural}.`);
+  return { [option.key]: count ?? 1 };
+}
+
+function readComponent(reader: TokenReader): Component {
+  const name = reader.readWord('a new name');
+  reader.expect(':');
+  const type = reader.acceptOneOf(COMPONENT_TYPES) ?? reader.failUnexpected();
+  const size: ComponentSize = {};
+  let key: string[] | undefined;
+  while (reader.accept(',')) {
+    if ((type === 'queue' || type === 'stream') && reader.accept('key')) key = readColumns(reader);
+    else Object.assign(size, readSize(reader, type));
+  }
+  return { name, type, size, key, line: reader.line.number };
+}
+
+function readInitialRows(reader: TokenReader): Table['initialRows'] {
+  reader.offer('(');
+  const copies = reader.isAt('(') ? undefined : readExpression(reader);
+  if (copies) reader.expect('rows');
+  return { copies, values: reader.readListInParentheses(() => readAssignment(reader)) };
+}
+
+function readTable(reader: TokenReader): Table {
+  const name = reader.readWord('a new name');
+  if (reader.isAt('('))
+    reader.fail(`Columns are not declared. Write \`table ${name} in STORE, key (column)\`.`);
+  reader.expect('in');
+  const store = reader.readWord('a component');
+  const table: { -readonly [Key in keyof Table]: Table[Key] } = {
+    name,
+    store,
+    key: [],
+    uniqueKeys: [],
+    indexes: [],
+    line: reader.line.number,
+  };
+  while (reader.accept(',')) {
+    if (reader.accept('key')) table.key = readColumns(reader);
+    else if (reader.accept('unique')) table.uniqueKeys = [...table.uniqueKeys, readColumns(reader)];
+    else if (reader.accept('index')) table.indexes = [...table.indexes, readColumns(reader)];
+    else if (reader.accept('starts with')) table.initialRows = readInitialRows(reader);
+    else if (reader.accept('newest')) table.newest = readCount(reader);
+    else {
+      reader.expect('split');
+      table.pieces = readCount(reader);
+      reader.expect('ways');
+    }
+  }
+  reader.expectEnd();
+  if (table.key.length === 0)
+    reader.fail(
+      `The table \`${name}\` has no key. Name the columns that identify a row, as in \`table ${name} in ${store}, key (id)\`.`,
+    );
+  return table;
+}
+
+function readCache(reader: TokenReader): Cache {
+  const name = reader.readWord('a new name');
+  reader.expect('of');
+  const source = reader.readWord('a table');
+  reader.expect('in');
+  const store = reader.readWord('a component');
+  reader.expect(', ttl');
+  return { name, source, store, ttlSeconds: readDuration(reader), line: reader.line.number };
+}
+
+function readTrigger(reader: TokenReader): Trigger {
+  // An operation may itself be called `message` or `change`.
+  const isOperation = reader.isAt(':', 1) || reader.isAt(',', 1);
+  if (!isOperation && reader.accept('message in'))
+    return { kind: 'message', queue: reader.readWord('a queue') };
+  if (!isOperation && reader.accept('change in'))
+    return { kind: 'change', table: reader.readWord('a table'), where: readWhere(reader) };
+  return { kind: 'operation', operation: reader.readWord('an operation') };
+}
+
+function readFlow(reader: TokenReader, trigger: Trigger, errors: NotationSyntaxError[]): Flow {
+  const flow: { -readonly [Key in keyof Flow]: Flow[Key] } = {
+    trigger,
+    service: trigger.kind === 'operation' ? 'api' : 'worker',
+    statements: [],
+    text: reader.getTextFrom(0),
+    line: reader.line.number,
+  };
+  while (reader.accept(',')) {
+    if (reader.accept('for each row in'))
+      flow.forEachRow = { table: reader.readWord('a table'), where: readWhere(reader) };
+    else if (reader.accept('with lease on'))
+      flow.lease = reader.acceptToken('name', 'a :name') ?? reader.failUnexpected();
+    else if (reader.accept('batch')) flow.batchSeconds = readDuration(reader);
+    else {
+      reader.expect('in');
+      flow.service = reader.readWord('a component');
+    }
+  }
+  reader.expect(':');
+  return { ...flow, statements: readStatements(reader.line.block, errors) };
+}
+
+/** Parses the text without checking its names. The design leaves out the lines that have errors. */
+export function parseFlowDesign(text: string): { design: FlowDesign; errors: NotationSyntaxError[] } {
+  const design = {
+    components: [] as Component[],
+    tables: [] as Table[],
+    caches: [] as Cache[],
+    flows: [] as Flow[],
+  };
+  const errors: NotationSyntaxError[] = [];
+  for (const line of splitIntoLines(text)) {
+    const reader = new TokenReader(line);
+    try {
+      assertShortLines(line);
+      if (VERBS.some((verb) => reader.isAt(verb)) && !(reader.isAt(':', 1) && reader.peek(2)))
+        reader.fail('A statement belongs to a flow. Indent it below a line such as `on OPERATION:`.');
+      if (reader.isAt(':', 1)) design.components.push(readComponent(reader));
+      else if (reader.accept('table')) design.tables.push(readTable(reader));
+      else if (reader.accept('cache')) design.caches.push(readCache(reader));
+      else if (reader.accept('on')) design.flows.push(readFlow(reader, readTrigger(reader), errors));
+      else if (reader.accept('every'))
+        design.flows.push(readFlow(reader, { kind: 'timer', periodSeconds: readDuration(reader) }, errors));
+      else reader.failUnexpected(['a component such as `db: postgres`']);
+      reader.expectEnd();
+    } catch (error) {
+      if (!(error instanceof NotationSyntaxError)) throw error;
+      errors.push(error);
+    }
+  }
+  return { design, errors };
+}
+
+function assertShortLines({ tokens, block, number }: Line): void {
+  if (tokens.length > MAX_TOKENS_PER_LINE)
+    throw new NotationSyntaxError(
+      `A line can have at most ${MAX_TOKENS_PER_LINE} words and symbols.`,
+      number,
+    );
+  block.forEach(assertShortLines);
+}

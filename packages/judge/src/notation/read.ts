@@ -1,0 +1,103 @@
+/** Turns text into a design that the tests can run, or says what is wrong with it. */
+import { sortBy, uniqBy } from 'es-toolkit';
+import { formatThousands } from '../../../util/src/format.ts';
+import type { Brief } from '../problem/brief.ts';
+import { checkReferences } from './check.ts';
+import { listStatements } from './names.ts';
+import { parseFlowDesign } from './parse.ts';
+import {
+  COMPONENT_TYPES,
+  type Component,
+  type ComponentType,
+  type FlowDesign,
+  type NotationError,
+} from './syntax.ts';
+import { splitIntoLines } from './tokens.ts';
+
+export const MAX_DESIGN_LENGTH = 20_000;
+const MAX_STATEMENTS = 100;
+const MAX_DECLARATIONS = 40;
+
+const EMPTY_DESIGN: FlowDesign = { components: [], tables: [], caches: [], flows: [] };
+
+function findSandboxArrow(text: string): NotationError | undefined {
+  const arrow = splitIntoLines(text).find(({ tokens }) =>
+    tokens.some(({ value }) => ['->', '→', '~'].includes(value)),
+  );
+  return (
+    arrow && {
+      line: arrow.number,
+      message:
+        "Arrows belong to the sandbox, where `/design run` or `quorum design run` load-tests a design. A problem's answer has tables, and a flow of statements for each operation. Begin with the problem's starter.",
+    }
+  );
+}
+
+/** Adds the components that need no line of their own: `api` and `worker`, queues, and stores named after their type. */
+function addImpliedComponents(design: FlowDesign): FlowDesign {
+  const imply = (name: string, type: ComponentType, line: number): Component => ({
+    name,
+    type,
+    size: {},
+    line,
+  });
+  const implied = [
+    ...design.flows.flatMap(({ service, line }) =>
+      service === 'api' || service === 'worker' ? imply(service, 'service', line) : [],
+    ),
+    ...[...design.tables, ...design.caches].flatMap(({ store, line }) =>
+      COMPONENT_TYPES.filter((type) => type === store).map((type) => imply(store, type, line)),
+    ),
+    ...listStatements(design).flatMap((one) =>
+      one.verb === 'send' ? imply(one.queue, 'queue', one.line) : [],
+    ),
+  ].filter(({ name }) => !design.components.some((declared) => declared.name === name));
+  return { ...design, components: [...design.components, ...uniqBy(implied, ({ name }) => name)] };
+}
+
+function findSizeError(design: FlowDesign): NotationError | undefined {
+  const statements = listStatements(design);
+  const declarations = sortBy(Object.values(design).flat(), ['line']) as { line: number }[];
+  const [statement, declaration] = [statements[MAX_STATEMENTS], declarations[MAX_DECLARATIONS]];
+  if (statement)
+    return {
+      line: statement.line,
+      message: `A design can have at most ${MAX_STATEMENTS} statements, and this one has ${statements.length}. Most problems need about 10 to 20.`,
+    };
+  return (
+    declaration && {
+      line: declaration.line,
+      message: `A design can have at most ${MAX_DECLARATIONS} components, tables, caches and flows in all.`,
+    }
+  );
+}
+
+/**
+ * Reads a design for a problem. Its cost is small and bounded, so an editor can call it on every change.
+ *
+ * @returns The mistakes in order of line, and the design, which is incomplete if there are any.
+ */
+export function readFlowDesign(brief: Brief, text: string): { design: FlowDesign; errors: NotationError[] } {
+  const refuse = (error: NotationError) => ({ design: EMPTY_DESIGN, errors: [error] });
+  if (text.length > MAX_DESIGN_LENGTH)
+    return refuse({
+      line: 1,
+      message: `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`,
+    });
+  const parsed = parseFlowDesign(text);
+  const fatalError = findSandboxArrow(text) ?? findSizeError(parsed.design);
+  if (fatalError) return refuse(fatalError);
+  const design = addImpliedComponents(parsed.design);
+  // A line that could not be parsed may define a name, so unknown names are reported only once everything parses.
+  const errors =
+    parsed.errors.length > 0
+      ? parsed.errors.map(({ line, message }) => ({ line, message }))
+      : checkReferences(brief, design);
+  return {
+    design,
+    errors: sortBy(
+      uniqBy(errors, ({ line, message }) => `${line} ${message}`),
+      ['line'],
+    ),
+  };
+}

@@ -1,0 +1,242 @@
+/** Splits a design into nested lines of tokens, and reads the tokens of one line. */
+import { joinWithOr } from '../../../util/src/format.ts';
+import { findClosestMatch, formatTruncatedInlineCode } from '../../../util/src/text.ts';
+
+export interface Token {
+  /** A `name` starts with a colon, which `value` leaves out. */
+  readonly kind: 'word' | 'name' | 'number' | 'string' | 'symbol';
+  /** Words and names are in lowercase, and strings have no quotes. */
+  readonly value: string;
+  /** The token as written, with a space before it if there was any. */
+  readonly source: string;
+  readonly line: number;
+}
+
+/** A line together with the lines that continue it. If it ends with a colon or `else`, the lines indented below are its block. */
+export interface Line {
+  readonly number: number;
+  readonly indent: number;
+  readonly tokens: Token[];
+  readonly block: Line[];
+}
+
+/** Matches the comment at the end of a line. A valid string can't contain any of these markers. */
+export const COMMENT = /(?:#|--|\/\/).*/;
+
+// Phones and chat apps replace straight quotes with curly ones, so both are accepted.
+const TOKEN =
+  /(?<comment>#|--|\/\/).*|(?<![\w)'’]):(?<name>[a-z_]\w*)|(?<word>[a-z_]\w*(?:-[a-z]\w*)*)|(?<number>\d{1,3}(?:,\d{3})+|\d+(?:\.\d+)?)|['"‘“](?<string>[^'"’”]*)['"’”]|(?<symbol>[<>!]=|<>|->|\S)/giu;
+
+function tokenize(text: string, line: number): Token[] {
+  const tokens: Token[] = [];
+  for (const match of text.matchAll(TOKEN)) {
+    const [kind, value = ''] =
+      Object.entries(match.groups ?? {}).find(([, group]) => group !== undefined) ?? [];
+    if (kind === 'comment') break;
+    tokens.push({
+      kind: kind as Token['kind'],
+      value: kind === 'string' ? value : value.toLowerCase().replace('<>', '!='),
+      source: /\S/.test(text[match.index - 1] ?? '') ? match[0] : ` ${match[0]}`,
+      line,
+    });
+  }
+  return tokens.at(-1)?.source.trim() === ';' ? tokens.slice(0, -1) : tokens;
+}
+
+/** Returns the tokens as they were written, without line breaks or comments. */
+export const joinTokens = (tokens: readonly Token[]): string =>
+  tokens
+    .map(({ source }) => source)
+    .join('')
+    .trim();
+
+const opensBlock = (line: Line) => /^(:|else)$/i.test(line.tokens.at(-1)?.source.trim() ?? '');
+
+/** Nests the lines by their indentation. A line continues the one before if it is indented more or starts with `else`. */
+export function splitIntoLines(text: string): Line[] {
+  const topLevel: Line[] = [];
+  const enclosing: Line[] = [];
+  for (const [index, source] of text.split(/\r\n?|\n/).entries()) {
+    const tokens = tokenize(source, index + 1);
+    if (tokens.length === 0) continue;
+    const indent = source.replaceAll('\t', '    ').search(/\S/);
+    const previous = enclosing.at(-1);
+    if (previous && !opensBlock(previous) && (indent > previous.indent || tokens[0]?.value === 'else')) {
+      previous.tokens.push(...tokens);
+      continue;
+    }
+    while (indent <= (enclosing.at(-1)?.indent ?? -1)) enclosing.pop();
+    const line = { number: index + 1, indent, tokens, block: [] };
+    (enclosing.at(-1)?.block ?? topLevel).push(line);
+    enclosing.push(line);
+  }
+  return topLevel;
+}
+
+/** The kinds of identifier that the grammar can ask for, as an error message names them. */
+export type Slot =
+  | 'a table'
+  | 'a column'
+  | 'a :name'
+  | 'a component'
+  | 'a queue'
+  | 'a call'
+  | 'an operation'
+  | 'a reply'
+  | 'a new name'
+  | 'a number'
+  | "a 'string'";
+
+/** What the grammar would have accepted at some position. The editor's completions come from this. */
+export interface Expectation {
+  readonly keywords: string[];
+  readonly slots: Slot[];
+  /** Phrases that menus offer, but that would only make an error message longer. */
+  readonly rareKeywords: string[];
+}
+
+export class NotationSyntaxError extends Error {
+  readonly line: number;
+  /** Set if the error is an unexpected token. */
+  readonly unexpected?: Expectation & { readonly token?: Token; readonly position: number };
+
+  constructor(message: string, line: number, unexpected?: NotationSyntaxError['unexpected']) {
+    super(message);
+    this.line = line;
+    this.unexpected = unexpected;
+  }
+}
+
+/** Words that end an identifier's clause, so that a missing identifier is reported where it is missing. */
+const RESERVED_WORDS = new Set(['and', 'else', 'from', 'in', 'on', 'or', 'returning', 'set', 'where']);
+
+/** The tokens of a phrase are separated by spaces, which are not written around punctuation. */
+export const formatKeyword = (phrase: string): string => phrase.replace(' ( )', '()');
+
+/** Reads one line from left to right. Every failed `accept` is remembered, so that an error can list the options. */
+export class TokenReader {
+  readonly line: Line;
+  position = 0;
+  #expectation: Expectation = { keywords: [], slots: [], rareKeywords: [] };
+
+  constructor(line: Line) {
+    this.line = line;
+  }
+
+  peek(offset = 0): Token | undefined {
+    return this.line.tokens[this.position + offset];
+  }
+
+  get isAtEnd(): boolean {
+    return this.peek() === undefined;
+  }
+
+  get lineNumber(): number {
+    return (this.peek() ?? this.peek(-1))?.line ?? this.line.number;
+  }
+
+  /** Returns the text from an earlier position to the current one. */
+  getTextFrom(start: number): string {
+    return joinTokens(this.line.tokens.slice(start, this.position));
+  }
+
+  isAt(word: string, offset = 0): boolean {
+    const token = this.peek(offset);
+    return token?.value === word && (token.kind === 'word' || token.kind === 'symbol');
+  }
+
+  #advance(): void {
+    this.position++;
+    this.#expectation = { keywords: [], slots: [], rareKeywords: [] };
+  }
+
+  /** Consumes a phrase such as `on conflict` if its first word is next. The other words are then required. */
+  accept(phrase: string): boolean {
+    const [first = '', ...rest] = phrase.split(' ');
+    if (!this.isAt(first)) {
+      this.#expectation.keywords.push(phrase);
+      return false;
+    }
+    this.#advance();
+    for (const word of rest) this.expect(word);
+    return true;
+  }
+
+  /** Records phrases that the caller recognizes by looking ahead, so that menus can offer them. */
+  offer(...phrases: string[]): void {
+    this.#expectation.rareKeywords.push(...phrases);
+  }
+
+  expect(phrase: string): void {
+    if (!this.accept(phrase)) this.failUnexpected();
+  }
+
+  acceptOneOf<const Phrase extends string>(phrases: readonly Phrase[]): Phrase | undefined {
+    return phrases.find((phrase) => this.accept(phrase));
+  }
+
+  acceptToken(kind: Token['kind'], slot: Slot): string | undefined {
+    const token = this.peek();
+    if (token?.kind !== kind || (kind === 'word' && RESERVED_WORDS.has(token.value))) {
+      this.#expectation.slots.push(slot);
+      return undefined;
+    }
+    // Rows and names are plain objects, on which these names already mean something.
+    if (kind !== 'string' && token.value in Object.prototype)
+      this.fail(`\`${token.value}\` is reserved. Choose another name.`);
+    this.#advance();
+    return token.value;
+  }
+
+  readWord(slot: Slot): string {
+    return this.acceptToken('word', slot) ?? this.failUnexpected();
+  }
+
+  acceptNumber(): number | undefined {
+    const digits = this.acceptToken('number', 'a number')?.replaceAll(',', '');
+    if (Number(digits) > 1e8) this.fail('A number can be at most 100,000,000.');
+    return digits === undefined ? undefined : Number(digits);
+  }
+
+  /** Reads one or more items that are separated by commas. */
+  readList<Item>(readItem: () => Item): Item[] {
+    const items = [readItem()];
+    while (this.accept(',')) items.push(readItem());
+    return items;
+  }
+
+  readListInParentheses<Item>(readItem: () => Item): Item[] {
+    this.expect('(');
+    const items = this.readList(readItem);
+    this.expect(')');
+    return items;
+  }
+
+  expectEnd(): void {
+    if (!this.isAtEnd) this.failUnexpected(['the end of the line']);
+  }
+
+  fail(message: string): never {
+    throw new NotationSyntaxError(message, this.lineNumber);
+  }
+
+  /** Reports the next token. Unless a `message` is given, the error lists what would have been accepted. */
+  failUnexpected(otherOptions: readonly string[] = [], message?: string): never {
+    const { keywords, slots } = this.#expectation;
+    const token = this.peek();
+    const options = new Set([
+      ...slots,
+      ...keywords.map((keyword) => `\`${formatKeyword(keyword)}\``),
+      ...otherOptions,
+    ]);
+    const found = token ? `found ${formatTruncatedInlineCode(token.source.trim())}` : 'the line ends';
+    const closest =
+      token?.kind === 'word' && token.value.length > 3 && findClosestMatch(token.value, keywords);
+    throw new NotationSyntaxError(
+      message ??
+        `Expected ${joinWithOr(options)}, but ${found}.${closest ? ` Did you mean \`${closest}\`?` : ''}`,
+      this.lineNumber,
+      { ...this.#expectation, token, position: this.position },
+    );
+  }
+}

@@ -1,0 +1,185 @@
+/** The part of a specification that a learner may see. It is plain data, so it can be sent to a browser. */
+import { mapValues, omit, uniqBy } from 'es-toolkit';
+import { formatCountWithNoun, formatPercent, joinWithAnd, joinWithOr } from '../../../util/src/format.ts';
+import { capitalize } from '../../../util/src/text.ts';
+import {
+  formatDesignDuration,
+  formatDesignSeconds,
+  formatDollars,
+  formatRequestRate,
+} from '../../../util/src/quantities.ts';
+import {
+  type CallSpecification,
+  type DataSpecification,
+  DEFAULT_WARM_UP_SECONDS,
+  type Fault,
+  type OperationSpecification,
+  type Specification,
+  type Traffic,
+} from './specification.ts';
+
+export interface Brief {
+  readonly simplifications: readonly string[];
+  readonly operations: Readonly<Record<string, OperationSpecification>>;
+  readonly calls: Readonly<Record<string, Omit<CallSpecification, 'answer' | 'isRequired'>>>;
+  readonly data: Readonly<Record<string, DataSpecification>>;
+  /** What some of the fields mean. */
+  readonly fieldDescriptions: Readonly<Record<string, string>>;
+  /** The requirements that hold under faults, and those that hold only without them. */
+  readonly always: readonly string[];
+  readonly normally: readonly string[];
+  /** The peak load, the failures to survive and the budget, as sentences. */
+  readonly load: readonly string[];
+  readonly notJudged: readonly string[];
+}
+
+export function createBrief(specification: Specification): Brief {
+  const { simplifications, operations, calls = {}, data = {}, fields, traffic, notJudged } = specification;
+  const { maxDatabaseReadsPerSecond } = specification;
+  const rules = uniqBy(
+    specification.scenarios.flatMap((scenario) => scenario.rules),
+    (rule) => rule.requirement,
+  );
+  const listRequirements = (holds: string) =>
+    rules.filter((rule) => rule.holds === holds).map((rule) => rule.requirement);
+  return {
+    simplifications,
+    operations,
+    calls: mapValues(calls, (call) => omit(call, ['answer', 'isRequired'])),
+    data,
+    fieldDescriptions: Object.fromEntries(
+      Object.entries(fields).flatMap(([name, { description }]) => (description ? [[name, description]] : [])),
+    ),
+    always: [
+      ...listRequirements('always'),
+      ...Object.entries(specification.retentionDays ?? {}).map(([field, days]) =>
+        describeRetention(field, days),
+      ),
+    ],
+    normally: listRequirements('normally'),
+    load:
+      traffic.length === 0
+        ? []
+        : [
+            ...traffic.map(describeTraffic),
+            ...(maxDatabaseReadsPerSecond ? [describeReadLimit(maxDatabaseReadsPerSecond)] : []),
+            ...specification.faults.map(describeFault),
+            describeBudget(specification.monthlyBudget),
+          ],
+    notJudged,
+  };
+}
+
+function describeTraffic({
+  name,
+  perSecond,
+  hottest = {},
+  deadlineSeconds,
+  spike,
+  maxEgressGbps,
+}: Traffic): string {
+  return [
+    `${capitalize(name)}: ${formatRequestRate(perSecond)}.`,
+    ...Object.entries(hottest).map(([field, share]) =>
+      share === 1 ? `All have the same \`${field}\`.` : `${formatPercent(share)} have the same \`${field}\`.`,
+    ),
+    ...(maxEgressGbps
+      ? [`The Region can send at most ${maxEgressGbps.toLocaleString('en-US')} Gbps for them.`]
+      : []),
+    ...(spike
+      ? [`The rate can be ${spike.factor} times that for ${formatDesignSeconds(spike.seconds)}.`]
+      : []),
+    ...(deadlineSeconds
+      ? [`Their background work must finish within ${formatDesignSeconds(deadlineSeconds)}.`]
+      : []),
+  ].join(' ');
+}
+
+export function describeFault(fault: Fault): string {
+  if (fault.kind === 'lose a server') return 'The design must recover from losing any one server.';
+  if (fault.kind === 'cold cache')
+    return `The design must recover within ${formatDesignSeconds(fault.seconds ?? DEFAULT_WARM_UP_SECONDS)} when its caches start empty.`;
+  const operations = joinWithAnd(fault.operations.map((name) => `\`${name}\``));
+  return `${operations} must keep working while \`${fault.party}\` is down for ${formatDesignSeconds(fault.seconds)}.`;
+}
+
+export const describeDeadline = (trafficName: string, seconds: number): string =>
+  `The background work of ${trafficName} finishes within ${formatDesignSeconds(seconds)}.`;
+
+export const describeRetention = (field: string, days: number): string =>
+  `A durable store keeps \`:${field}\` for ${formatCountWithNoun(days, 'day')}.`;
+
+const describeReadLimit = (perSecond: number): string =>
+  `Whatever their sizes, the durable stores together can serve reads at only ${formatRequestRate(perSecond)}.`;
+
+export const describeBudget = (dollars: number): string =>
+  `The budget is ${formatDollars(dollars)} per month.`;
+
+const formatNames = (names: readonly string[]) => names.map((name) => `:${name}`).join(', ');
+
+const DEDUPLICATION = {
+  always: 'Repeating it has no further effect.',
+  'by key': 'It accepts an idempotency key. Without one, every call takes effect.',
+  never: 'Every call takes effect.',
+};
+
+function describeOperation([name, operation]: [string, OperationSpecification]): string {
+  const { fields, description, refusals = [], p99Ms } = operation;
+  const quoted = refusals.map((one) => `\`${one}\``);
+  const replies = quoted.every((one) => description.includes(one))
+    ? ''
+    : ` It can refuse with ${joinWithOr(quoted)}.`;
+  return `\`${name}(${formatNames(fields)})\`: ${description}${replies}${p99Ms ? ` The p99 target is ${formatDesignDuration(p99Ms)}.` : ''}`;
+}
+
+function describeCall([name, call]: [string, Brief['calls'][string]]): string {
+  return [
+    `\`call ${name}\` (${call.party ? `to \`${call.party}\`, ` : ''}needs \`${formatNames(call.fields)}\`${call.returns ? `, gives \`${formatNames(call.returns)}\`` : ''}):`,
+    call.description,
+    DEDUPLICATION[call.deduplicates],
+    `Its median time is ${formatDesignDuration(call.medianMs)} (${formatDesignDuration(call.p99Ms)} at p99)${call.limitPerSecond ? `, and it allows ${formatRequestRate(call.limitPerSecond)}` : ''}.`,
+  ].join(' ');
+}
+
+/** Returns the brief as titled lists. Each item is Markdown. */
+export function listBriefSections(
+  brief: Brief,
+): { readonly title: string; readonly items: readonly string[] }[] {
+  return [
+    { title: 'What is judged', items: brief.simplifications },
+    { title: 'Operations', items: Object.entries(brief.operations).map(describeOperation) },
+    {
+      title: 'Fields',
+      items: Object.entries(brief.fieldDescriptions).map(([name, text]) => `\`:${name}\`: ${text}`),
+    },
+    {
+      title: 'Existing data, which a table loads with `starts with`',
+      items: Object.values(brief.data).map(
+        ({ fields, description }) => `\`${formatNames(fields)}\`: ${description}`,
+      ),
+    },
+    { title: 'Calls', items: Object.entries(brief.calls).map(describeCall) },
+    { title: 'Always, even after a crash, a duplicate or a pause', items: brief.always },
+    { title: 'When nothing fails', items: brief.normally },
+    { title: 'Load, failures and budget', items: brief.load },
+    {
+      title: 'Not judged',
+      items: brief.notJudged.length > 0 ? [`${capitalize(joinWithAnd(brief.notJudged))}.`] : [],
+    },
+  ].filter(({ items }) => items.length > 0);
+}
+
+/** Returns the text that a learner starts from. It has only what the problem gives: its operations and calls. */
+export function createStarter({ operations, calls, data }: Brief): string {
+  return [
+    '# Declare your components and tables here.',
+    ...Object.values(data).map(({ fields }) => `# A table can start with (${formatNames(fields)}).`),
+    ...Object.entries(calls).map(([name, { fields }]) => `# call ${name} needs ${formatNames(fields)}.`),
+    ...Object.entries(operations).flatMap(([name, { fields, refusals = [] }]) => [
+      '',
+      `on ${name}:`,
+      `  # Knows ${formatNames(fields) || 'nothing'}.${refusals.length > 0 ? ` Can return ${joinWithOr(['ok', ...refusals])}.` : ''}`,
+    ]),
+    '',
+  ].join('\n');
+}

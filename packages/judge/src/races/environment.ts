@@ -1,0 +1,131 @@
+/** The problem's side of a run: what each client sends, what data exists and how third parties answer. */
+import { getOrThrow, requireDefined } from '../../../util/src/invariants.ts';
+import { CLIENTS, History, type Observations, type ThirdPartyCall } from '../problem/history.ts';
+import type {
+  Client,
+  Fields,
+  Request,
+  Script,
+  Situation,
+  Specification,
+  Value,
+} from '../problem/specification.ts';
+import type { Run } from './state.ts';
+
+/** Counting further would let a loop of calls make new states forever, and no rule needs more. */
+const MAX_CALL_COUNT = 3;
+
+export type ScriptPhase = 'before' | 'clients' | 'later';
+
+export class Environment {
+  readonly specification: Specification;
+  readonly situation: Situation;
+  readonly #scripts = new Map<string, Script>();
+  readonly #fields: Map<Client, Fields>;
+
+  constructor(specification: Specification, situation: Situation) {
+    this.specification = specification;
+    this.situation = situation;
+    this.#fields = new Map(CLIENTS.map((client) => [client, this.#createFields(client)]));
+  }
+
+  #createFields(client: Client): Fields {
+    const { shared = [], fields, clientFields } = this.situation;
+    const createValue = (name: string): Value =>
+      this.specification.fields[name]?.value ??
+      `${name.replace(/_id$/, '')}-${shared.includes(name) ? 1 : client}`;
+    const defaults = Object.entries(this.specification.fields).map(([name, { list, value }]) => [
+      name,
+      list && value === undefined ? [createValue(list.of)] : createValue(name),
+    ]);
+    return { ...Object.fromEntries(defaults), ...fields, ...clientFields?.[client] };
+  }
+
+  readonly getFields = (client: Client): Fields => getOrThrow(this.#fields, client);
+
+  createHistory(observations: Observations): History {
+    return new History(observations, this.getFields);
+  }
+
+  /** Returns an id for each script of a phase. Exchanging A and B in a concurrent script's id gives the other's. */
+  listScripts(phase: ScriptPhase): string[] {
+    return (this.situation[phase] ?? []).map((script, index, scripts) => {
+      const earlier = scripts.slice(0, index).filter(([client]) => client === script[0]).length;
+      const id = `${phase}${earlier}-${script[0]}`;
+      this.#scripts.set(id, script);
+      return id;
+    });
+  }
+
+  /** Returns a request of a script, or undefined if the script has ended. */
+  findRequest({
+    script,
+    index,
+  }: NonNullable<Run['request']>): (Exclude<Request, string> & { client: Client; as: string }) | undefined {
+    const [client, ...requests] = getOrThrow(this.#scripts, script);
+    const request = requests[index];
+    if (request === undefined) return undefined;
+    return typeof request === 'string'
+      ? { client, operation: request, as: request }
+      : { client, as: request.operation, ...request };
+  }
+
+  /** Returns the rows of the existing data that has all these fields. */
+  listExistingRows(names: readonly string[]): readonly Fields[] {
+    if (names.length === 0) return [{}];
+    const [name] = requireDefined(
+      Object.entries(this.specification.data ?? {}).find(([, { fields }]) =>
+        names.every((one) => fields.includes(one)),
+      ),
+      `existing data with ${names}`,
+    );
+    return this.situation.data?.[name] ?? CLIENTS.map(this.getFields);
+  }
+
+  /**
+   * Makes a call. A repeat that the third party recognizes gets the first answer again and has no effect.
+   *
+   * @param key The idempotency key, or null.
+   */
+  call(
+    observations: Observations,
+    name: string,
+    known: Fields,
+    key: Value,
+    now: number,
+  ): {
+    observations: Observations;
+    outcome: 'accepted' | 'refused' | 'repeated' | 'ignored';
+    isAccepted: boolean;
+  } {
+    const call = requireDefined(this.specification.calls?.[name], `the call ${name}`);
+    const [subjectField = ''] = call.fields;
+    const subject = known[subjectField] ?? null;
+    const isKeyed = call.deduplicates === 'always' || (call.deduplicates === 'by key' && key !== null);
+    const at = call.isTimed ? now : undefined;
+    const id = `${name} ${call.deduplicates === 'by key' && isKeyed ? `key ${key}` : Object.values(known)} ${isKeyed ? '' : (at ?? '')}`;
+    const earlier = observations.calls[id];
+    if (earlier && isKeyed)
+      return {
+        observations,
+        outcome: earlier.isAccepted ? 'repeated' : 'refused',
+        isAccepted: earlier.isAccepted,
+      };
+
+    const isDeclined = this.situation.refusedCalls?.[name]?.some(
+      (client) => this.getFields(client)[subjectField] === subject,
+    );
+    const outcome = isDeclined
+      ? 'refused'
+      : (call.answer?.(this.createHistory(observations), known) ?? 'accepted');
+    const isAccepted = outcome !== 'refused';
+    if (outcome === 'ignored' || (!isAccepted && !isKeyed)) return { observations, outcome, isAccepted };
+    const count = Math.min(MAX_CALL_COUNT, (earlier?.count ?? 0) + 1);
+    const record: ThirdPartyCall = { name, subject, fields: known, isAccepted, count, at };
+    return {
+      observations: { ...observations, calls: { ...observations.calls, [id]: record } },
+      outcome,
+      isAccepted,
+    };
+  }
+}

@@ -1,0 +1,248 @@
+/** Compiles flows to flat instructions, each of which is one atomic step for the search. */
+import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { findStatementPath } from '../notation/access.ts';
+import {
+  findCache,
+  findStore,
+  getComponent,
+  getTable,
+  isOrdered,
+  listNewNames,
+  listStatements,
+} from '../notation/names.ts';
+import {
+  type Flow,
+  type FlowDesign,
+  flattenStatements,
+  isTableStatement,
+  listExpressions,
+  listOperands,
+  listReferences,
+  listTerms,
+  RETRY_STATUS,
+  receivesFrom,
+  type Statement,
+  type StatementOf,
+} from '../notation/syntax.ts';
+import type { Specification } from '../problem/specification.ts';
+import { FOUND } from './values.ts';
+
+export type Instruction = (
+  | { readonly kind: 'for each row' | 'acquire lease' | 'commit' }
+  /** Stores what a `select` from a cache has read after a miss. A write can slip in before it. */
+  | { readonly kind: 'fill cache'; readonly statement: StatementOf<'select'> }
+  | { readonly kind: 'statement'; readonly statement: Statement }
+) & {
+  /** The index of the instruction that follows, or `END`. */
+  next: number;
+  /** The index of the first instruction of the exit. */
+  exit?: number;
+  /** The index of the `transaction` statement that this is inside of. */
+  readonly transaction?: number;
+  /** Nothing can come between this and the instruction before it. */
+  readonly isJoined?: boolean;
+  /** It touches nothing that another run can change, including the clock. */
+  readonly isIndependent?: boolean;
+  /** The names that this or a later instruction reads. A run forgets the others, which merges equivalent states. */
+  readonly liveNames: Set<string>;
+};
+
+export const END = -1;
+
+interface CompiledFlow {
+  readonly flow: Flow;
+  readonly instructions: readonly Instruction[];
+}
+
+export interface Program {
+  readonly specification: Specification;
+  readonly design: FlowDesign;
+  readonly flows: readonly CompiledFlow[];
+  /** The reads that may miss the latest writes. */
+  readonly laggingReads: ReadonlySet<Statement>;
+  /** The durations that conditions add to a stored time or subtract from `now`, in seconds, including 0. */
+  readonly timeOffsets: readonly number[];
+  /** A row's key or an idempotency key contains `now`, so it matters that a repeat happens a moment later. */
+  readonly hasTimeInKey: boolean;
+}
+
+export const getInstruction = (program: Program, run: { flow: number; next: number }): Instruction =>
+  getElementOrThrow(getElementOrThrow(program.flows, run.flow).instructions, run.next);
+
+function isIndependent(design: FlowDesign, statement: Statement, following: Statement | undefined): boolean {
+  // The statement that follows can be part of the same step.
+  if (following?.verb === 'if' || (following?.verb === 'return' && following.status === RETRY_STATUS))
+    return false;
+  if (statement.verb === 'send') return !statement.delaySeconds && !getComponent(design, statement.queue).key;
+  return (
+    statement.verb === 'return' &&
+    statement.status !== RETRY_STATUS &&
+    listTerms(statement.values).every(({ kind }) => kind === 'name' || kind === 'literal')
+  );
+}
+
+function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
+  const instructions: Instruction[] = [];
+  const exits: [Instruction, readonly Statement[]][] = [];
+  // A server can crash after its last write and before it replies or commits its offset. For the other flows,
+  // a duplicate delivery has the same effect, so their return needs no step of its own.
+  const isReturnJoined = flow.trigger.kind !== 'operation' && !isOrdered(design, flow);
+
+  function add(instruction: { kind: Instruction['kind'] } & Partial<Instruction>): Instruction {
+    instructions.push({ next: instructions.length + 1, liveNames: new Set(), ...instruction } as Instruction);
+    return getElementOrThrow(instructions, instructions.length - 1);
+  }
+
+  function addStatements(statements: readonly Statement[], transaction?: number, isAtomic = false): void {
+    for (const [position, statement] of statements.entries()) {
+      const { verb } = statement;
+      const isJoined =
+        isAtomic ||
+        verb === 'if' ||
+        (verb === 'return' && isReturnJoined) ||
+        (transaction !== undefined && position === 0);
+      const index = instructions.length;
+      const instruction = add({
+        kind: 'statement',
+        statement,
+        transaction,
+        isJoined,
+        isIndependent: isIndependent(design, statement, statements[position + 1]),
+      });
+      if (statement.exit) exits.push([instruction, statement.exit]);
+      if (verb === 'select' && findCache(design, statement.table)) add({ kind: 'fill cache', statement });
+      if (verb === 'transaction') {
+        // Only PostgreSQL has interactive transactions. The other stores run all the statements at once.
+        const isOneStep = !statement.statements.some(
+          (one) => isTableStatement(one) && findStore(design, one.table)?.type === 'postgres',
+        );
+        addStatements(statement.statements, index, isOneStep);
+        add({ kind: 'commit', transaction: index, isJoined: isOneStep });
+      }
+    }
+  }
+
+  function addBranch(statements: readonly Statement[]): void {
+    addStatements(statements);
+    getElementOrThrow(instructions, instructions.length - 1).next = END;
+  }
+
+  if (flow.forEachRow && flow.trigger.kind !== 'timer') add({ kind: 'for each row' });
+  if (flow.lease) add({ kind: 'acquire lease' });
+  const implicitReturn: Statement = {
+    verb: 'return',
+    status: 'ok',
+    values: [],
+    text: 'return',
+    line: flow.line,
+  };
+  addBranch(
+    flow.statements.at(-1)?.verb === 'return' ? flow.statements : [...flow.statements, implicitReturn],
+  );
+  for (const [instruction, exit] of exits) {
+    instruction.exit = instructions.length;
+    addBranch(exit);
+  }
+  return { flow, instructions };
+}
+
+function listUsedNames(
+  { specification, design, flows }: Program,
+  flow: Flow,
+  instruction: Instruction,
+): readonly string[] {
+  if (instruction.kind === 'for each row')
+    return listReferences('name', listOperands(flow.forEachRow?.where));
+  if (!('statement' in instruction))
+    return instruction.kind === 'acquire lease' && flow.lease ? [flow.lease] : [];
+  const { statement } = instruction;
+  const names = listReferences('name', listExpressions(statement));
+  if (statement.verb === 'if') names.push(FOUND);
+  if (statement.verb === 'call') names.push(...(specification.calls?.[statement.name]?.fields ?? []));
+  if (statement.verb === 'send') {
+    names.push(...(getComponent(design, statement.queue).key ?? []));
+    for (const { flow: receiver, instructions } of flows)
+      if (receivesFrom(receiver, statement.queue)) names.push(...(instructions[0]?.liveNames ?? []));
+  }
+  return names;
+}
+
+/** The usual backward data-flow analysis, repeated until nothing changes, because messages link the flows. */
+function findLiveNames(program: Program): void {
+  const calls = program.specification.calls ?? {};
+  for (let hasChanged = true; hasChanged; ) {
+    hasChanged = false;
+    for (const { flow, instructions } of program.flows) {
+      const listLive = (index: number | undefined) => [...(instructions[index ?? END]?.liveNames ?? [])];
+      for (const instruction of instructions.toReversed()) {
+        const statement = instruction.kind === 'statement' ? instruction.statement : undefined;
+        const defined =
+          statement && (isTableStatement(statement) || statement.verb === 'call')
+            ? [FOUND, ...listNewNames({ calls }, statement)]
+            : [];
+        const before = instruction.liveNames.size;
+        for (const name of [
+          ...listUsedNames(program, flow, instruction),
+          ...listLive(instruction.next).filter((one) => !defined.includes(one)),
+          ...listLive(instruction.exit),
+          // A transaction starts again after a deadlock.
+          ...listLive(instruction.transaction),
+        ])
+          instruction.liveNames.add(name);
+        hasChanged ||= instruction.liveNames.size > before;
+      }
+    }
+  }
+}
+
+/** Replicas, search indexes and DynamoDB's global secondary indexes are all updated after the write has returned. */
+function canLag(design: FlowDesign, statement: Statement): boolean {
+  if (statement.verb !== 'select' || findCache(design, statement.table)) return false;
+  const table = getTable(design, statement.table);
+  const type = findStore(design, table.name)?.type;
+  const firstColumn = findStatementPath(table, statement).columns[0] ?? table.key[0];
+  return (
+    statement.isOnReplica === true ||
+    type === 'opensearch' ||
+    (type === 'dynamodb' && firstColumn !== table.key[0])
+  );
+}
+
+function listTimeOffsets(design: FlowDesign): number[] {
+  const conditions = design.flows.flatMap(({ forEachRow, statements }) => [
+    forEachRow?.where,
+    ...flattenStatements(statements).map((one) =>
+      one.verb === 'if' ? one.condition : isTableStatement(one) ? one.where : undefined,
+    ),
+  ]);
+  const terms = listTerms(conditions.flatMap(listOperands));
+  return [
+    ...new Set([
+      0,
+      ...terms.flatMap((term) => (term.kind === 'literal' && term.isDuration ? Number(term.value) : [])),
+    ]),
+  ];
+}
+
+function hasTimeInKey(design: FlowDesign, statement: Statement): boolean {
+  const parts =
+    statement.verb === 'insert'
+      ? statement.values.flatMap(({ column, value }) =>
+          getTable(design, statement.table).key.includes(column) ? value : [],
+        )
+      : (statement.verb === 'call' && statement.idempotencyKey) || [];
+  return listTerms(parts).some(({ kind }) => kind === 'now');
+}
+
+export function compileProgram(specification: Specification, design: FlowDesign): Program {
+  const program = {
+    specification,
+    design,
+    flows: design.flows.map((flow) => compileFlow(design, flow)),
+    laggingReads: new Set(listStatements(design).filter((statement) => canLag(design, statement))),
+    timeOffsets: listTimeOffsets(design),
+    hasTimeInKey: listStatements(design).some((statement) => hasTimeInKey(design, statement)),
+  };
+  findLiveNames(program);
+  return program;
+}

@@ -1,0 +1,89 @@
+/** Runs a design in one fixed order, without faults. This sets a scenario up, observes its result and measures traffic. */
+import { DAY_MS } from '../../../util/src/durations.ts';
+import { START_TIME } from '../problem/specification.ts';
+import type { Machine, Move } from './machine.ts';
+import { SearchLimitError, type State } from './state.ts';
+
+const DEFAULT_HORIZON_SECONDS = (3 * DAY_MS) / 1000;
+
+/** A right design needs a few dozen moves. This is reached only by work that feeds itself. */
+const MAX_MOVES = 1000;
+
+/** Work that never finishes. `moves` leads into the loop. */
+export class EndlessWorkError extends Error {
+  readonly moves: readonly Move[];
+
+  constructor(moves: readonly Move[]) {
+    super('The work never finishes.');
+    this.moves = moves;
+  }
+}
+
+/** Whether an error means that the judge can't follow a design to its end, as opposed to a bug in the judge. */
+export const isUndecidable = (error: unknown): error is Error =>
+  error instanceof SearchLimitError || error instanceof EndlessWorkError;
+
+export const getLastState = (start: State, moves: readonly Move[]): State => moves.at(-1)?.state ?? start;
+
+/** Returns the time at which the clock stops for work that begins at `now`. */
+export function getEndTime(machine: Machine, now = START_TIME): number {
+  const { withinSeconds } = machine.environment.situation;
+  return withinSeconds === undefined ? now + DEFAULT_HORIZON_SECONDS : START_TIME + withinSeconds;
+}
+
+function runUntilStuck(
+  machine: Machine,
+  start: State,
+  findOtherMove?: (state: State) => Move | undefined,
+): Move[] {
+  const moves: Move[] = [];
+  for (let state = start; moves.length < MAX_MOVES; state = getLastState(start, moves)) {
+    machine.budget.spend(0);
+    const move =
+      findFirstStep(machine, state) ?? machine.listDeadlockBreaks(state)[0] ?? findOtherMove?.(state);
+    if (!move) return moves;
+    moves.push(move);
+  }
+  throw new EndlessWorkError(moves);
+}
+
+function findFirstStep(machine: Machine, state: State): Move | undefined {
+  for (const run of machine.listReadyRuns(state)) {
+    const [move] = machine.listSteps(state, run);
+    if (move) return move;
+  }
+  return undefined;
+}
+
+/** Runs the work that is ready to its end, without timers. */
+export const finishRuns = (machine: Machine, state: State): Move[] => runUntilStuck(machine, state);
+
+/** Finds a tick that would change something. A timer that only polls, or copies the same rows again, has none. */
+export const findUsefulTick = (machine: Machine, state: State): Move | undefined =>
+  machine.listTicks(state).find((tick) => {
+    const { world, observations, runs } = getLastState(tick.state, finishRuns(machine, tick.state));
+    return world !== state.world || observations !== state.observations || runs.length !== state.runs.length;
+  });
+
+/**
+ * Runs until nothing is left to do by `endTime`.
+ *
+ * @throws EndlessWorkError if that never happens.
+ */
+export const runUntilQuiet = (machine: Machine, start: State, endTime: number): Move[] =>
+  runUntilStuck(
+    machine,
+    start,
+    (state) => findUsefulTick(machine, state) ?? machine.waitForDeadline(state, endTime),
+  );
+
+/** Runs the scripts that come before or after the concurrent ones. No time passes before. */
+export function runScripts(machine: Machine, start: State, phase: 'before' | 'later'): Move[] {
+  const moves: Move[] = [];
+  for (const script of machine.environment.listScripts(phase)) {
+    const state = machine.startScripts(getLastState(start, moves), [script]);
+    const { now } = state.world.value;
+    moves.push(...runUntilQuiet(machine, state, phase === 'before' ? now : getEndTime(machine, now)));
+  }
+  return moves;
+}

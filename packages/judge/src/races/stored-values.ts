@@ -1,0 +1,73 @@
+/** Shows what the stores hold during a counterexample. Each step has only what changed, so verdicts stay small. */
+import { isEqual } from 'es-toolkit';
+import { formatDesignSeconds } from '../../../util/src/quantities.ts';
+import { type Fields, START_TIME, type Value } from '../problem/specification.ts';
+import type { CounterexampleStep, RowChange } from '../verdict.ts';
+import { EXPIRES, type World } from './state.ts';
+import { getTableName } from './storage.ts';
+import { isList } from './values.ts';
+
+export function formatValue(value: Value): string {
+  if (isList(value)) return `[${value.map(formatValue).join(', ')}]`;
+  return typeof value === 'number' && value > START_TIME / 2
+    ? `start + ${formatDesignSeconds(value - START_TIME)}`.replace(' + 0 ms', '')
+    : String(value);
+}
+
+const formatRow = (row: Fields) =>
+  Object.fromEntries(
+    Object.entries(row).map(([column, value]) => [
+      column === EXPIRES ? 'TTL ends' : column,
+      formatValue(value),
+    ]),
+  );
+
+type StoredRow = Omit<RowChange, 'id'>;
+
+/** Lists the rows of all tables and caches, by address. */
+function listStoredRows({ now, rows, locked, cached }: World): Map<string, StoredRow> {
+  const stored = new Map<string, StoredRow>();
+  const add = (table: string, address: string, row: Fields, pending?: RowChange['pending']) => {
+    if (Number(row[EXPIRES] ?? Number.POSITIVE_INFINITY) > now)
+      stored.set(address, { table, row: formatRow(row), ...(pending && { pending }) });
+  };
+  for (const [address, latest] of Object.entries({ ...rows, ...locked })) {
+    const row = latest ?? rows[address];
+    const pending = isEqual(latest, rows[address]) ? undefined : latest ? 'write' : 'delete';
+    if (row) add(getTableName(address), address, row, pending);
+  }
+  for (const [query, entry] of Object.entries(cached))
+    for (const [index, row] of (entry.rows.length > 0 ? entry.rows : [{}]).entries())
+      add(entry.cache, `${query}|${index}`, { ...entry.key, ...row, [EXPIRES]: entry.expires });
+  return stored;
+}
+
+/** @param worldAfter A step that it doesn't have leaves the world as it was. */
+export function addRowChanges(
+  steps: readonly CounterexampleStep[],
+  initialWorld: World,
+  worldAfter: ReadonlyMap<CounterexampleStep, World>,
+): CounterexampleStep[] {
+  let world = initialWorld;
+  let before = new Map<string, StoredRow>();
+  const ids = new Map<string, number>();
+  const getId = (address: string) => {
+    const id = ids.get(address) ?? ids.size;
+    ids.set(address, id);
+    return id;
+  };
+  return steps.map((step) => {
+    world = worldAfter.get(step) ?? world;
+    const after = listStoredRows(world);
+    const changes = [
+      ...[...after].flatMap(([address, row]) =>
+        isEqual(row, before.get(address)) ? [] : { id: getId(address), ...row },
+      ),
+      ...[...before].flatMap(([address, { table }]) =>
+        after.has(address) ? [] : { id: getId(address), table, row: null },
+      ),
+    ];
+    before = after;
+    return changes.length > 0 ? { ...step, changes } : step;
+  });
+}

@@ -1,0 +1,99 @@
+/** Puts a verdict into words, for chat, MCP, the web app and the command line. */
+import { formatPercent, joinWithAnd } from '../../util/src/format.ts';
+import { formatDollars } from '../../util/src/quantities.ts';
+import type { NotationError } from './notation/syntax.ts';
+import type { ComponentUsage, CounterexampleStep, Verdict } from './verdict.ts';
+
+const VERDICT_LABELS: Readonly<Record<Verdict['verdict'], string>> = {
+  accepted: 'Accepted',
+  rejected: 'Rejected',
+  'not-judged': 'Not judged',
+};
+
+/** One mistake often causes others, and a long list would fill several chat messages. */
+const MAX_LISTED_ERRORS = 8;
+
+export interface VerdictText {
+  /** Plain text, such as `Rejected by the Races test`. */
+  readonly title: string;
+  /** Each is Markdown with bold text, inline code and lists. */
+  readonly paragraphs: readonly string[];
+  /** The tests that passed and the judge's version. It is absent if no test has run. */
+  readonly note?: string;
+}
+
+export function describeVerdict(verdict: Verdict): VerdictText {
+  const { headline, requirement, counterexample, errors, components, headroom, notJudged, passedTests } =
+    verdict;
+  const title = formatVerdictTitle(verdict);
+  if (errors.length > 0) return { title, paragraphs: [headline, formatNotationErrors(errors)] };
+  const isRejected = verdict.verdict === 'rejected';
+  const paragraphs = [
+    headline,
+    requirement && `**Requirement:** ${requirement}`,
+    counterexample.map(formatStep).join('\n'),
+    shouldShowCost(verdict) &&
+      [formatCost(verdict), ...components.map(formatComponent)].filter(Boolean).join('\n'),
+    !isRejected && headroom && `**Headroom:** ${formatHeadroom(headroom)}.`,
+    !isRejected && notJudged.length > 0 && `**Not judged:** ${joinWithAnd(notJudged)}.`,
+  ];
+  return {
+    title,
+    paragraphs: paragraphs.flatMap((paragraph) => paragraph || []),
+    note: `${passedTests.length > 0 ? `Passed: ${joinWithAnd(passedTests)}. ` : ''}Judge version ${verdict.judgeVersion}.`,
+  };
+}
+
+/** Returns a verdict's title, and a few sentences of Markdown that give its reason or its cost. */
+export function summarizeVerdict(verdict: Verdict): { title: string; reason: string } {
+  const { headline, monthlyCost, headroom } = verdict;
+  const details =
+    verdict.verdict === 'rejected'
+      ? [headline]
+      : [
+          verdict.verdict === 'not-judged' && headline,
+          monthlyCost !== null &&
+            `It costs about ${formatDollars(Number(monthlyCost.toPrecision(2)))} per month, without traffic to users.`,
+          headroom && `It has room for ${formatHeadroom(headroom)}.`,
+        ];
+  return { title: formatVerdictTitle(verdict), reason: details.filter(Boolean).join(' ') };
+}
+
+/** A rejection is about one thing, so it leaves out the bill unless the sizes are what failed. */
+export const shouldShowCost = ({ verdict, test }: Verdict): boolean =>
+  verdict !== 'rejected' || test === 'Capacity';
+
+/** Returns the whole verdict as plain text. Code stays in backticks. */
+export function formatVerdict(verdict: Verdict): string {
+  const { title, paragraphs, note } = describeVerdict(verdict);
+  return [title, ...paragraphs, ...(note === undefined ? [] : [note])].join('\n\n').replaceAll('**', '');
+}
+
+export function formatVerdictTitle({ verdict, test, errors }: Verdict): string {
+  if (errors.length > 0) return 'Not judged: the text has mistakes';
+  return verdict === 'rejected' && test ? `Rejected by the ${test} test` : VERDICT_LABELS[verdict];
+}
+
+export const formatNotationError = ({ line, message }: NotationError): string => `Line ${line}: ${message}`;
+
+/** Returns a Markdown list of the first few mistakes. */
+export function formatNotationErrors(errors: readonly NotationError[]): string {
+  const lines = errors.slice(0, MAX_LISTED_ERRORS).map((error) => `- ${formatNotationError(error)}`);
+  const omittedCount = errors.length - lines.length;
+  return [...lines, ...(omittedCount > 0 ? [`- And ${omittedCount} more.`] : [])].join('\n');
+}
+
+export const formatStep = ({ text, line }: CounterexampleStep, index: number): string =>
+  `${index + 1}. ${text}${line === undefined ? '' : ` (line ${line})`}`;
+
+const formatCost = ({ monthlyCost }: Verdict) =>
+  monthlyCost !== null && `**Cost:** ${formatDollars(monthlyCost)} per month, without traffic to users.`;
+
+const formatComponent = ({ name, description, monthlyCost, utilization }: ComponentUsage): string =>
+  `- \`${name}\` (${description}): ${formatDollars(monthlyCost)}${utilization === null ? '' : `, ${formatPercent(utilization)} utilization at the peak`}`;
+
+export function formatHeadroom(headroom: NonNullable<Verdict['headroom']>): string {
+  // The catalog's figures are approximate, so more digits would claim too much.
+  const factor = Number(headroom.factor.toPrecision(2)).toLocaleString('en-US');
+  return `about ${factor} times the peak load, limited by ${headroom.limitedBy}`;
+}

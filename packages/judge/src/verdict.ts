@@ -1,0 +1,124 @@
+/** What the judge answers. The field names appear in the JSON output and in stored submissions. */
+import type { DesignMistake } from './mistakes.ts';
+import type { NotationError } from './notation/syntax.ts';
+
+/** Increase this whenever a change to the judge, its catalog or a specification can change a verdict. */
+const JUDGE_VERSION = 1;
+
+/**
+ * The tests, in the order in which they run. Races comes before Capacity because repairing a race changes the flows,
+ * and with them the sizes that the stores need.
+ */
+export const TEST_NAMES = ['Paths', 'Races', 'Capacity', 'Load', 'Faults'] as const;
+export type TestName = (typeof TEST_NAMES)[number];
+
+export interface Verdict {
+  readonly verdict: 'accepted' | 'rejected' | 'not-judged';
+  readonly judgeVersion: number;
+  /** The test that failed or could not be completed. */
+  readonly test: TestName | null;
+  readonly passedTests: readonly TestName[];
+  /** One sentence that says what happened, in the problem's terms. It never gives the fix. */
+  readonly headline: string;
+  /** The requirement that was broken, as the problem states it. */
+  readonly requirement: string | null;
+  /** The kind of mistake behind a rejection, if the judge can tell. Older stored verdicts have none. */
+  readonly mistake?: DesignMistake;
+  /**
+   * Why the design was rejected. For Races, this is the shortest sequence of events that breaks the requirement. For
+   * the other tests, it is the reasoning or the arithmetic.
+   */
+  readonly counterexample: readonly CounterexampleStep[];
+  /** Mistakes in the text. If there are any, no test has run, and the verdict is `not-judged`. */
+  readonly errors: readonly NotationError[];
+  /** US dollars per month, without traffic to users. It is null if the Capacity test did not run. */
+  readonly monthlyCost: number | null;
+  /**
+   * The multiple of the peak load at which the first component is full. It is null if the Capacity test did not run, or
+   * if nothing is full at 100 times the peak, as when every component scales by itself.
+   */
+  readonly headroom: { readonly factor: number; readonly limitedBy: string } | null;
+  /** The components with their sizes and costs. It is empty if the Capacity test did not run. */
+  readonly components: readonly ComponentUsage[];
+  /** The parts of the problem that this verdict says nothing about. */
+  readonly notJudged: readonly string[];
+}
+
+/** Returns the verdict for a design on which no test has finished. */
+export const createUnjudgedVerdict = (headline: string, notJudged: Verdict['notJudged']): Verdict => ({
+  verdict: 'not-judged',
+  judgeVersion: JUDGE_VERSION,
+  test: null,
+  passedTests: [],
+  headline,
+  requirement: null,
+  counterexample: [],
+  errors: [],
+  monthlyCost: null,
+  headroom: null,
+  components: [],
+  notJudged,
+});
+
+/** Returns the verdict for a design whose worker had to be stopped. */
+export const createTimeoutVerdict = (notJudged: Verdict['notJudged']): Verdict =>
+  createUnjudgedVerdict(
+    'The judge ran out of time or memory, so it can’t say whether this design is right. Simplify the design, or use `quorum design judge`, which has no time limit.',
+    notJudged,
+  );
+
+export interface CounterexampleStep {
+  /** A complete sentence. Inline code is in backticks. */
+  readonly text: string;
+  /** The line of the design that the step concerns, starting at 1. */
+  readonly line?: number;
+  /** How a sequence diagram shows the step. Only the steps of a race have this. */
+  readonly event?: SequenceEvent;
+  /** The rows that differ from the step before. The first step of a race also has the rows that exist already. */
+  readonly changes?: readonly RowChange[];
+}
+
+export interface RowChange {
+  /** A table or a cache. */
+  readonly table: string;
+  /** Identifies the row throughout the counterexample. */
+  readonly id: number;
+  /** The values as text, by column. It is null if the row is gone. */
+  readonly row: Readonly<Record<string, string>> | null;
+  /** An open transaction has written or deleted the row, and others still see the version before. */
+  readonly pending?: 'write' | 'delete';
+}
+
+/** An arrow between participants, or a note. A participant is a client, a component or a third party. */
+export interface SequenceEvent {
+  readonly kind: 'request' | 'reply' | 'read' | 'write' | 'send' | 'delivery' | 'call' | 'fault' | 'time';
+  /** The passage of time has no participants, and a fault has only `from`. */
+  readonly from?: string;
+  readonly to?: string;
+  /** A few words, such as `insert seats`. */
+  readonly label: string;
+  /** The client whose request caused the step, such as `A`. */
+  readonly client?: string;
+  /** No row matched, the key was taken or the call was refused. */
+  readonly hasFailed?: boolean;
+}
+
+export interface ComponentUsage {
+  readonly name: string;
+  /** The type and size, such as `postgres, 8 vCPUs, standby`. */
+  readonly description: string;
+  /** US dollars per month. */
+  readonly monthlyCost: number;
+  /** The share (0 to 1) of its scarcest resource in use at the peak, or null if it scales by itself. */
+  readonly utilization: number | null;
+}
+
+/** The result of a test that did not pass. */
+export interface TestFailure {
+  /** The test ran out of time or cannot model the design, so the verdict is `not-judged`. */
+  readonly isUndecided?: boolean;
+  readonly headline: string;
+  readonly requirement?: string;
+  readonly mistake?: DesignMistake;
+  readonly counterexample: readonly CounterexampleStep[];
+}

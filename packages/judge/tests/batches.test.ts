@@ -1,0 +1,115 @@
+/** The arithmetic of batches, sorted sets and stored lists, checked against figures that were worked out by hand. */
+import { describe, expect, it } from 'vitest';
+import { judgeDesign } from '../src/judge.ts';
+import type { Specification } from '../src/problem/specification.ts';
+
+const sensors: Specification = {
+  simplifications: [],
+  fields: {
+    site: { distinct: 100 },
+    sensor: { distinct: 1000 },
+    id: { distinct: 5e8 },
+    level: { distinct: 100, value: 1 },
+  },
+  operations: {
+    write: { description: 'Stores a reading.', fields: ['site', 'sensor', 'id', 'level'] },
+  },
+  scenarios: [],
+  traffic: [{ name: 'readings', perSecond: 10_000, clients: [['A', 'write']] }],
+  peakToAverage: 1,
+  faults: [],
+  monthlyBudget: 1e6,
+  notJudged: [],
+  hints: [],
+  // This leaves out the simulations, which these figures don't depend on.
+  sizingOnly: { reason: 'It is a test.', lesson: 'estimation' },
+};
+
+const measureStore = (specification: Specification, ...lines: string[]) =>
+  judgeDesign(specification, lines.join('\n')).components.find(({ name }) => name === 'store')!;
+
+describe('a batch', () => {
+  const storeReadings = (store: string, ending: string) =>
+    measureStore(
+      sensors,
+      `store: ${store}`,
+      'table readings in store, key (site, id)',
+      'on write, batch 1 s:',
+      `  insert into readings (:site, :id) ${ending}`,
+    );
+
+  it('makes one Cassandra write per partition', () => {
+    // Each of 100 sites takes 0.2 ms + 99 × 0.01 ms per second on three replicas, which have 24 cores.
+    expect(storeReadings('cassandra', 'on conflict do update').utilization).toBeCloseTo(0.357 / 24, 5);
+  });
+
+  it('makes one S3 object per prefix, unless each insert needs its own answer', () => {
+    // A PUT per second costs $13.14 per month.
+    expect(storeReadings('s3', 'on conflict do update').monthlyCost / 13.14).toBeCloseTo(100, 0);
+    expect(storeReadings('s3', 'else return').monthlyCost / 13.14).toBeCloseTo(10_000, 0);
+  });
+
+  it("takes the hottest row's combined writes off its partition", () => {
+    const traffic = [{ ...sensors.traffic[0]!, hottest: { sensor: 0.5, site: 0.52 } }];
+    const { utilization } = measureStore(
+      { ...sensors, traffic },
+      'store: dynamodb',
+      'table totals in store, key (site, sensor)',
+      'on write, batch 1 s:',
+      '  insert into totals (:site, :sensor, n = 1) on conflict do update set n = n + 1',
+    );
+    // The site gets one write for its hottest sensor and 200 for the others, of the 1,000 that it can take.
+    expect(utilization).toBeCloseTo(0.201, 3);
+  });
+});
+
+it('lets Redis count a range for free only if it has an index', () => {
+  const count = (index: string) =>
+    measureStore(
+      sensors,
+      'store: redis, 400 GB',
+      `table readings in store, key (site, id)${index}`,
+      'on write:',
+      '  insert into readings (:site, :id, :level) on conflict do update',
+      '  select count(*) from readings where site = :site and level > :level',
+    ).utilization;
+  expect(count(', index (site, level)')).toBeLessThan(1);
+  expect(count('')).toBeGreaterThan(1000);
+});
+
+it('checks the length of a list that is computed ahead of time', () => {
+  const read = { description: 'Lists the sensors.', fields: ['site'], pageSize: 100 };
+  const verdict = judgeDesign(
+    { ...sensors, operations: { ...sensors.operations, read } },
+    [
+      'table sensors in postgres, key (site, sensor)',
+      'table lists in postgres, key (site)',
+      'on write:',
+      '  insert into sensors (:site, :sensor) on conflict do nothing',
+      '  select sensor from sensors where site = :site limit 10',
+      '  insert into lists (:site, members = :sensor) on conflict do update',
+      'on read:',
+      '  select members from lists where site = :site',
+      '  return :members',
+    ].join('\n'),
+  );
+  expect(verdict).toMatchObject({ test: 'Paths', headline: '`read` must be able to list 100 rows.' });
+});
+
+it('a hot row that is written once per batch changes once per batch', () => {
+  const hotSite = {
+    ...sensors,
+    traffic: sensors.traffic.map((traffic) => ({ ...traffic, hottest: { sensor: 0.5 } })),
+  };
+  const text = [
+    'table totals in dynamodb, key (sensor)',
+    'table copies in dynamodb, key (sensor)',
+    'on write, batch 100 ms:',
+    '  insert into totals (:sensor, n = 1) on conflict do update set n = n + 1',
+    'on change in totals:',
+    '  send to updates',
+    'on message in updates, batch 1 s:',
+    '  insert into copies (:sensor, :n) on conflict do update',
+  ].join('\n');
+  expect(judgeDesign(hotSite, text).passedTests).toContain('Capacity');
+});

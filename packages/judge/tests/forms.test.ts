@@ -1,0 +1,205 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import payments from '../../../content/problems/payments/judge.ts';
+import { draftPatterns, draftSteps } from '../src/forms/drafts.ts';
+import {
+  addDeclaration,
+  addMissingConsumers,
+  addSteps,
+  type Entry,
+  findLineForStep,
+  flattenEntries,
+  listEntries,
+  moveEntry,
+  moveToFlow,
+  removeEntry,
+  replaceEntry,
+  wrapInTransaction,
+} from '../src/forms/edit.ts';
+import { LineForm } from '../src/forms/form.ts';
+import { formatPhrases, isComplete, splitIntoPhrases } from '../src/forms/phrases.ts';
+import { judgeDesign } from '../src/judge.ts';
+import { readFlowDesign } from '../src/notation/read.ts';
+import { createBrief } from '../src/problem/brief.ts';
+import { requireDefined } from '../../util/src/invariants.ts';
+
+const brief = createBrief(payments);
+const DESIGN = `db: postgres # the main store
+table orders in db, key (purchase_id)
+
+on buy:
+  insert into orders (:purchase_id, status = 'new') on conflict do nothing
+  call charge else
+    # Nothing was taken.
+    call unlock
+    return
+  return ok
+
+on receipts:
+  # To do.
+`;
+
+const find = (text: string, start: string): Entry =>
+  requireDefined(
+    flattenEntries(listEntries(text)).find((entry) => entry.text.startsWith(start)),
+    start,
+  );
+const createContext = (line: number) => ({ brief, design: readFlowDesign(brief, DESIGN).design, line });
+const createForm = (line: string) => new LineForm(createContext(6), line);
+
+describe('forms', () => {
+  it('can show every line of every accepted design', () => {
+    const files = readdirSync('content/problems', { recursive: true, encoding: 'utf8' }).filter((file) =>
+      /accepted.*\.design$/.test(file),
+    );
+    const entries = files.flatMap((file) =>
+      flattenEntries(listEntries(readFileSync(`content/problems/${file}`, 'utf8'))),
+    );
+    const lines = new Set(entries.flatMap(({ kind, text }) => (kind === 'transaction' ? [] : text)));
+    expect(lines.size).toBeGreaterThan(300);
+    const normalize = (line: string) => line.toLowerCase().replace(/[ ,]/g, '');
+    for (const line of lines) {
+      const phrases = splitIntoPhrases(line);
+      expect([normalize(formatPhrases(phrases)), isComplete(phrases)]).toEqual([normalize(line), true]);
+    }
+  });
+
+  it.each([
+    'db: postgres, 8 vCPUs',
+    'table orders in db, key (purchase_id)',
+    'on change in orders, batch 5 s:',
+    "update orders set status = 'done' where purchase_id = :purchase_id else return",
+    'if not found: call unlock; return',
+  ])('offers only choices that lead to a line that parses, for `%s`', (line) => {
+    const form = createForm(line);
+    const results = [
+      ...form
+        .listFields()
+        .flatMap(({ options }, index) =>
+          options.map((option) => form.replace(index, option) ?? `${index}: ${option.text}`),
+        ),
+      ...[...form.listAdditions(), ...form.listRemovals()].map(({ result }) => result),
+    ];
+    expect(results.filter((result) => !isComplete(splitIntoPhrases(result)))).toEqual([]);
+  });
+
+  it('keeps the rest of a line when a choice needs more words or fewer', () => {
+    const form = createForm("insert into orders (:purchase_id, status = 'new') on conflict do nothing");
+    expect(form.replace(4, { text: 'book', slot: 'a column' })).toBe(
+      "insert into orders (book = :book, status = 'new') on conflict do nothing",
+    );
+    expect(form.replace(6, { text: ':book', slot: 'a :name' })).toBe(
+      'insert into orders (:purchase_id, :book) on conflict do nothing',
+    );
+  });
+
+  it('adds and removes the steps of an exit', () => {
+    expect(
+      createForm('call unlock else return')
+        .listAdditions()
+        .map(({ result }) => result),
+    ).toContain('call unlock else call charge; return');
+    expect(
+      createForm('call unlock else call charge; return')
+        .listRemovals()
+        .map(({ result }) => result),
+    ).toEqual(['call unlock', 'call unlock else return']);
+  });
+});
+
+describe('edits', () => {
+  it('renames a component or a table everywhere, and keeps comments', () => {
+    expect(replaceEntry(DESIGN, find(DESIGN, 'db'), 'main: postgres')).toBe(DESIGN.replaceAll('db', 'main'));
+    expect(replaceEntry(DESIGN, find(DESIGN, 'table'), 'table sales in db, key (purchase_id)')).toBe(
+      DESIGN.replaceAll('orders', 'sales'),
+    );
+  });
+
+  it('treats a statement and the block of its exit as one line', () => {
+    const entry = find(DESIGN, 'call charge');
+    expect(entry.text).toBe('call charge else call unlock; return');
+    expect(replaceEntry(DESIGN, entry, 'call charge')).toContain(
+      '  call charge\n    # Nothing was taken.\n  return ok',
+    );
+  });
+
+  it('moves statements into and out of a transaction, which goes once it is empty', () => {
+    const wrapped = wrapInTransaction(DESIGN, find(DESIGN, 'insert'));
+    const entered = moveEntry(wrapped, find(wrapped, 'call charge'), 'up') ?? '';
+    expect(find(entered, 'transaction').children).toHaveLength(2);
+    expect(moveEntry(entered, find(entered, 'call charge'), 'down')).toBe(wrapped);
+    expect(moveEntry(wrapped, find(wrapped, 'insert'), 'up')).toBe(DESIGN);
+    expect(removeEntry(wrapped, find(wrapped, 'transaction'))).toBe(DESIGN);
+    expect(moveEntry(DESIGN, find(DESIGN, 'insert'), 'up')).toBeUndefined();
+  });
+
+  it('adds a step before the reply, and moves one to another flow', () => {
+    expect(addSteps(DESIGN, find(DESIGN, 'on buy'), ['send to jobs'])).toContain(
+      '  send to jobs\n  return ok',
+    );
+    expect(moveToFlow(DESIGN, find(DESIGN, 'return ok'), find(DESIGN, 'on receipts'))).toContain(
+      '    return\n\non receipts:\n  # To do.\n  return ok',
+    );
+  });
+});
+
+it('adds the work of an outbox before the step that marks it as done, but a return after it', () => {
+  const done = "  update orders set status = 'done' where purchase_id = :purchase_id\n";
+  const text = `on change in orders where status = 'pending':\n${done}`;
+  expect(addSteps(text, find(text, 'on change'), ['call charge'])).toContain(`  call charge\n${done}`);
+  expect(addSteps(text, find(text, 'on change'), ['return'])).toContain(`${done}  return`);
+});
+
+describe('drafts', () => {
+  const flow = find(DESIGN, 'on buy');
+  const context = createContext(findLineForStep(DESIGN, flow));
+
+  it('have no mistakes, except that a new queue has no consumer yet', () => {
+    const mistaken = draftSteps(context).filter(
+      ({ line }) => readFlowDesign(brief, addSteps(DESIGN, flow, [line])).errors.length > 0,
+    );
+    expect(mistaken.map(({ line }) => line)).toEqual(['send to jobs']);
+  });
+
+  it('have patterns that are valid, but are not an answer', () => {
+    const empty = 'table orders in postgres, key (purchase_id)\non buy:\non receipts:\n';
+    const patterns = draftPatterns({ brief, design: readFlowDesign(brief, empty).design, line: 3 });
+    expect(patterns).toHaveLength(4);
+    for (const { steps, flow: added } of patterns) {
+      const text = addSteps(empty, find(empty, 'on buy'), steps);
+      expect(judgeDesign(payments, added ? addDeclaration(text, added) : text)).toMatchObject({
+        verdict: 'rejected',
+        errors: [],
+      });
+    }
+  });
+
+  it('offer a sweeper for a table with holds, and a fenced write under a lease', () => {
+    const text = `table orders in postgres, key (purchase_id)
+on buy, with lease on :reader:
+  insert into orders (:purchase_id, status = 'held', expires = now + 1 min) on conflict do nothing
+on receipts:
+`;
+    const patterns = draftPatterns({ brief, design: readFlowDesign(brief, text).design, line: 4 }).slice(4);
+    expect(patterns.map(({ title }) => title)).toEqual(['Sweeper of expired holds', 'Fenced write']);
+    for (const { steps, flow: added } of patterns) {
+      const edited = addSteps(text, find(text, 'on buy'), steps);
+      expect(readFlowDesign(brief, added ? addDeclaration(edited, added) : edited).errors).toEqual([]);
+    }
+  });
+});
+
+it('adds one flow to receive from a new queue', () => {
+  const step = 'send to jobs';
+  const text = addMissingConsumers(addSteps(DESIGN, find(DESIGN, 'on buy'), [step]), step);
+  expect(readFlowDesign(brief, text).errors).toEqual([]);
+  expect(addMissingConsumers(text, step)).toBe(text);
+});
+
+it('records a row at the step that writes it, and only there', () => {
+  const text = readFileSync('content/problems/payments/rejected/3-save-then-send.design', 'utf8');
+  const changing = judgeDesign(payments, text).counterexample.filter(({ changes }) => changes);
+  expect(changing).toMatchObject([
+    { event: { label: 'insert payments' }, changes: [{ table: 'payments', row: { status: 'pending' } }] },
+  ]);
+});

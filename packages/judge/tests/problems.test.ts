@@ -1,0 +1,120 @@
+/** Every judged problem and tutorial must keep the promises in docs/contributing/judged-problems.md. */
+import { describe, expect, it } from 'vitest';
+import { getProblemCatalog } from '../../../src/content/problems/index.ts';
+import { getCatalog } from '../src/catalog.ts';
+import { judgeDesign } from '../src/judge.ts';
+import { createBrief, createStarter } from '../src/problem/brief.ts';
+import {
+  getFollowUp,
+  listRequestedOperations,
+  type Specification,
+} from '../src/problem/specification.ts';
+import { loadAllJudgedProblems } from '../../../tests/support/judge.ts';
+import { IS_FULL_SWEEP, sampleSweep } from '../../../tests/support/sweep.ts';
+
+const problems = await loadAllJudgedProblems();
+
+/** The problems for which we found no honest second design or follow-up. */
+const WITHOUT_SECOND_DESIGN: string[] = [];
+const WITHOUT_FOLLOW_UP: string[] = [];
+
+/** A verdict must not change if every assumed figure in the catalog is off by a factor of 2, in either direction. */
+const speeds = IS_FULL_SWEEP ? [1, 0.5, 2] : [1];
+
+function judge(specification: Specification, text: string, speed: number) {
+  // No figure can affect the Races test, so it runs only once.
+  return judgeDesign(speed === 1 ? specification : { ...specification, scenarios: [] }, text, {
+    catalog: getCatalog(speed),
+  });
+}
+
+/** This stores whatever it is given, on generous hardware. */
+function createGenericDesign({ operations, calls = {} }: Specification): string {
+  const flows = Object.entries(operations).flatMap(([name, { fields }]) => [
+    `on ${name}:`,
+    `  insert into records (${['id = uuid()', ...fields.map((field) => `:${field}`)].join(', ')})`,
+    ...Object.entries(calls).flatMap(([call, needed]) =>
+      needed.fields.every((field) => fields.includes(field))
+        ? `  call ${call} idempotency key :${needed.fields[0]}`
+        : [],
+    ),
+    '  return ok',
+  ]);
+  return ['table records in dynamodb, key (id)', ...flows].join('\n');
+}
+
+describe.each(problems)('$id', ({ id, specification, designs, tutorial }) => {
+  const count = (folder: string) => designs.filter((design) => design.folder === folder).length;
+
+  it('lists enough designs', () => {
+    const isComplete = !tutorial && !specification.sizingOnly;
+    expect(Boolean(tutorial) || getProblemCatalog().find(id)?.id === id).toBe(true);
+    expect(count(specification.sizingOnly ? 'sized' : 'accepted')).toBeGreaterThanOrEqual(
+      isComplete && !WITHOUT_SECOND_DESIGN.includes(id) ? 2 : 1,
+    );
+    expect(count('rejected')).toBeGreaterThanOrEqual(isComplete ? 3 : 1);
+    expect(Boolean(specification.followUp)).toBe(isComplete && !WITHOUT_FOLLOW_UP.includes(id));
+    expect(count('follow-up') > 0).toBe(Boolean(specification.followUp));
+    expect(specification.hints.length).toBeGreaterThan(0);
+  });
+
+  it('refers only to fields, operations and parties that it defines', () => {
+    for (const { fields, operations, calls = {}, data = {}, scenarios, traffic, faults } of [
+      specification,
+      getFollowUp(specification) ?? specification,
+    ]) {
+      const situations = [...scenarios, ...traffic];
+      const usedFields = [
+        ...Object.values(data).flatMap((part) => part.fields),
+        ...[...Object.values(operations), ...Object.values(calls)].flatMap((part) => [
+          ...part.fields,
+          ...(part.returns ?? []),
+        ]),
+        ...situations.flatMap((one) => [...(one.shared ?? []), ...Object.keys(one.fields ?? {})]),
+        ...traffic.flatMap((one) => Object.keys({ ...one.hottest, ...one.popularity, ...one.has })),
+      ];
+      expect(usedFields.filter((field) => !(field in fields))).toEqual([]);
+      const usedOperations = listRequestedOperations(
+        situations.flatMap(({ before = [], clients, later = [] }) => [...before, ...clients, ...later]),
+      );
+      expect(new Set(usedOperations)).toEqual(new Set(Object.keys(operations)));
+      const parties = Object.values(calls).map(({ party }) => party);
+      expect(faults.filter((fault) => fault.kind === 'outage' && !parties.includes(fault.party))).toEqual([]);
+    }
+  });
+
+  it('rejects the starter and a generic design', () => {
+    expect(judgeDesign(specification, createStarter(createBrief(specification)))).toMatchObject({
+      verdict: 'rejected',
+      test: 'Paths',
+    });
+    expect(judgeDesign(specification, createGenericDesign(specification))).toMatchObject({
+      verdict: 'rejected',
+    });
+  });
+});
+
+describe.each(sampleSweep(problems, 4))('the listed designs of $id', ({ specification, designs }) => {
+  it.each(designs)('$folder/$name', ({ folder, text }) => {
+    const judged = folder === 'follow-up' ? getFollowUp(specification)! : specification;
+    const [, test, requirement] = /^# Fails (\w+)(?:\.|: (.+))$/m.exec(text) ?? [];
+    const expected = {
+      accepted: { verdict: 'accepted' },
+      'follow-up': { verdict: 'accepted' },
+      sized: { verdict: 'not-judged', test: null, errors: [] },
+      rejected: { verdict: 'rejected', test, ...(requirement && { requirement }) },
+    }[folder];
+    expect(judge(judged, text, 1)).toMatchObject(expected);
+    if (test === 'Races') return;
+    for (const speed of speeds.slice(1))
+      expect(judge(judged, text, speed), `at speed ${speed}`).toMatchObject({ verdict: expected.verdict });
+  });
+
+  it.runIf(specification.followUp)('the first accepted design fails the follow-up', () => {
+    const judgeFollowUp = (speed: number) => judge(getFollowUp(specification)!, designs[0]!.text, speed);
+    const { verdict, test } = judgeFollowUp(1);
+    expect(verdict).toBe('rejected');
+    if (test !== 'Races')
+      for (const speed of speeds.slice(1)) expect(judgeFollowUp(speed).verdict).toBe('rejected');
+  });
+});
