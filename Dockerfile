@@ -3,6 +3,7 @@ FROM node:24-trixie-slim AS build
 WORKDIR /app
 COPY package.json package-lock.json .npmrc ./
 COPY tools/node tools/node
+COPY packages packages
 RUN npm ci
 COPY . .
 RUN npm run build && npm prune --omit=dev --no-save && chmod -R a+rX .

@@ -44,7 +44,10 @@ const RERUN_MODES: Record<string, { includes(file: string): boolean; env: Record
 
 export default defineConfig(({ mode }) => {
   // The experiments on real servers and the documented commands take minutes, so they run only in their own modes.
-  const pattern = `tests/${mode === 'lab' || mode === 'docs' ? mode : '{unit,integration,e2e}'}/**/*.test.ts`;
+  const pattern =
+    mode === 'lab' || mode === 'docs'
+      ? `tests/${mode}/**/*.test.ts`
+      : '{packages/*/tests,tests/{unit,integration,e2e}}/**/*.test.ts';
   const rerun = RERUN_MODES[mode];
   return {
     test: {
@@ -66,7 +69,7 @@ export default defineConfig(({ mode }) => {
       // This is one more than the cores of a small machine, because many tests wait for child processes or rate limits.
       maxWorkers: 3,
       coverage: {
-        include: ['{src,adapters,scenarios}/**/*.ts'],
+        include: ['{src,packages/*/src,adapters,scenarios}/**/*.ts'],
         reporter: ['text-summary', 'html'],
       },
     },

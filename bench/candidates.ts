@@ -1,13 +1,13 @@
 /** Simulated candidates, who play a solo interview through the same reading and state machine as real ones. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { judgeDesign } from '@quorum/judge';
+import { createBrief, readFlowDesign } from '@quorum/judge/notation';
+import { probeDesign } from '@quorum/judge/probes';
+import { requireDefined } from '@quorum/util';
 import { getProblemCatalog, type InterviewLevel, type Problem } from '../src/content/problems/index.ts';
+import { requireJudgedTarget } from '../src/content/problems/judged-targets.ts';
 import { OPTION_LETTERS } from '../src/content/questions/index.ts';
-import { requireJudgedTarget } from '../src/design/examples/judged-targets.ts';
-import { judgeDesign } from '../packages/judge/src/judge.ts';
-import { readFlowDesign } from '../packages/judge/src/notation/read.ts';
-import { probeDesign } from '../packages/judge/src/probes.ts';
-import { createBrief } from '../packages/judge/src/problem/brief.ts';
 import {
   findOpenEstimate,
   formatOpenQuestion,
@@ -28,7 +28,6 @@ import { scoreInterview } from '../src/features/interview/score.ts';
 import { applyInterviewMove, type InterviewMove } from '../src/features/interview/state-machine.ts';
 import { isOnFollowUp } from '../src/features/interview/submissions.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
-import { requireDefined } from '../packages/util/src/invariants.ts';
 import { FakeWorkers } from '../tests/support/workers.ts';
 
 export interface SimulatedCandidate {

@@ -1,6 +1,7 @@
 /** Measures copy detection on disguised published solutions and on independent ones. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { getElementOrThrow } from '@quorum/util';
 import { detectSubmissionLanguage, type SubmittedCode } from '../src/grader/language.ts';
 import { listExerciseIds, loadExercise } from '../src/grader/library.ts';
 import {
@@ -9,7 +10,6 @@ import {
   type PublishedSolutionMatch,
 } from '../src/grader/published.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../packages/util/src/invariants.ts';
 import { JAVA_DISGUISES, TYPESCRIPT_DISGUISES } from './disguises.ts';
 import type { BenchmarkResult } from './result.ts';
 

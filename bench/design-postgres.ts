@@ -4,11 +4,11 @@
  */
 import { mkdtempSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { getElementOrThrow } from '@quorum/util';
 import { mean } from 'es-toolkit/math';
 import pg from 'pg';
 import { simulateDesign } from '../src/design/simulation/index.ts';
 import { parseRunnableDesign } from '../src/design/verdict/evaluate.ts';
-import { getElementOrThrow } from '../packages/util/src/invariants.ts';
 import { getServerFolder, postgresBinFolder, startPostgresServer } from '../tests/support/postgres-server.ts';
 import type { BenchmarkResult } from './result.ts';
 

@@ -3,6 +3,8 @@
  * are drawn at random.
  */
 import { join } from 'node:path';
+import { createRandomStream, sampleStandardNormal } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { mean } from 'es-toolkit/math';
 import { loadQuestionBank } from '../src/content/questions/bank.ts';
 import {
@@ -31,8 +33,6 @@ import {
 } from '../src/features/exam/item-selection.ts';
 import { buildExamItemPool, type ExamItem } from '../src/features/exam/items.ts';
 import { loadScenarios, projectRoot } from '../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../packages/util/src/invariants.ts';
-import { createRandomStream, sampleStandardNormal } from '../packages/sim/src/random.ts';
 import type { BenchmarkResult } from './result.ts';
 
 const EXAMINEES = 1000;

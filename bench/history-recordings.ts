@@ -10,9 +10,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import type { HistoryOperation } from '@quorum/sim/checkers';
 import { z } from 'zod';
 import { checkHistory, parseHistoryFile } from '../src/histories/index.ts';
-import type { HistoryOperation } from '../packages/sim/src/history.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from './synthetic-history.ts';
 

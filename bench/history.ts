@@ -1,4 +1,4 @@
-import { checkLinearizability, createSequentialSpec } from '../packages/sim/src/history.ts';
+import { checkLinearizability, createSequentialSpec } from '@quorum/sim/checkers';
 import { benchmarkRecordings } from './history-recordings.ts';
 import type { BenchmarkResult } from './result.ts';
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from './synthetic-history.ts';

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { requireDefined } from '@quorum/util';
 import type { Bot } from '../src/chat/adapter.ts';
 import { toPlainText } from '../src/chat/index.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
-import { requireDefined } from '../packages/util/src/invariants.ts';
 import { buildCommandEvent, buildSubmissionEvent, createHeadlessBot } from './grading-bot.ts';
 import type { BenchmarkResult } from './result.ts';
 

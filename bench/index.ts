@@ -1,6 +1,6 @@
 import { Command } from '@commander-js/extra-typings';
+import { requireDefined } from '@quorum/util';
 import { EXIT_FAILURE, parseChoice, runCliProgram } from '../src/cli/command-line.ts';
-import { requireDefined } from '../packages/util/src/invariants.ts';
 import { LOAD_BENCHMARKS } from './load.ts';
 import type { BenchmarkResult } from './result.ts';
 

@@ -4,10 +4,10 @@
  */
 import { randomInt, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
+import { CATALOG_FIGURES } from '@quorum/judge/catalog';
 import { range } from 'es-toolkit';
 import { Redis as Valkey } from 'iovalkey';
 import pg from 'pg';
-import { CATALOG_FIGURES } from '../packages/judge/src/catalog.ts';
 import { valkeyExperiment } from '../src/lab/experiments/valkey.ts';
 import { LOOPBACK, PortAllocator } from '../src/lab/ports.ts';
 import { findServer } from '../src/lab/servers.ts';

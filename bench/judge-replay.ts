@@ -3,22 +3,37 @@
  * runs take their steps, and the faults. Every row that a run sees, and every lock that it waits for, is PostgreSQL's.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createBrief, isTableStatement, readFlowDesign, type Statement } from '@quorum/judge/notation';
+import {
+  type Fields,
+  getReplyKey,
+  type History,
+  type Observations,
+  type Scenario,
+  START_TIME,
+} from '@quorum/judge/problem';
+import {
+  compileProgram,
+  createRequestRun,
+  createRun,
+  createSearchBudget,
+  END,
+  evaluate,
+  findClient,
+  getInstruction,
+  getTableName,
+  isTrue,
+  Machine,
+  type Program,
+  type Run,
+  readOutputs,
+  searchForViolation,
+  type Violation,
+} from '@quorum/judge/races';
+import { requireDefined } from '@quorum/util';
 import { isEqual } from 'es-toolkit';
 import pg from 'pg';
-import { loadJudgedProblem } from '../src/design/examples/judged-problems.ts';
-import { readFlowDesign } from '../packages/judge/src/notation/read.ts';
-import { isTableStatement, type Statement } from '../packages/judge/src/notation/syntax.ts';
-import { createBrief } from '../packages/judge/src/problem/brief.ts';
-import { getReplyKey, type History, type Observations } from '../packages/judge/src/problem/history.ts';
-import { type Fields, type Scenario, START_TIME } from '../packages/judge/src/problem/specification.ts';
-import { Machine } from '../packages/judge/src/races/machine.ts';
-import { compileProgram, END, getInstruction, type Program } from '../packages/judge/src/races/program.ts';
-import { searchForViolation, type Violation } from '../packages/judge/src/races/search.ts';
-import { createSearchBudget, type Run } from '../packages/judge/src/races/state.ts';
-import { createRequestRun, createRun, findClient } from '../packages/judge/src/races/step.ts';
-import { getTableName, readOutputs } from '../packages/judge/src/races/storage.ts';
-import { evaluate, isTrue } from '../packages/judge/src/races/values.ts';
-import { requireDefined } from '../packages/util/src/invariants.ts';
+import { loadJudgedProblem } from '../src/content/problems/judged.ts';
 import { isPrivatePostgresUnavailable, startPrivatePostgres } from '../tests/support/postgres.ts';
 import { translateStatement, translateTable } from './judge-sql.ts';
 import type { BenchmarkResult } from './result.ts';

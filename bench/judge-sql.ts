@@ -1,16 +1,18 @@
 /** Translates as much of the judge's notation into PostgreSQL's SQL as the replayed designs use. */
-import pg from 'pg';
-import { listColumns, listStatements } from '../packages/judge/src/notation/names.ts';
+
 import {
   type Condition,
   type Expression,
   type FlowDesign,
   isTableStatement,
   listAssignments,
+  listColumns,
+  listStatements,
   type Table,
   type TableStatement,
-} from '../packages/judge/src/notation/syntax.ts';
-import { type Fields, START_TIME, type Value } from '../packages/judge/src/problem/specification.ts';
+} from '@quorum/judge/notation';
+import { type Fields, START_TIME, type Value } from '@quorum/judge/problem';
+import pg from 'pg';
 
 const translateValue = (value: Value | undefined): string =>
   typeof value === 'string' ? pg.escapeLiteral(value) : String(value ?? 'NULL');

@@ -2,9 +2,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { judgeDesign } from '../packages/judge/src/judge.ts';
-import { getFollowUp } from '../packages/judge/src/problem/specification.ts';
-import { createRandomStream } from '../packages/sim/src/random.ts';
+import { judgeDesign } from '@quorum/judge';
+import { getFollowUp } from '@quorum/judge/problem';
+import { createRandomStream } from '@quorum/sim';
 import {
   createRandomDesign,
   listMutants,

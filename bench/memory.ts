@@ -1,5 +1,5 @@
+import { getElementOrThrow } from '@quorum/util';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../packages/util/src/invariants.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import { Guest } from './guest.ts';
 import type { BenchmarkResult } from './result.ts';

@@ -1,3 +1,4 @@
+import { findShortestFaultSequence, findViolationCausedByMutant } from '@quorum/sim/exploration';
 import {
   applyBreakItMove,
   listAvailableFaultMoves,
@@ -10,7 +11,6 @@ import {
   listBreakItVariants,
 } from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import { findShortestFaultSequence, findViolationCausedByMutant } from '../packages/sim/src/explorer/faults.ts';
 import type { BenchmarkResult } from './result.ts';
 
 /** Searches for the best solution with at most as many moves as the task's recorded par. */

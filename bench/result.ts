@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 
 /** One measurement in the output of a benchmark. */
 export interface BenchmarkResult {

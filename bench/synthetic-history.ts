@@ -1,7 +1,7 @@
-import { getElementOrThrow } from '../packages/util/src/invariants.ts';
-import { createSequentialSpec, type HistoryOperation, type SequentialSpecName } from '../packages/sim/src/history.ts';
-import { createRandomStream } from '../packages/sim/src/random.ts';
-import type { OperationValue } from '../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
+import { createRandomStream } from '@quorum/sim';
+import { createSequentialSpec, type HistoryOperation, type SequentialSpecName } from '@quorum/sim/checkers';
+import { getElementOrThrow } from '@quorum/util';
 
 /** By default, there is one key, every written value is unique and every outcome is known. */
 export interface SyntheticHistoryOptions {

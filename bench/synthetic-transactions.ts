@@ -1,6 +1,7 @@
 /** Generates transaction histories by running a small multiversion database, which can have safeguards removed. */
-import type { MicroOperation, Transaction, TransactionModel } from '../packages/sim/src/history.ts';
-import { createRandomStream } from '../packages/sim/src/random.ts';
+
+import { createRandomStream } from '@quorum/sim';
+import type { MicroOperation, Transaction, TransactionModel } from '@quorum/sim/checkers';
 
 /** With no flaws, the database is strictly serializable. */
 export type DatabaseFlaw =

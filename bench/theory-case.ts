@@ -1,6 +1,5 @@
-import { simulate } from '../packages/sim/src/run.ts';
-import { createRunConfig } from '../packages/sim/src/run-config.ts';
-import type { RunConfig, Scenario, SimulationRun } from '../packages/sim/src/scenario.ts';
+import type { RunConfig, Scenario, SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
 
 /**
  * Pairs a simulated metric with its closed-form value and a tolerance. The tests and the printed benchmark

@@ -1,9 +1,9 @@
+import { parseKeyDistribution } from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
 import { simulateDesign } from '../src/design/simulation/index.ts';
 import type { DesignRunMetrics } from '../src/design/simulation/metrics.ts';
 import { parseRunnableDesign } from '../src/design/verdict/evaluate.ts';
-import { getElementOrThrow, requireDefined } from '../packages/util/src/invariants.ts';
-import { parseKeyDistribution } from '../packages/sim/src/keys.ts';
 import {
   computeErlangB,
   computeJacksonNetworkLatency,

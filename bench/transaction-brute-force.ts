@@ -2,7 +2,8 @@
  * Compares the transaction checker with brute force on small random histories. The brute force shares no code with
  * the checker. It has no graph, remembers no states, and recomputes every read from the transactions before it.
  */
-import { getElementOrThrow } from '../packages/util/src/invariants.ts';
+
+import { createRandomStream, shuffleList } from '@quorum/sim';
 import {
   checkTransactions,
   type IsolationLevel,
@@ -10,8 +11,8 @@ import {
   TRANSACTION_MODELS,
   type Transaction,
   type TransactionModel,
-} from '../packages/sim/src/history.ts';
-import { createRandomStream, shuffleList } from '../packages/sim/src/random.ts';
+} from '@quorum/sim/checkers';
+import { getElementOrThrow } from '@quorum/util';
 import type { BenchmarkResult } from './result.ts';
 
 type VersionOrders = Record<string, number[]>;

@@ -1,4 +1,4 @@
-import { checkTransactions, type Transaction } from '../packages/sim/src/history.ts';
+import { checkTransactions, type Transaction } from '@quorum/sim/checkers';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 import { type DatabaseFlaw, generateSyntheticTransactions } from './synthetic-transactions.ts';
 

@@ -4,6 +4,7 @@
  * replays, so it can be interrupted and run again.
  */
 import { writeFileSync } from 'node:fs';
+import { simulate } from '@quorum/sim';
 import { findPar, replayBreakItAnswer } from '../bench/par.ts';
 import {
   type BreakItTask,
@@ -12,7 +13,6 @@ import {
   listBreakItVariants,
 } from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import { simulate } from '../packages/sim/src/run.ts';
 
 const VARIANT_COUNT = 12;
 const CANDIDATE_SEEDS = Array.from({ length: 100 }, (_, i) => 101 + i);

@@ -16,7 +16,7 @@ import { setEnvironmentData } from 'node:worker_threads';
 import * as esbuild from 'esbuild';
 import { getStaticDataPath, renderPage } from '../adapters/web/pages.ts';
 import { createAppCore } from '../src/app/create-core.ts';
-import { requireJudgedTarget } from '../src/design/examples/judged-targets.ts';
+import { requireJudgedTarget } from '../src/content/problems/judged-targets.ts';
 import type { CourseApi } from '../src/features/course/api.ts';
 import type { JudgeApi } from '../src/features/design/api.ts';
 import type { ProblemContent } from '../src/features/design/browser.ts';

@@ -8,7 +8,7 @@ import { exitWithError, findNode, PROJECT_ROOT } from './runtime.mjs';
 /** Holds the fingerprint of the sources from which dist/ was last built successfully. */
 export const STAMP_FILE = join(PROJECT_ROOT, 'dist/.stamp');
 
-const SOURCE_FOLDERS = ['src', 'adapters', 'web', 'scenarios', 'content'];
+const SOURCE_FOLDERS = ['src', 'packages', 'adapters', 'web', 'scenarios', 'content'];
 const SOURCE_EXTENSION = /\.(tsx?|json|css|html|svg)$/;
 const OTHER_INPUTS = [
   'tools/build.mjs',

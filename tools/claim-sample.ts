@@ -6,7 +6,7 @@
  * node tools/claim-sample.ts 7  # the sample for seed 7
  */
 import { globSync, readFileSync } from 'node:fs';
-import { createRandomStream, shuffleList } from '../packages/sim/src/random.ts';
+import { createRandomStream, shuffleList } from '@quorum/sim';
 
 const SENTENCE_COUNT = 600;
 const MIN_LENGTH = 60;

@@ -10,11 +10,10 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { chooseRunsToCompare, createComparisonBaseConfig, parseRunSettingPairs } from '@quorum/sim';
 import sharp, { type OverlayOptions } from 'sharp';
 import { loadScenarios } from '../src/infra/content-loader.ts';
 import { renderTimeline } from '../src/infra/render/render.ts';
-import { chooseRunsToCompare } from '../packages/sim/src/compare.ts';
-import { createComparisonBaseConfig, parseRunSettingPairs } from '../packages/sim/src/run-config.ts';
 
 const CHAT_WIDTH_PX = 550;
 const GAP_PX = 10;

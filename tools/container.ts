@@ -16,7 +16,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { getElementOrThrow, requireDefined } from '../packages/util/src/invariants.ts';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 
 interface BuildStage {
   readonly root: string;

@@ -8,9 +8,9 @@
  */
 import { globSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { createRandomStream, shuffleList } from '@quorum/sim';
+import { truncate } from '@quorum/util';
 import { parseSync, type Span, type TSType, type TSTypeLiteral, Visitor } from 'oxc-parser';
-import { truncate } from '../packages/util/src/text.ts';
-import { createRandomStream, shuffleList } from '../packages/sim/src/random.ts';
 
 const NAME_COUNT = 100;
 const FIELD_COUNT = 100;
@@ -36,7 +36,9 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const seed = Number(positionals[0] ?? 1);
-const files: SourceFile[] = globSync('{src,adapters,web,scenarios,content/exercises}/**/*.{ts,tsx}')
+const files: SourceFile[] = globSync(
+  '{src,packages/*/src,adapters,web,scenarios,content/exercises}/**/*.{ts,tsx}',
+)
   .sort()
   .map((path) => ({ path, code: readFileSync(path, 'utf8') }));
 

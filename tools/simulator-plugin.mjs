@@ -58,7 +58,7 @@ async function buildCatalog(esbuild) {
     .map((id) => `./scenarios/${id}/scenario.ts`)
     .filter((file) => fs.existsSync(path.join(PROJECT_ROOT, file)));
   const contents = [
-    `import { createCatalogEntry } from './src/sim/scenario-description.ts';`,
+    `import { createCatalogEntry } from '@quorum/sim';`,
     ...files.map((file, i) => `import scenario${i} from ${JSON.stringify(file)};`),
     `export default [${files.map((_, i) => `scenario${i}`)}].map(createCatalogEntry);`,
   ].join('\n');

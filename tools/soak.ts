@@ -1,11 +1,9 @@
 import { Command } from '@commander-js/extra-typings';
+import type { RunConfig, Scenario } from '@quorum/sim';
+import { createRunConfig, simulate, simulateSeeds } from '@quorum/sim';
+import { generateRandomFaults, minimizeInjectedFaults } from '@quorum/sim/exploration';
 import { createIntegerOption, EXIT_FAILURE, runCliProgram, writeOutput } from '../src/cli/command-line.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import { generateRandomFaults, minimizeInjectedFaults } from '../packages/sim/src/fuzz.ts';
-import { simulateSeeds } from '../packages/sim/src/multi-seed.ts';
-import { simulate } from '../packages/sim/src/run.ts';
-import { createRunConfig } from '../packages/sim/src/run-config.ts';
-import type { RunConfig, Scenario } from '../packages/sim/src/scenario.ts';
 
 const DETAILS = `
 Runs every preset over many seeds, with and without random faults, and runs every buggy variant until a check

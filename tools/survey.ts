@@ -5,6 +5,8 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { generateRunQuestion } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import {
   createQuestionGeneratorRegistry,
   DESIGN_PSEUDO_SCENARIO_ID,
@@ -15,8 +17,6 @@ import { generateReferenceDesignQuestion } from '../src/design/examples/generate
 import { loadDesignLibrary } from '../src/design/examples/library.ts';
 import surveyed from '../src/features/exam/generators.json' with { type: 'json' };
 import { loadScenarios, projectRoot } from '../src/infra/content-loader.ts';
-import { requireDefined } from '../packages/util/src/invariants.ts';
-import { generateRunQuestion } from '../packages/sim/src/question-generation.ts';
 
 const SAMPLE_SIZE = 6;
 const MAX_SEEDS = 40;

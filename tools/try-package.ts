@@ -17,7 +17,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
-import { requireDefined } from '../packages/util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import { PROJECT_ROOT } from './checkout.ts';
 
 const { values: options, positionals } = parseArgs({

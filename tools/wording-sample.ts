@@ -12,11 +12,11 @@
 import { randomUUID } from 'node:crypto';
 import { globSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { createRandomStream, shuffleList } from '@quorum/sim';
 import { buildCommandEvent, createHeadlessBot } from '../bench/grading-bot.ts';
 import type { Command } from '../src/bot/command.ts';
 import { type ChatEvent, type MessageBlock, toPlainText } from '../src/chat/index.ts';
 import { loadCommands } from '../src/infra/content-loader.ts';
-import { createRandomStream, shuffleList } from '../packages/sim/src/random.ts';
 
 const SENTENCE_COUNT = 60;
 const QUESTION_COUNT = 40;

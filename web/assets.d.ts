@@ -3,7 +3,7 @@ declare module '*.css';
 
 /** Every scenario's title and presets, sorted by id. `tools/simulator-plugin.mjs` generates it. */
 declare module 'virtual:scenario-catalog' {
-  const catalog: readonly import('../packages/sim/src/scenario-description.ts').ScenarioCatalogEntry[];
+  const catalog: readonly import('@quorum/sim').ScenarioCatalogEntry[];
   export default catalog;
 }
 

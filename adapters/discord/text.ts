@@ -1,5 +1,5 @@
+import { trimLoneSurrogate } from '@quorum/util';
 import { CHANNEL_TAG_PATTERN, type MessageBlock, TIME_TAG_PATTERN } from '../../src/chat/index.ts';
-import { trimLoneSurrogate } from '../../packages/util/src/text.ts';
 import { DISCORD_LIMITS } from './limits.ts';
 
 const CODE_PATTERN = /(```[\s\S]*?```|`[^`\n]+`)/;

@@ -1,6 +1,6 @@
+import { MINUTE_MS } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import type { SlackInstallation, SlackInstallationStore } from '../../src/chat/installations.ts';
-import { MINUTE_MS } from '../../packages/util/src/durations.ts';
 import { getSlackErrorCode, REVOKED_TOKEN_ERRORS } from './api.ts';
 import { createSlackOAuthHandler, getInstallUrl, type SlackAppCredentials } from './install.ts';
 import { findMissingScopes } from './register.ts';

@@ -1,5 +1,5 @@
+import { trimLoneSurrogate } from '@quorum/util';
 import { PLATFORM_TRAITS } from '../../src/chat/platforms.ts';
-import { trimLoneSurrogate } from '../../packages/util/src/text.ts';
 
 /**
  * Slack's limits, in characters after escaping unless noted otherwise. Sources without a full URL are

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { MINUTE_MS } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import { assertLeaseHeld } from '../../src/chat/lease.ts';
 import { recordMeasurement, trackPlatformCall } from '../../src/chat/metrics.ts';
 import { createKeyedQueue } from '../../src/chat/ordering.ts';
-import { MINUTE_MS } from '../../packages/util/src/durations.ts';
 import { retry } from '../../src/lib/retry.ts';
 import { SLACK_LIMITS } from './limits.ts';
 

@@ -1,5 +1,5 @@
 /** Converts the payloads that earlier versions stored with an unanswered event. */
-import { renameLegacyFields } from '../../packages/util/src/legacy-fields.ts';
+import { renameLegacyFields } from '@quorum/util';
 import type { StoredWebEventPayload } from './answer.ts';
 
 export const upgradeWebEventPayload = (stored: StoredWebEventPayload): StoredWebEventPayload =>

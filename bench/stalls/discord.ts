@@ -1,6 +1,6 @@
 /** Measures what a member of a Discord server notices while another member attacks the bot. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import { startFakeDiscord } from '../../tests/support/discord/index.ts';
 import { BenchmarkBotProcess } from '../bot-process.ts';
 import { COSTLY_INPUTS } from './inputs.ts';

@@ -1,11 +1,12 @@
 /** Finds every place that takes text, from the definitions of the commands and by pressing the buttons they show. */
+
+import { requireDefined } from '@quorum/util';
 import { z } from 'zod';
 import { decodeSlackText } from '../../adapters/slack/mrkdwn.ts';
 import { MAX_FORM_FIELD_LENGTH } from '../../adapters/web/limits.ts';
 import type { CommandOptionSpec } from '../../src/chat/adapter.ts';
 import type { FileConstraints } from '../../src/chat/attachments.ts';
 import type { Form } from '../../src/chat/index.ts';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
 import { type FuzzedBot, FuzzSession, fillForm, getActionName, type Outcome, type Step } from './session.ts';
 
 export interface FuzzTarget {

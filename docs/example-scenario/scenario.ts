@@ -2,11 +2,16 @@
  * A minimal scenario to start from. A sender retries a deposit until it is acknowledged, so the bank may receive it
  * twice and must apply it only once. The tests run this file like any other scenario.
  */
-import { countMessages } from '../../packages/sim/src/counters.ts';
-import { RESPONSE_STYLE } from '../../packages/sim/src/message-styles.ts';
-import { createNetworkParams, getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { type Protocol, send, setTimer } from '../../packages/sim/src/protocol.ts';
-import { defineScenario } from '../../packages/sim/src/scenario.ts';
+import {
+  countMessages,
+  createNetworkParams,
+  defineScenario,
+  getNetworkConfig,
+  type Protocol,
+  RESPONSE_STYLE,
+  send,
+  setTimer,
+} from '@quorum/sim';
 
 type Message = { readonly type: 'Deposit'; readonly id: number } | { readonly type: 'Ack' };
 

@@ -1,5 +1,5 @@
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import type { NumericQuestionGenerator } from '../../packages/sim/src/scenario.ts';
+import type { NumericQuestionGenerator } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import type { BulkheadParams } from './params.ts';
 
 const rejectedShareUnderOverload: NumericQuestionGenerator<BulkheadParams> = {

@@ -1,12 +1,12 @@
-import { fractionParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
   distributionParam,
+  fractionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 export const bulkheadParams = {
   servers: intParam({

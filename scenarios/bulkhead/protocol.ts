@@ -1,13 +1,13 @@
-import { flushPercentileSamples } from '../../packages/sim/src/load.ts';
-import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
 import {
   addTraceNote,
+  describeDurationDistribution,
+  flushPercentileSamples,
   type Protocol,
   type ProtocolEffect,
   recordSample,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import { type BulkheadParams, CATALOG_DEPENDENCY_INDEX, REPORTS_DEPENDENCY_INDEX } from './params.ts';
 import { type BulkheadRules, BulkheadService } from './service.ts';

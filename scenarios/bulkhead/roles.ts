@@ -1,5 +1,5 @@
-import { describeNodesByRole } from '../../packages/sim/src/node-description.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { describeNodesByRole } from '@quorum/sim';
 import { CATALOG_DEPENDENCY_INDEX, REPORTS_DEPENDENCY_INDEX } from './params.ts';
 import { createBulkheadProtocol, dependencyHealthDisplayProtocol } from './protocol.ts';
 import { CORRECT_BULKHEAD_RULES } from './service.ts';

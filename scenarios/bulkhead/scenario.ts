@@ -1,11 +1,11 @@
-import { formatPercent, formatThousands } from '../../packages/util/src/format.ts';
-import { PERCENTILE_SERIES } from '../../packages/sim/src/load.ts';
 import {
   defineScenario,
   type LiveSimulationState,
+  PERCENTILE_SERIES,
   type PropertyMonitor,
   type SimulationRun,
-} from '../../packages/sim/src/scenario.ts';
+} from '@quorum/sim';
+import { formatPercent, formatThousands } from '@quorum/util';
 import { bulkheadCalculations } from './calculations.ts';
 import { type BulkheadParams, bulkheadParams, estimateBulkheadCallCount } from './params.ts';
 import { createBulkheadProtocol } from './protocol.ts';

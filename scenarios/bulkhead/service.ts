@@ -1,7 +1,6 @@
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import { CompletionTimeHeap, LatencyHistogram, TimeWeightedAverage } from '../../packages/sim/src/load.ts';
-import type { NodeContext } from '../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../packages/sim/src/random.ts';
+import type { NodeContext } from '@quorum/sim';
+import { CompletionTimeHeap, createRandomStream, LatencyHistogram, TimeWeightedAverage } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { BulkheadAuditor } from './auditor.ts';
 import { BulkheadCallQueue } from './call-queue.ts';
 import {

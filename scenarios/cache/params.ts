@@ -5,7 +5,7 @@ import {
   intParam,
   keyDistributionParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 const mode = choiceParam({
   description: 'what to simulate: reads and writes of one key, or eviction policies over many keys',

@@ -1,8 +1,10 @@
-import { formatPercent } from '../../packages/util/src/format.ts';
-import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { describeNodesByRole } from '../../packages/sim/src/node-description.ts';
-import { NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
-import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
+import {
+  describeNodesByRole,
+  exemptWipedDisks,
+  mergeVariantsIntoScenario,
+  NON_BYZANTINE_FAULTS,
+} from '@quorum/sim';
+import { formatPercent } from '@quorum/util';
 import type { EvictionStates } from './eviction/protocol.ts';
 import { evictionVariant } from './eviction/scenario.ts';
 import type { SingleKeyStates } from './single-key/roles.ts';

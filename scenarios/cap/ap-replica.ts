@@ -1,23 +1,21 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import {
-  type LatestAttemptByClient,
-  type OperationRejection,
-  type OperationRequest,
-  type OperationResponse,
-  recordAttemptIfNew,
-  sendRejection,
-  sendResponse,
-} from '../../packages/sim/src/client.ts';
+import type { OperationValue } from '@quorum/sim';
 import {
   addTraceNote,
   broadcast,
+  type LatestAttemptByClient,
   type NodeContext,
+  type OperationRejection,
+  type OperationRequest,
+  type OperationResponse,
   type Protocol,
   type ProtocolEffect,
+  recordAttemptIfNew,
   saveToDisk,
+  sendRejection,
+  sendResponse,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { logEvent, setReplicaDataLabel } from './event-data.ts';
 import type { CapParams } from './params.ts';
 

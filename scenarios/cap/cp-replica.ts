@@ -1,24 +1,22 @@
-import {
-  type LatestAttemptByClient,
-  type OperationRejection,
-  type OperationRequest,
-  type OperationResponse,
-  recordAttemptIfNew,
-  sendRejection,
-  sendResponse,
-  sendUnknownOutcome,
-} from '../../packages/sim/src/client.ts';
+import type { OperationValue } from '@quorum/sim';
 import {
   addTraceNote,
   broadcast,
+  type LatestAttemptByClient,
   type NodeContext,
+  type OperationRejection,
+  type OperationRequest,
+  type OperationResponse,
   type Protocol,
   type ProtocolEffect,
+  recordAttemptIfNew,
   saveToDisk,
   scheduleUncancelableTimer,
   send,
-} from '../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+  sendRejection,
+  sendResponse,
+  sendUnknownOutcome,
+} from '@quorum/sim';
 import { setReplicaDataLabel } from './event-data.ts';
 import type { CapParams } from './params.ts';
 

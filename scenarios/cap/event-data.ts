@@ -1,5 +1,4 @@
-import { setStateLabel } from '../../packages/sim/src/protocol.ts';
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers, setStateLabel } from '@quorum/sim';
 
 /** Structured data attached to the CAP scenario's trace events. */
 type CapEventData =

@@ -1,7 +1,10 @@
-import { countMessages } from '../../packages/sim/src/counters.ts';
-import { highlightLostOperations } from '../../packages/sim/src/evidence.ts';
-import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
-import { OUTCOME_METRIC_NAMES, PendingOperationTracker } from '../../packages/sim/src/trace-queries.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import {
+  countMessages,
+  highlightLostOperations,
+  OUTCOME_METRIC_NAMES,
+  PendingOperationTracker,
+} from '@quorum/sim';
 import type { CapParams } from './params.ts';
 import { AcknowledgedWriteTracker, formatCapReplicaData } from './properties.ts';
 import type { CapStates } from './roles.ts';

@@ -1,4 +1,4 @@
-import type { Mutant } from '../../packages/sim/src/scenario.ts';
+import type { Mutant } from '@quorum/sim';
 import { AP_REPLICA_RULES, type ApReplicaRules, createApReplicaProtocol } from './ap-replica.ts';
 import { CP_REPLICA_RULES, type CpReplicaRules, createCpReplicaProtocol } from './cp-replica.ts';
 import type { capParams } from './params.ts';

@@ -1,11 +1,13 @@
-import { fractionParam, LOSS_PARAM, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   choiceParam,
   distributionParam,
+  fractionParam,
   intParam,
+  LOSS_PARAM,
+  latencyParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 export const capParams = {
   mode: choiceParam({

@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getCompletedOperations, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { getCompletedOperations, getFaultEvents } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import type { CapParams } from './params.ts';
 

@@ -3,10 +3,9 @@ import type {
   LiveSimulationState,
   PropertyMonitor,
   StateChange,
-} from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
-import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
+  TraceEvent,
+} from '@quorum/sim';
+import { createHistoryConsistencyMonitor, FaultFreePeriodTracker } from '@quorum/sim';
 import type { ApReplicaState, VectorClockedVersion } from './ap-replica.ts';
 import type { CpReplicaState } from './cp-replica.ts';
 import type { CapParams } from './params.ts';

@@ -1,8 +1,12 @@
-import { createRetryingClient, describeRetryingClient, GET_AND_PUT } from '../../packages/sim/src/client.ts';
-import { describeNodesByRole, listAssignments } from '../../packages/sim/src/node-description.ts';
-import type { NodeContext } from '../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
-import { pickRandomElement } from '../../packages/sim/src/selection.ts';
+import type { NodeContext, StatesByRole } from '@quorum/sim';
+import {
+  createRetryingClient,
+  describeNodesByRole,
+  describeRetryingClient,
+  GET_AND_PUT,
+  listAssignments,
+  pickRandomElement,
+} from '@quorum/sim';
 import { createApReplicaProtocol } from './ap-replica.ts';
 import { createCpReplicaProtocol } from './cp-replica.ts';
 import type { CapParams } from './params.ts';

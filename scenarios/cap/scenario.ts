@@ -1,8 +1,12 @@
-import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { CLIENT_MESSAGE_STYLES, RESPONSE_STYLE } from '../../packages/sim/src/message-styles.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import {
+  CLIENT_MESSAGE_STYLES,
+  defineScenario,
+  describeDurationDistribution,
+  exemptWipedDisks,
+  getNetworkConfig,
+  NON_BYZANTINE_FAULTS,
+  RESPONSE_STYLE,
+} from '@quorum/sim';
 import { capMetrics, createCapMetricsCollector } from './metrics.ts';
 import { capMutants } from './mutants.ts';
 import { capParams } from './params.ts';

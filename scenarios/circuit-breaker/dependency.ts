@@ -5,7 +5,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import type { CircuitBreakerParams } from './params.ts';
 import type { CircuitBreakerMessage } from './protocol.ts';
 

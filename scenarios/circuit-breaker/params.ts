@@ -1,12 +1,13 @@
-import { fractionParam, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
   distributionParam,
+  fractionParam,
   intParam,
+  latencyParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 /**
  * The defaults are smaller than resilience4j's so that the breaker opens and closes within one short

@@ -1,6 +1,5 @@
-import { getClockRateRatio } from '../../packages/sim/src/exemptions.ts';
-import type { CorrectnessProperty, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+import type { CorrectnessProperty, PropertyMonitor } from '@quorum/sim';
+import { FaultFreePeriodTracker, getClockRateRatio } from '@quorum/sim';
 import type { CircuitBreakerParams } from './params.ts';
 import { type BreakerCallerState, type BreakerCallOutcome, hasReachedFailureOrSlowRate } from './protocol.ts';
 import type { CircuitBreakerStates } from './roles.ts';

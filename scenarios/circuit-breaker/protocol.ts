@@ -1,5 +1,7 @@
 import {
   addTraceNote,
+  createRandomStream,
+  getFirstNodeIdWithRole,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
@@ -8,9 +10,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../packages/sim/src/random.ts';
-import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
 import type { CircuitBreakerParams } from './params.ts';
 
 /**

@@ -1,5 +1,5 @@
-import type { NumericQuestionGenerator, QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
+import type { NumericQuestionGenerator, QuestionGenerator, SimulationRun } from '@quorum/sim';
+import { getEventsOfKind } from '@quorum/sim';
 import type { CircuitBreakerParams } from './params.ts';
 
 const listBreakerTransitions = (run: SimulationRun<CircuitBreakerParams>) =>

@@ -1,5 +1,5 @@
-import { describeList, describeNodesByRole, type NodeDescription } from '../../packages/sim/src/node-description.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { describeList, describeNodesByRole, type NodeDescription } from '@quorum/sim';
 import { flakyDependencyProtocol } from './dependency.ts';
 import { type BreakerCallerState, CORRECT_BREAKER_RULES, createBreakerCallerProtocol } from './protocol.ts';
 

@@ -1,8 +1,12 @@
-import { formatPercent } from '../../packages/util/src/format.ts';
-import { RESPONSE_STYLE } from '../../packages/sim/src/message-styles.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { defineScenario, type MetricsCollector, type SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
+import {
+  defineScenario,
+  getEventsOfKind,
+  getNetworkConfig,
+  type MetricsCollector,
+  RESPONSE_STYLE,
+  type SimulationRun,
+} from '@quorum/sim';
+import { formatPercent } from '@quorum/util';
 import { type CircuitBreakerParams, circuitBreakerParams, MAX_SIMULATED_CALLS } from './params.ts';
 import { circuitBreakerProperties } from './properties.ts';
 import { CORRECT_BREAKER_RULES, createBreakerCallerProtocol } from './protocol.ts';

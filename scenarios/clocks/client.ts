@@ -3,12 +3,12 @@ import {
   type HandlerResult,
   type NodeContext,
   type Protocol,
+  pickRandomElement,
   recordInvocation,
   recordReturn,
   send,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import { pickRandomElement } from '../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
 import type { ClocksParams } from './params.ts';
 import type { LwwRegisterMessage } from './register.ts';
 import { type ClockTimestamp, formatClockTimestamp, isTimestampBefore } from './timestamps.ts';

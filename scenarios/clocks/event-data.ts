@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 import type { ClockTimestamp } from './timestamps.ts';
 
 /** Structured data attached to the clocks scenario's trace events. */

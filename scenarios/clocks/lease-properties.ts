@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { getClockRateRatio } from '../../packages/sim/src/exemptions.ts';
-import type { CorrectnessProperty, Exemption } from '../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, Exemption } from '@quorum/sim';
+import { getClockRateRatio } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { listNonClientNodes, WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import type { ClocksStates } from './roles.ts';

@@ -1,4 +1,3 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -9,7 +8,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { toEventData } from './event-data.ts';
 import {
   applyNtpOffset,

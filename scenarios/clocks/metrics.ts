@@ -1,6 +1,5 @@
-import { highlightLostOperations } from '../../packages/sim/src/evidence.ts';
-import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
-import { PendingOperationTracker } from '../../packages/sim/src/trace-queries.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { highlightLostOperations, PendingOperationTracker } from '@quorum/sim';
 import {
   CAUSALITY_EVENT_KINDS,
   HappensBeforeOracle,

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import type { Mutant } from '../../packages/sim/src/scenario.ts';
+import type { Mutant } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { createLeaseHolderProtocol, LEASE_HOLDER_RULES } from './lease.ts';
 import type { clocksParams } from './params.ts';
 import {

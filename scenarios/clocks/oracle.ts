@@ -1,7 +1,6 @@
+import type { LiveSimulationState, ResolvedFault, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import type { LiveSimulationState } from '../../packages/sim/src/scenario.ts';
-import type { ResolvedFault, TraceEvent, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
 import { matchEvent } from './event-data.ts';
 import { LOCAL_EVENT_LABEL, RECEIVE_EVENT_LABEL, REFUSED_EVENT_LABEL, SEND_EVENT_LABEL } from './process.ts';
 import type { ClockTimestamp } from './timestamps.ts';

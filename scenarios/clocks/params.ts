@@ -1,12 +1,14 @@
-import { fractionParam, LOSS_PARAM, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   booleanParam,
   choiceParam,
   distributionParam,
+  fractionParam,
   intParam,
+  LOSS_PARAM,
+  latencyParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 export const clocksParams = {
   work: choiceParam({

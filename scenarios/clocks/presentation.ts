@@ -1,8 +1,6 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
-import { getEventsOfKind, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import { getEventsOfKind, getFaultEvents } from '@quorum/sim';
+import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import type { ClocksParams } from './params.ts';
 import { REFUSED_EVENT_LABEL } from './process.ts';

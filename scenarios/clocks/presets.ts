@@ -1,4 +1,4 @@
-import type { ScenarioPreset } from '../../packages/sim/src/scenario.ts';
+import type { ScenarioPreset } from '@quorum/sim';
 import type { clocksParams } from './params.ts';
 
 export const clocksPresets: Readonly<Record<string, ScenarioPreset<typeof clocksParams>>> = {

@@ -3,12 +3,12 @@ import {
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
+  pickRandomElement,
   saveToDisk,
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import { pickRandomElement } from '../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
 import { toEventData } from './event-data.ts';
 import type { ClocksParams } from './params.ts';
 import {

@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, PropertyMonitor } from '@quorum/sim';
 import {
   accurateDurationsProperty,
   isLeaseWorkload,

@@ -1,8 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { getElementOrThrow, getOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import { pickRandom } from '../../packages/sim/src/random.ts';
-import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import type { QuestionGenerator, SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import { pickRandom } from '@quorum/sim';
+import { formatUsAsMs, getElementOrThrow, getOrThrow, requireDefined } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import { type CausalEvent, HappensBeforeOracle, WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';

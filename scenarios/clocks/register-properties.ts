@@ -3,9 +3,9 @@ import type {
   Exemption,
   PlannedFault,
   PropertyMonitor,
-} from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+  TraceEventOfKind,
+} from '@quorum/sim';
+import { FaultFreePeriodTracker } from '@quorum/sim';
 import type { ClocksParams } from './params.ts';
 import type { ClocksStates } from './roles.ts';
 import { type ClockTimestamp, isTimestampBefore, parseClockTimestamp } from './timestamps.ts';

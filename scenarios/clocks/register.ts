@@ -1,4 +1,3 @@
-import { requireDefined } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   broadcast,
@@ -10,7 +9,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { toEventData } from './event-data.ts';
 import type { ClocksParams } from './params.ts';
 import { getLocalClockInputs } from './process.ts';

@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { describeNodesByRole } from '../../packages/sim/src/node-description.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { describeNodesByRole } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { lwwClientProtocol } from './client.ts';
 import { createLeaseHolderProtocol, leaseServerProtocol, ntpServerProtocol } from './lease.ts';
 import type { ClocksParams } from './params.ts';

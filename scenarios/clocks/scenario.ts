@@ -1,6 +1,4 @@
-import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import { defineScenario, exemptWipedDisks, getNetworkConfig, NON_BYZANTINE_FAULTS } from '@quorum/sim';
 import { clocksCalculations } from './calculations.ts';
 import { clocksMetrics, createClocksMetricsCollector } from './metrics.ts';
 import { clocksMutants } from './mutants.ts';

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import type { CorrectnessProperty, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, PropertyMonitor } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import {
   CAUSALITY_EVENT_KINDS,
   type CausalEvent,

@@ -1,4 +1,4 @@
-import { getElementOrThrow, type NonEmptyArray } from '../../packages/util/src/invariants.ts';
+import { getElementOrThrow, type NonEmptyArray } from '@quorum/util';
 import type { ClocksParams } from './params.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import type { OperationValue } from '@quorum/sim';
 import {
   addTraceNote,
   cancelTimer,
@@ -9,8 +9,8 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import { type ConsistencyParams, doesClientSwitchReplicas } from './params.ts';
 import {

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 /** Structured data attached to the consistency scenario's trace events. */
 type ConsistencyEventData =

@@ -1,3 +1,4 @@
+import type { OperationValue } from '@quorum/sim';
 import {
   type NodeContext,
   type Protocol,
@@ -7,8 +8,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
 import { mergeDependencyVectors } from './client.ts';
 import { logEvent, toEventData } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';

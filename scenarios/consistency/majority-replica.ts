@@ -7,7 +7,7 @@ import {
   saveToDisk,
   send,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import type { ConsistencyParams } from './params.ts';
 import {
   isLaterLamportStamp,

@@ -1,6 +1,6 @@
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { computeMean } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
-import { computeMean } from '../../packages/sim/src/trace-queries.ts';
 import type { ConsistencyParams } from './params.ts';
 import { listReplicaContents } from './properties.ts';
 import type { ConsistencyStates } from './roles.ts';

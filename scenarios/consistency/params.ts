@@ -1,11 +1,12 @@
-import { fractionParam, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   choiceParam,
   distributionParam,
+  fractionParam,
   intParam,
+  latencyParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 export const CONSISTENCY_LEVELS = [
   'linearizable',

@@ -1,7 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getCompletedOperations, getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { describeDurationDistribution, getCompletedOperations, getEventsOfKind } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';
 

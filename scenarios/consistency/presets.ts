@@ -1,4 +1,4 @@
-import type { PlannedFault, ScenarioPreset } from '../../packages/sim/src/scenario.ts';
+import type { PlannedFault, ScenarioPreset } from '@quorum/sim';
 import type { consistencyParams } from './params.ts';
 
 type Presets = Readonly<Record<string, ScenarioPreset<typeof consistencyParams>>>;

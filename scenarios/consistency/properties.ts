@@ -1,6 +1,5 @@
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
-import { type ConsistencyModel, createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '@quorum/sim';
+import { type ConsistencyModel, createHistoryConsistencyMonitor, FaultFreePeriodTracker } from '@quorum/sim';
 import type { LazyReplicaState } from './lazy-replica.ts';
 import type { MajorityReplicaState } from './majority-replica.ts';
 import { type ConsistencyModelName, type ConsistencyParams, GUARANTEES_BY_LEVEL } from './params.ts';

@@ -1,5 +1,5 @@
-import { setStateLabel } from '../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
+import { setStateLabel } from '@quorum/sim';
 
 /**
  * One key-value store with three replication protocols. All of them share the client protocol:

@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getCompletedOperations, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+import type { QuestionGenerator, SimulationRun } from '@quorum/sim';
+import { getCompletedOperations, getFaultEvents } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';
 

@@ -1,11 +1,11 @@
+import type { StatesByRole } from '@quorum/sim';
 import {
   describeList,
   describeNodesByRole,
   formatAssignment,
   listAssignments,
   type NodeDescription,
-} from '../../packages/sim/src/node-description.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+} from '@quorum/sim';
 import { type SessionClientState, sessionClientProtocol } from './client.ts';
 import { createLazyReplicaProtocol } from './lazy-replica.ts';
 import { createMajorityReplicaProtocol } from './majority-replica.ts';

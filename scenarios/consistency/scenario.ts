@@ -1,6 +1,10 @@
-import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { REQUEST_STYLE } from '../../packages/sim/src/message-styles.ts';
-import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import {
+  defineScenario,
+  exemptWipedDisks,
+  type LiveSimulationState,
+  NON_BYZANTINE_FAULTS,
+  REQUEST_STYLE,
+} from '@quorum/sim';
 import { consistencyMetrics, createConsistencyMetricsCollector } from './metrics.ts';
 import { consistencyMutants } from './mutants.ts';
 import {

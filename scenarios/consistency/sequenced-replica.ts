@@ -1,4 +1,6 @@
+import type { OperationValue } from '@quorum/sim';
 import {
+  getFirstNodeIdWithRole,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
@@ -6,9 +8,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import type { ConsistencyParams } from './params.ts';
 import {

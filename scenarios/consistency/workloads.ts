@@ -1,7 +1,6 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import type { NodeContext } from '../../packages/sim/src/protocol.ts';
-import { pickRandomElement } from '../../packages/sim/src/selection.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+import type { NodeContext, OperationValue } from '@quorum/sim';
+import { pickRandomElement } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import type { ConsistencyParams } from './params.ts';
 
 /** The get or put that a client will issue next, chosen from what it has read so far. */

@@ -1,11 +1,11 @@
-import { latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   choiceParam,
   distributionParam,
   intParam,
   keyDistributionParam,
+  latencyParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 import { changeParam } from './placement/changes.ts';
 
 const mode = choiceParam({

@@ -1,8 +1,11 @@
-import { describeRetryingClient } from '../../packages/sim/src/client.ts';
-import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { describeNodesByRole, listAssignments } from '../../packages/sim/src/node-description.ts';
-import { NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
-import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
+import {
+  describeNodesByRole,
+  describeRetryingClient,
+  exemptWipedDisks,
+  listAssignments,
+  mergeVariantsIntoScenario,
+  NON_BYZANTINE_FAULTS,
+} from '@quorum/sim';
 import type { PlacementStates } from './placement/protocol.ts';
 import { placementVariant } from './placement/scenario.ts';
 import type { ReshardingStates } from './resharding/protocol.ts';

@@ -1,7 +1,7 @@
+import type { NumericQuestionGenerator, SimulationRun } from '@quorum/sim';
+import { pickRandom } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { pickRandom } from '../../packages/sim/src/random.ts';
-import type { NumericQuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
 import type { CrdtParams } from './params.ts';
 import { extractCrdtUpdatesAndMerges } from './replay.ts';
 

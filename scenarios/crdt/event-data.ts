@@ -1,5 +1,5 @@
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import type { TraceEvent } from '@quorum/sim';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 /**
  * Structured data attached to a state event: the value that a replica shows after a local update or a merge.

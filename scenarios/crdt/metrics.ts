@@ -1,5 +1,5 @@
-import { countMessages } from '../../packages/sim/src/counters.ts';
-import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { countMessages } from '@quorum/sim';
 import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
 import {

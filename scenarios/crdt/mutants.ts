@@ -1,4 +1,4 @@
-import type { Mutant } from '../../packages/sim/src/scenario.ts';
+import type { Mutant } from '@quorum/sim';
 import {
   CRDT_DEFINITIONS,
   type CrdtCounterState,

@@ -1,12 +1,15 @@
-import { DUPLICATE_PARAM, fractionParam, LOSS_PARAM, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   booleanParam,
   choiceParam,
+  DUPLICATE_PARAM,
   distributionParam,
+  fractionParam,
   intParam,
+  LOSS_PARAM,
+  latencyParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 export const crdtParams = {
   type: choiceParam({

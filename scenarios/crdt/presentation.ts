@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { getEventsOfKind, getFaultEvents } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { getDisplayedCrdtValue } from './event-data.ts';
 import type { CrdtParams } from './params.ts';
 import { LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';

@@ -1,4 +1,4 @@
-import type { ScenarioPreset } from '../../packages/sim/src/scenario.ts';
+import type { ScenarioPreset } from '@quorum/sim';
 import type { crdtParams } from './params.ts';
 
 const PARTITION_AND_HEAL = [

@@ -1,12 +1,12 @@
-import { sumBy } from 'es-toolkit/math';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
   PropertyMonitor,
   PureMonitorReducer,
-} from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+} from '@quorum/sim';
+import { FaultFreePeriodTracker } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
+import { sumBy } from 'es-toolkit/math';
 import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
 import type { CrdtReplicaState } from './protocol.ts';

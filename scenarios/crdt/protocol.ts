@@ -1,23 +1,21 @@
-import { sumBy } from 'es-toolkit/math';
-import {
-  type OperationRejection,
-  type OperationRequest,
-  type OperationResponse,
-  sendRejection,
-  sendResponse,
-} from '../../packages/sim/src/client.ts';
 import {
   addTraceNote,
   type NodeContext,
+  type OperationRejection,
+  type OperationRequest,
+  type OperationResponse,
   type Protocol,
   type ProtocolEffect,
+  pickRoundRobin,
   recordSample,
   saveToDisk,
   send,
+  sendRejection,
+  sendResponse,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
+import { sumBy } from 'es-toolkit/math';
 import {
   CRDT_DEFINITIONS,
   type CrdtDefinition,

@@ -1,8 +1,7 @@
+import type { QuestionGenerator } from '@quorum/sim';
+import { getFaultEvents, pickRandom } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { pickRandom } from '../../packages/sim/src/random.ts';
-import type { QuestionGenerator } from '../../packages/sim/src/scenario.ts';
-import { getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
 import { getDisplayedCrdtValue } from './event-data.ts';
 import type { CrdtParams } from './params.ts';
 import { LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';

@@ -1,5 +1,4 @@
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import type { SimulationRun, TraceEventOfKind } from '@quorum/sim';
 import { getDisplayedCrdtValue } from './event-data.ts';
 import type { CrdtParams } from './params.ts';
 import { LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';

@@ -1,8 +1,11 @@
-import { createRetryingClient, describeRetryingClient } from '../../packages/sim/src/client.ts';
-import { describeNodesByRole, listAssignments } from '../../packages/sim/src/node-description.ts';
-import type { NodeContext } from '../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
-import { pickRandomElement } from '../../packages/sim/src/selection.ts';
+import type { NodeContext, StatesByRole } from '@quorum/sim';
+import {
+  createRetryingClient,
+  describeNodesByRole,
+  describeRetryingClient,
+  listAssignments,
+  pickRandomElement,
+} from '@quorum/sim';
 import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
 import { createCrdtReplicaProtocol } from './protocol.ts';

@@ -1,6 +1,4 @@
-import { CLIENT_MESSAGE_STYLES } from '../../packages/sim/src/message-styles.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import { CLIENT_MESSAGE_STYLES, defineScenario, getNetworkConfig, NON_BYZANTINE_FAULTS } from '@quorum/sim';
 import { crdtCalculations } from './calculations.ts';
 import { crdtMetrics, createCrdtMetricsCollector } from './metrics.ts';
 import { crdtMutants } from './mutants.ts';

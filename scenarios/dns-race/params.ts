@@ -1,5 +1,4 @@
-import { latencyParam } from '../../packages/sim/src/network-params.ts';
-import { booleanParam, distributionParam, intParam, type ParamValues } from '../../packages/sim/src/params.ts';
+import { booleanParam, distributionParam, intParam, latencyParam, type ParamValues } from '@quorum/sim';
 
 const defineDuration = (what: string, defaultMs: number, min: number) =>
   intParam({ description: what, unit: 'ms', default: defaultMs, min, max: 300_000 });

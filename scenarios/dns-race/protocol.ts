@@ -3,9 +3,10 @@
  * plans. Clients resolve the record.
  */
 
-import { requireDefined } from '../../packages/util/src/invariants.ts';
+import type { StatesByRole } from '@quorum/sim';
 import {
   addTraceNote,
+  createScenarioEventHelpers,
   type HandlerResult,
   type NodeContext,
   type Protocol,
@@ -15,9 +16,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import type { DnsRaceParams } from './params.ts';
 
 type DnsRaceMessage =

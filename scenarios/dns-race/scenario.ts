@@ -1,14 +1,14 @@
-import { formatUsAsSeconds } from '../../packages/util/src/format.ts';
-import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { describeNodesByRole } from '../../packages/sim/src/node-description.ts';
 import {
   defineScenario,
+  describeNodesByRole,
+  getEventsOfKind,
+  getNetworkConfig,
   NON_BYZANTINE_FAULTS,
   type PropertyMonitor,
+  rejectWipedDisks,
   type SimulationRun,
-} from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { formatUsAsSeconds } from '@quorum/util';
 import { dnsRaceParams } from './params.ts';
 import {
   createDnsServiceProtocol,

@@ -4,11 +4,11 @@ import {
   describeList,
   describeNodesByRole,
   formatAssignment,
+  formatOperationCall,
   getCommitStatus,
   listAssignments,
   type NodeDescription,
-} from '../../packages/sim/src/node-description.ts';
-import { formatOperationCall } from '../../packages/sim/src/summary.ts';
+} from '@quorum/sim';
 import type { TableCapacityStates } from './capacity/protocol.ts';
 import type { DynamoDbAppState } from './copies/app.ts';
 import type { GsiState } from './copies/index/protocol.ts';

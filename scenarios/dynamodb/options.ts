@@ -1,4 +1,4 @@
-import { choiceParam } from '../../packages/sim/src/params.ts';
+import { choiceParam } from '@quorum/sim';
 
 /**
  * Selects the DynamoDB scenario to run: `capacity`, or one of the four that the `copies` parameter chooses

@@ -1,6 +1,4 @@
-import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
-import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
+import { mergeVariantsIntoScenario, NON_BYZANTINE_FAULTS, rejectWipedDisks } from '@quorum/sim';
 import { tableCapacityScenario } from './capacity/scenario.ts';
 import { gsiLagScenario } from './copies/index/scenario.ts';
 import { mrecGlobalTableScenario } from './copies/mrec/scenario.ts';

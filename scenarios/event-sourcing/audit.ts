@@ -1,4 +1,4 @@
-import type { PureMonitorReducer, StateChange, ViolationMessage } from '../../packages/sim/src/scenario.ts';
+import type { PureMonitorReducer, StateChange, ViolationMessage } from '@quorum/sim';
 import {
   type AccountAggregate,
   applyAccountEvent,

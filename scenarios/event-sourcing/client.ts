@@ -10,7 +10,7 @@ import {
   saveToDisk,
   send,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import {
   type AccountCommand,
   type AccountEventType,

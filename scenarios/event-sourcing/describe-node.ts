@@ -1,11 +1,6 @@
 /** What the live simulator shows about each node. */
 
-import {
-  describeList,
-  describeNodesByRole,
-  listAssignments,
-  type NodeDescription,
-} from '../../packages/sim/src/node-description.ts';
+import { describeList, describeNodesByRole, listAssignments, type NodeDescription } from '@quorum/sim';
 import type { ProjectionState } from './projection-state.ts';
 import type { EventSourcingStates } from './roles.ts';
 

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 /** Structured data attached to this scenario's trace events. */
 type EventSourcingEventData =

@@ -1,4 +1,3 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -7,7 +6,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import {
   type AccountAggregate,
   applyAccountEvent,

@@ -1,7 +1,6 @@
+import type { MetricsCollector } from '@quorum/sim';
+import { computeMean, countMessages } from '@quorum/sim';
 import { sum, sumBy } from 'es-toolkit/math';
-import { countMessages } from '../../packages/sim/src/counters.ts';
-import type { MetricsCollector } from '../../packages/sim/src/scenario.ts';
-import { computeMean } from '../../packages/sim/src/trace-queries.ts';
 import type { AccountCommandResult, BalanceRead } from './client.ts';
 import { getBalanceDeltaCents, type StoredAccountEvent, upcastEvent } from './domain.ts';
 import { BALANCE_PROJECTION_NODE, MAIL_PROVIDER_NODE } from './protocol.ts';

@@ -1,4 +1,4 @@
-import type { Mutant } from '../../packages/sim/src/scenario.ts';
+import type { Mutant } from '@quorum/sim';
 import { type StoredAccountEvent, upcastEvent } from './domain.ts';
 import { createCommandHandlerProtocol } from './handler.ts';
 import { DEFAULT_COMMAND_HANDLER_RULES } from './handler-state.ts';

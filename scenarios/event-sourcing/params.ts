@@ -1,11 +1,12 @@
-import { createNetworkParams, fractionParam } from '../../packages/sim/src/network-params.ts';
 import {
   booleanParam,
+  createNetworkParams,
   distributionParam,
+  fractionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 export const eventSourcingParams = {
   clients: intParam({

@@ -1,7 +1,6 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { RESPONSE_STYLE } from '../../packages/sim/src/message-styles.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import type { ScenarioDisplayConfig, SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import { RESPONSE_STYLE } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { formatCentsAsEuros } from './domain.ts';
 import { findEvents } from './event-data.ts';
 import type { EventSourcingParams } from './params.ts';

@@ -6,7 +6,7 @@ import {
   saveToDisk,
   send,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { createInitialEventLog, formatStreamVersion, type StoredAccountEvent } from './domain.ts';
 import { logEvent } from './event-data.ts';
 import type { EventSourcingParams } from './params.ts';

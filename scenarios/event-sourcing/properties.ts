@@ -1,5 +1,5 @@
-import type { CorrectnessProperty, PureMonitorReducer } from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+import type { CorrectnessProperty, PureMonitorReducer } from '@quorum/sim';
+import { FaultFreePeriodTracker } from '@quorum/sim';
 import {
   type AccountEventLog,
   createAppendedEventMonitor,

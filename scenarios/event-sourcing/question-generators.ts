@@ -1,6 +1,5 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import type { QuestionGenerator, SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { formatCentsAsEuros } from './domain.ts';
 import { findEvents } from './event-data.ts';
 import type { EventSourcingParams } from './params.ts';

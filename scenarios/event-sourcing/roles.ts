@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { accountClientProtocol } from './client.ts';
 import { createCommandHandlerProtocol } from './handler.ts';
 import { DEFAULT_COMMAND_HANDLER_RULES } from './handler-state.ts';

@@ -1,5 +1,3 @@
-import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import {
   addTraceNote,
   type NodeContext,
@@ -10,7 +8,9 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
+import { sumBy } from 'es-toolkit/math';
 import {
   type AccountAggregate,
   createInitialEventLog,

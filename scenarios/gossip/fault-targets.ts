@@ -1,4 +1,4 @@
-import type { LiveSimulationState } from '../../packages/sim/src/scenario.ts';
+import type { LiveSimulationState } from '@quorum/sim';
 
 /** Resolves the fault target `@last` to the highest-numbered node. */
 export const findHighestNumberedNode = (world: LiveSimulationState) =>

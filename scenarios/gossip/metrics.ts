@@ -1,4 +1,4 @@
-import type { MetricDefinition } from '../../packages/sim/src/scenario.ts';
+import type { MetricDefinition } from '@quorum/sim';
 
 /** The metrics that rumor spreading and SWIM both report, each with its own definition. */
 export const sharedGossipMetrics = {

@@ -1,5 +1,4 @@
-import { createNetworkParams } from '../../packages/sim/src/network-params.ts';
-import { choiceParam, intParam, numberParam } from '../../packages/sim/src/params.ts';
+import { choiceParam, createNetworkParams, intParam, numberParam } from '@quorum/sim';
 
 /** The node and network parameters that rumor spreading and SWIM share. */
 export const sharedGossipParams = {

@@ -1,6 +1,9 @@
-import { describeNodesByRole, type NodeDescription } from '../../packages/sim/src/node-description.ts';
-import { NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
-import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
+import {
+  describeNodesByRole,
+  mergeVariantsIntoScenario,
+  NON_BYZANTINE_FAULTS,
+  type NodeDescription,
+} from '@quorum/sim';
 import type { RumorStates } from './rumor/protocol.ts';
 import { rumorScenarioVariant } from './rumor/scenario.ts';
 import type { SwimMemberState, SwimPeerStatus } from './swim/membership.ts';

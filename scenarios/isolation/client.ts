@@ -1,6 +1,5 @@
 /** A client runs one transaction. It sends a statement on each of its turns, unless it is still waiting for a result. */
 
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -12,7 +11,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { getTurnOrder, type IsolationParams, TURN_MS } from './params.ts';
 import { DATABASE_ID, type IsolationMessage, logEvent } from './protocol.ts';
 import { formatResult, type SqlStatement, type StatementResult } from './sql.ts';

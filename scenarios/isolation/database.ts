@@ -1,6 +1,6 @@
 /** The database's state as plain data, and the MVCC visibility rules that read it. */
 
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { type Row, type SqlStatement, type StatementResult, sortById } from './sql.ts';
 
 /** From weakest to strongest. */

@@ -1,6 +1,6 @@
 /** What the live simulator shows about each node. */
 
-import { describeList, describeNodesByRole } from '../../packages/sim/src/node-description.ts';
+import { describeList, describeNodesByRole } from '@quorum/sim';
 import {
   type Database,
   getVersion,

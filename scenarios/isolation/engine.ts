@@ -3,7 +3,7 @@
  * no read uncommitted, so that level follows the textbook: it is read committed, except that reads see every write.
  */
 
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import {
   AbortError,
   type Database,

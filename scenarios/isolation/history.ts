@@ -4,7 +4,7 @@
  * register, which changes whenever the row starts or stops matching (Adya 1999, section 3.2).
  */
 
-import { checkTransactions, type MicroOperation, type TransactionAnomaly } from '../../packages/sim/src/history.ts';
+import { checkTransactions, type MicroOperation, type TransactionAnomaly } from '@quorum/sim/checkers';
 import {
   type Database,
   getVersion,

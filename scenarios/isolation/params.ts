@@ -1,5 +1,5 @@
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { choiceParam, intParam, type ParamDefinition, type ParamValues } from '../../packages/sim/src/params.ts';
+import { choiceParam, intParam, type ParamDefinition, type ParamValues } from '@quorum/sim';
+import { InvalidInputError } from '@quorum/util';
 import { ISOLATION_LEVELS } from './database.ts';
 import { type IsolationWorkload, WORKLOADS } from './workloads.ts';
 

@@ -1,7 +1,6 @@
-import { capitalize } from '../../packages/util/src/text.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
-import type { Transcript, TranscriptEntry } from '../../packages/sim/src/transcript.ts';
+import type { ScenarioDisplayConfig, SimulationRun, Transcript, TranscriptEntry } from '@quorum/sim';
+import { getFaultEvents } from '@quorum/sim';
+import { capitalize } from '@quorum/util';
 import { ANOMALY_METRICS } from './metrics.ts';
 import { type IsolationParams, TURN_MS } from './params.ts';
 import { CHECKS } from './properties.ts';

@@ -1,4 +1,4 @@
-import type { Mutant, ScenarioPreset } from '../../packages/sim/src/scenario.ts';
+import type { Mutant, ScenarioPreset } from '@quorum/sim';
 import type { ConcurrencyControlRule } from './engine.ts';
 import type { isolationParams } from './params.ts';
 import { CHECKS } from './properties.ts';

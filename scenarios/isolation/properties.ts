@@ -1,6 +1,6 @@
-import { canDelayProgress, exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import type { IsolationLevel as CheckerLevel } from '../../packages/sim/src/history.ts';
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '@quorum/sim';
+import { canDelayProgress, exemptWipedDisks } from '@quorum/sim';
+import type { IsolationLevel as CheckerLevel } from '@quorum/sim/checkers';
 import {
   type Database,
   findTransaction,

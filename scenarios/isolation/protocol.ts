@@ -1,6 +1,6 @@
 /** The messages between the clients and the database, and the events that they record. */
 
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 import type { Row, SqlStatement, StatementResult } from './sql.ts';
 
 export const DATABASE_ID = 'db';

@@ -1,4 +1,4 @@
-import type { QuestionGenerator } from '../../packages/sim/src/scenario.ts';
+import type { QuestionGenerator } from '@quorum/sim';
 import type { IsolationParams } from './params.ts';
 import { findEvents } from './protocol.ts';
 import { formatResult, formatSql, type StatementResult } from './sql.ts';

@@ -1,6 +1,4 @@
-import { createChoiceControl } from '../../packages/sim/src/controls.ts';
-import { parseDistribution } from '../../packages/sim/src/random.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import { createChoiceControl, defineScenario, NON_BYZANTINE_FAULTS, parseDistribution } from '@quorum/sim';
 import { describeNode } from './describe-node.ts';
 import { createMetricsCollector, metrics } from './metrics.ts';
 import { getTurnOrder, isolationParams, TURN_MS } from './params.ts';

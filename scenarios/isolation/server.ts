@@ -11,7 +11,7 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import {
   copyDatabase,
   createDatabase,

@@ -1,6 +1,6 @@
 /** The subset of SQL that the engine runs. A database has one table, whose primary key is the text column `id`. */
 
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { formatCountWithNoun } from '@quorum/util';
 
 export type Value = string | number | boolean;
 export type Row = { readonly id: string } & Readonly<Record<string, Value>>;

@@ -1,6 +1,6 @@
 /** What the live simulator shows about each node. */
 
-import { describeList, describeNodesByRole, getCommitStatus } from '../../packages/sim/src/node-description.ts';
+import { describeList, describeNodesByRole, getCommitStatus } from '@quorum/sim';
 import type { TopicPartitionState } from './consumers/cluster.ts';
 import type { ConsumerGroupStates } from './consumers/roles.ts';
 import type { PartitionMetadata } from './replication/protocol.ts';

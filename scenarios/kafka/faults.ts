@@ -1,6 +1,6 @@
 /** Finds the crashes and wiped disks that Kafka's guarantees depend on. */
 
-import type { Exemption, SimulationRun, UntimedFault } from '../../packages/sim/src/scenario.ts';
+import type { Exemption, SimulationRun, UntimedFault } from '@quorum/sim';
 import { CLUSTER_ID } from './consumers/protocol.ts';
 import { CONTROLLER_ID, PRODUCER_ID } from './replication/protocol.ts';
 

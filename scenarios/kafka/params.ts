@@ -1,6 +1,4 @@
-import { latencyParam } from '../../packages/sim/src/network-params.ts';
-import { choiceParam, intParam, numberParam } from '../../packages/sim/src/params.ts';
-import { US_PER_MS } from '../../packages/sim/src/protocol.ts';
+import { choiceParam, intParam, latencyParam, numberParam, US_PER_MS } from '@quorum/sim';
 
 /**
  * The parameters that both variants share. Kafka's timeouts last tens of seconds, so they are shortened here

@@ -1,5 +1,4 @@
-import { NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
-import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
+import { mergeVariantsIntoScenario, NON_BYZANTINE_FAULTS } from '@quorum/sim';
 import { consumersVariant } from './consumers/scenario.ts';
 import { describeNode } from './describe-node.ts';
 import { unmodeledWipe } from './faults.ts';

@@ -1,12 +1,8 @@
 /** What the live simulator shows about each node. */
 
+import { describeNodesByRole, listAssignments, type NodeDescription } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import {
-  describeNodesByRole,
-  listAssignments,
-  type NodeDescription,
-} from '../../packages/sim/src/node-description.ts';
 import type { StreamConsumerState } from './load/consumer.ts';
 import type { ProducerFleetState } from './load/producers.ts';
 import type { KinesisLoadStates } from './load/roles.ts';

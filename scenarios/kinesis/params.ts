@@ -1,14 +1,14 @@
-import { KINESIS_ASSUMPTIONS, KINESIS_LIMITS } from '../../packages/sim/src/aws/kinesis.ts';
-import { latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
   distributionParam,
   intParam,
   keyDistributionParam,
+  latencyParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
+import { KINESIS_ASSUMPTIONS, KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
 
 export const describeKinesisQuota = (name: keyof typeof KINESIS_LIMITS): string =>
   `${KINESIS_LIMITS[name].description} (${KINESIS_LIMITS[name].source})`;

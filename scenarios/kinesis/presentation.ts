@@ -1,9 +1,5 @@
-import type {
-  MetricChartDefinition,
-  MetricDefinition,
-  ScenarioDisplayConfig,
-} from '../../packages/sim/src/scenario.ts';
-import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
+import type { MetricChartDefinition, MetricDefinition, ScenarioDisplayConfig } from '@quorum/sim';
+import { pickRoundRobin } from '@quorum/sim';
 
 /** Chart colors, assigned to shards in rotation. */
 

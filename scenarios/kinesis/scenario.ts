@@ -1,6 +1,4 @@
-import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
-import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
+import { mergeVariantsIntoScenario, NON_BYZANTINE_FAULTS, rejectWipedDisks } from '@quorum/sim';
 import { describeNode } from './describe-node.ts';
 import { kinesisLoadVariant } from './load/scenario.ts';
 import { kclWorkersVariant } from './workers/scenario.ts';

@@ -1,6 +1,6 @@
 import { md5 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 
 /**
  * A partition key is hashed to 128 bits and belongs to the open shard whose hash key range contains it. Both

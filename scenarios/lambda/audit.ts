@@ -1,5 +1,5 @@
 // biome-ignore-all lint/style/noNonNullAssertion: These counters have a slot for every function or environment and are updated for every request.
-import { MAIN_LAMBDA_INDEX, NEIGHBOR_LAMBDA_INDEX } from '../../packages/sim/src/aws/environments.ts';
+import { MAIN_LAMBDA_INDEX, NEIGHBOR_LAMBDA_INDEX } from '@quorum/sim/aws/environments';
 import type { LambdaFunctionParams } from './params.ts';
 
 /**

@@ -1,10 +1,10 @@
-import { withDurableState } from '../../packages/sim/src/durable.ts';
 import {
   type HandlerResult,
   type Protocol,
   type ProtocolEffect,
   setStateLabel,
-} from '../../packages/sim/src/protocol.ts';
+  withDurableState,
+} from '@quorum/sim';
 import type { LambdaFunctionParams } from './params.ts';
 
 interface DeadLetterQueueState {

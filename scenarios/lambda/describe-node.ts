@@ -1,7 +1,7 @@
 /** What the live simulator shows about each node. */
 
-import type { LambdaEnvironmentPool } from '../../packages/sim/src/aws/environments.ts';
-import { describeList, describeNodesByRole, type NodeDescription } from '../../packages/sim/src/node-description.ts';
+import { describeList, describeNodesByRole, type NodeDescription } from '@quorum/sim';
+import type { LambdaEnvironmentPool } from '@quorum/sim/aws/environments';
 import type { QueuedAsyncEvent } from './events/queue.ts';
 import type { AsyncInvocationStates } from './events/roles.ts';
 import type { EventSourceMappingStates } from './records/roles.ts';

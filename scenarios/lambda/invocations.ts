@@ -4,7 +4,7 @@ import type {
   MetricDefinition,
   MetricsCollector,
   PropertyMonitor,
-} from '../../packages/sim/src/scenario.ts';
+} from '@quorum/sim';
 import type { AsyncInvocationStates } from './events/roles.ts';
 import type { LambdaFunctionParams } from './params.ts';
 import type { LambdaRequestStates } from './requests/roles.ts';

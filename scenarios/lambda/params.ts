@@ -1,14 +1,14 @@
-import { LAMBDA_ASSUMPTIONS, LAMBDA_LIMITS } from '../../packages/sim/src/aws/lambda.ts';
-import { fractionParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
   choiceParam,
   distributionParam,
+  fractionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
+import { LAMBDA_ASSUMPTIONS, LAMBDA_LIMITS } from '@quorum/sim/aws/lambda';
 
 export const describeLambdaLimit = (name: keyof typeof LAMBDA_LIMITS): string =>
   `${LAMBDA_LIMITS[name].description} (${LAMBDA_LIMITS[name].source})`;

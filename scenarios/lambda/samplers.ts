@@ -1,5 +1,5 @@
-import type { NodeContext } from '../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../packages/sim/src/random.ts';
+import type { NodeContext } from '@quorum/sim';
+import { createRandomStream } from '@quorum/sim';
 import type { LambdaFunctionParams } from './params.ts';
 
 /**

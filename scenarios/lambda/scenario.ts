@@ -1,5 +1,4 @@
-import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
+import { mergeVariantsIntoScenario, rejectWipedDisks } from '@quorum/sim';
 import { describeNode } from './describe-node.ts';
 import { asyncInvocationVariant } from './events/scenario.ts';
 import { eventSourceMappingVariant } from './records/scenario.ts';

@@ -1,5 +1,5 @@
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { getEventsOfKind } from '@quorum/sim';
 
 /**
  * Returns the first interval that any node spent in the given state, or `undefined` if there is none or it

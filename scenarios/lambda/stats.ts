@@ -1,5 +1,5 @@
-import { type LambdaThrottleReason, MAIN_LAMBDA_INDEX } from '../../packages/sim/src/aws/environments.ts';
-import { LatencyHistogram, TimeWeightedAverage } from '../../packages/sim/src/load.ts';
+import { LatencyHistogram, TimeWeightedAverage } from '@quorum/sim';
+import { type LambdaThrottleReason, MAIN_LAMBDA_INDEX } from '@quorum/sim/aws/environments';
 import type { LambdaFunctionParams } from './params.ts';
 
 /** Collects the function's statistics, excluding requests that arrive during the warm-up. */

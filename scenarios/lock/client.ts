@@ -1,4 +1,3 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -11,7 +10,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import {

@@ -1,4 +1,4 @@
-import { type NodeContext, send, setStateLabel, setTimer } from '../../packages/sim/src/protocol.ts';
+import { type NodeContext, send, setStateLabel, setTimer } from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import { convertDriftedToTimerDelayUs, type LockMessage, type LockRecord } from './protocol.ts';

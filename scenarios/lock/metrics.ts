@@ -1,6 +1,5 @@
-import { countMessages } from '../../packages/sim/src/counters.ts';
-import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
-import { computeMean } from '../../packages/sim/src/trace-queries.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { computeMean, countMessages } from '@quorum/sim';
 import { detectLockGrant, detectStorageWrite, LeaseHolderTracker } from './properties.ts';
 import type { LockStates } from './roles.ts';
 

@@ -1,12 +1,12 @@
-import { createNetworkParams } from '../../packages/sim/src/network-params.ts';
 import {
   booleanParam,
   choiceParam,
+  createNetworkParams,
   distributionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 export const params = {
   servers: intParam({

@@ -1,7 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getFaultEvents, getViolationHeadline } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { describeDurationDistribution, getFaultEvents, getViolationHeadline } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import { getLeaseDriftMarginFraction, type LockParams } from './params.ts';
 

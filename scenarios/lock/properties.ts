@@ -1,6 +1,3 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import { getClockRateRatio } from '../../packages/sim/src/exemptions.ts';
 import type {
   CorrectnessProperty,
   Exemption,
@@ -8,8 +5,9 @@ import type {
   PureMonitorReducer,
   StateChange,
   ViolationMessage,
-} from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+} from '@quorum/sim';
+import { FaultFreePeriodTracker, getClockRateRatio } from '@quorum/sim';
+import { formatUsAsMs, requireDefined } from '@quorum/util';
 import type { LockClientLease } from './client.ts';
 import {
   canDeposedLeaderRenew,

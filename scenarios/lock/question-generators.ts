@@ -1,7 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
-import { getFaultEvents, getTimeBeforeArrival } from '../../packages/sim/src/trace-queries.ts';
+import type { QuestionGenerator, SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import { getFaultEvents, getTimeBeforeArrival } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import { findLongestHoldOverlap, listLockHoldIntervals } from './presentation.ts';

@@ -8,7 +8,7 @@ import {
   scheduleUncancelableTimer,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import {

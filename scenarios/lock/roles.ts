@@ -1,5 +1,5 @@
-import { describeNodesByRole } from '../../packages/sim/src/node-description.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { describeNodesByRole } from '@quorum/sim';
 import { createLockClientProtocol } from './client.ts';
 import { createLockServerProtocol } from './server.ts';
 import { createFencedStorageProtocol } from './storage.ts';

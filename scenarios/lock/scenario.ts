@@ -1,6 +1,10 @@
-import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import {
+  defineScenario,
+  exemptWipedDisks,
+  getNetworkConfig,
+  type LiveSimulationState,
+  NON_BYZANTINE_FAULTS,
+} from '@quorum/sim';
 import { createLockClientProtocol, DEFAULT_LOCK_CLIENT_RULES } from './client.ts';
 import { createLockMetricsCollector, metrics } from './metrics.ts';
 import { params } from './params.ts';

@@ -7,7 +7,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { commitLockChangeAndRespond, enqueueOrRedirectLockRequest } from './grants.ts';
 import type { LockParams } from './params.ts';
 import type { LockMessage, MessageToLockServer } from './protocol.ts';

@@ -1,4 +1,4 @@
-import { addTraceNote, type Protocol, saveToDisk, send, setStateLabel } from '../../packages/sim/src/protocol.ts';
+import { addTraceNote, type Protocol, saveToDisk, send, setStateLabel } from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import type { LockParams } from './params.ts';
 import type { LockMessage, MessageToFencedStorage } from './protocol.ts';

@@ -1,4 +1,4 @@
-import { addTraceNote, broadcast, send, setStateLabel } from '../../packages/sim/src/protocol.ts';
+import { addTraceNote, broadcast, send, setStateLabel } from '@quorum/sim';
 import { persistPaxosStateBeforeEffects } from './disk.ts';
 import type { PaxosRules } from './rules.ts';
 import type { PaxosAcceptorDurableState, PaxosAcceptorState, PaxosRoleProtocol, PaxosVote } from './state.ts';

@@ -1,16 +1,16 @@
 /** What the live simulator shows about each node. */
 
-import { describeRetryingClient } from '../../packages/sim/src/client.ts';
 import {
   describeLog,
   describeNodesByRole,
+  describeRetryingClient,
   formatAssignment,
   getCommitStatus,
   LOG_GAP,
   listAssignments,
   type NodeDescription,
   type NodeLog,
-} from '../../packages/sim/src/node-description.ts';
+} from '@quorum/sim';
 import type { PaxosStates } from './protocol.ts';
 import type {
   MultiPaxosLeaderState,

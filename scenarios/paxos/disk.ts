@@ -1,4 +1,4 @@
-import { saveToDisk } from '../../packages/sim/src/protocol.ts';
+import { saveToDisk } from '@quorum/sim';
 import type { PaxosRules } from './rules.ts';
 import type { BallotReservation, PaxosContext, PaxosEffects } from './state.ts';
 

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 import type { PaxosProposerState } from './state.ts';
 
 /** Structured data attached to Paxos trace events. `value` is a command id. */

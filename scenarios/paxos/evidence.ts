@@ -1,11 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import {
-  type HeadlineEvidence,
-  MAX_VISIBLE_LOG_ENTRIES,
-  type ReplicaLogsAtMoment,
-} from '../../packages/sim/src/evidence.ts';
-import type { StateChange } from '../../packages/sim/src/scenario.ts';
+import type { StateChange } from '@quorum/sim';
+import { type HeadlineEvidence, MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogsAtMoment } from '@quorum/sim';
+import { formatUsAsMs, requireDefined } from '@quorum/util';
 import type { PaxosStates } from './protocol.ts';
 import { PAXOS_NO_OP_COMMAND, type PaxosAcceptorDurableState } from './state.ts';
 

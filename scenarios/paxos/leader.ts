@@ -1,18 +1,16 @@
 import {
-  type OperationRequest,
-  recordAttemptIfNew,
-  sendRejection,
-  sendResponse,
-} from '../../packages/sim/src/client.ts';
-import {
   addTraceNote,
   broadcast,
   cancelTimer,
+  type OperationRequest,
+  recordAttemptIfNew,
   saveToDisk,
   send,
+  sendRejection,
+  sendResponse,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { allocateBallot, INITIAL_BALLOT_RESERVATION, persistPaxosStateBeforeEffects } from './disk.ts';
 import { logEvent } from './event-data.ts';
 import {

@@ -1,6 +1,12 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '../../packages/sim/src/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
+import {
+  addTraceNote,
+  cancelTimer,
+  getFirstNodeIdWithRole,
+  send,
+  setStateLabel,
+  setTimer,
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import { getPhase2QuorumSize } from './params.ts';
 import {

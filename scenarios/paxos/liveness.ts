@@ -1,6 +1,5 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor, TraceEvent } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { getPhase1QuorumSize, getPhase2QuorumSize, type PaxosParams } from './params.ts';
 import type { PaxosStates } from './protocol.ts';
 

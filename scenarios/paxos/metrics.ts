@@ -1,12 +1,12 @@
-import { defineMessageCountMetric } from '../../packages/sim/src/counters.ts';
-import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector, SimulationRun } from '@quorum/sim';
 import {
   computeMean,
+  defineMessageCountMetric,
   KEY_VALUE_CLIENT_METRICS,
   MetricCounters,
   OUTCOME_METRIC_NAMES,
   PendingOperationTracker,
-} from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
 import { PaxosLeaderChangeVoteRecorder } from './evidence.ts';
 import { getPhase2QuorumSize, type PaxosParams } from './params.ts';
 import { findHeadlineNoOpSlots } from './presentation.ts';

@@ -1,4 +1,4 @@
-import type { Mutant } from '../../packages/sim/src/scenario.ts';
+import type { Mutant } from '@quorum/sim';
 import type { params } from './params.ts';
 import { createPaxosRoleProtocols } from './protocol.ts';
 import { DEFAULT_PAXOS_RULES, type PaxosRules } from './rules.ts';

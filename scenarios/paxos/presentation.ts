@@ -1,9 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
-import { getEventsOfKind, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import { describeDurationDistribution, getEventsOfKind, getFaultEvents } from '@quorum/sim';
+import { formatUsAsMs, getElementOrThrow } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import { formatSlotList } from './leader.ts';
 import { getPhase1QuorumSize, getPhase2QuorumSize, type PaxosParams } from './params.ts';

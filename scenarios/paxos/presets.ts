@@ -1,4 +1,4 @@
-import type { ScenarioPreset } from '../../packages/sim/src/scenario.ts';
+import type { ScenarioPreset } from '@quorum/sim';
 import type { params } from './params.ts';
 
 const MULTI_PAXOS = { multi: true, proposers: 2, duration: 900, fsync: 'fixed:1', heartbeat: 60 } as const;

@@ -1,6 +1,6 @@
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import type { CorrectnessProperty, Exemption, PureMonitorReducer } from '../../packages/sim/src/scenario.ts';
-import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
+import type { CorrectnessProperty, Exemption, PureMonitorReducer } from '@quorum/sim';
+import { createHistoryConsistencyMonitor } from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { paxosLivenessProperties } from './liveness.ts';
 import { getPhase2QuorumSize, hasIntersectingQuorums, type PaxosParams } from './params.ts';
 import type { PaxosStates } from './protocol.ts';

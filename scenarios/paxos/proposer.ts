@@ -1,5 +1,5 @@
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import { addTraceNote, cancelTimer, saveToDisk, setStateLabel, setTimer } from '../../packages/sim/src/protocol.ts';
+import { addTraceNote, cancelTimer, saveToDisk, setStateLabel, setTimer } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { allocateBallot, INITIAL_BALLOT_RESERVATION, persistPaxosStateBeforeEffects } from './disk.ts';
 import { logEvent } from './event-data.ts';
 import type { PaxosRules } from './rules.ts';

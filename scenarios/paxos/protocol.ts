@@ -1,6 +1,5 @@
-import { createRetryingClient, GET_AND_PUT } from '../../packages/sim/src/client.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
-import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { createRetryingClient, GET_AND_PUT, getFirstNodeIdWithRole } from '@quorum/sim';
 import { createPaxosAcceptor } from './acceptor.ts';
 import { createMultiPaxosLeader } from './leader.ts';
 import { createPaxosLearner } from './learner.ts';

@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind, getTimeBeforeArrival } from '../../packages/sim/src/trace-queries.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
+import { getEventsOfKind, getTimeBeforeArrival } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { PaxosParams } from './params.ts';
 import { findAdoptedProposal } from './presentation.ts';

@@ -1,6 +1,5 @@
-import type { ClientMessage, LatestAttemptByClient } from '../../packages/sim/src/client.ts';
-import { broadcast, type NodeContext, type Protocol, type ProtocolEffect } from '../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+import type { ClientMessage, LatestAttemptByClient, OperationValue } from '@quorum/sim';
+import { broadcast, type NodeContext, type Protocol, type ProtocolEffect } from '@quorum/sim';
 import type { PaxosParams } from './params.ts';
 
 /** A value that Paxos can choose. Commands with the same id are equal. */

@@ -1,4 +1,4 @@
-import type { StateChange } from '../../packages/sim/src/scenario.ts';
+import type { StateChange } from '@quorum/sim';
 import type { PaxosStates } from './protocol.ts';
 import type {
   MultiPaxosLeaderState,

@@ -1,4 +1,4 @@
-import type { NodeContext, ProtocolMessage } from '../../packages/sim/src/protocol.ts';
+import type { NodeContext, ProtocolMessage } from '@quorum/sim';
 import type { PbftParams } from './params.ts';
 import { computeSimulatedDigest, createSimulatedSignature } from './signatures.ts';
 import {

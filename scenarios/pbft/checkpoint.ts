@@ -1,4 +1,4 @@
-import { send } from '../../packages/sim/src/protocol.ts';
+import { send } from '@quorum/sim';
 import { getPbftQuorumSize } from './params.ts';
 import { createSimulatedSignature, isValidSimulatedSignature } from './signatures.ts';
 import {

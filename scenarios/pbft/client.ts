@@ -6,7 +6,7 @@ import {
   recordReturn,
   send,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import type { PbftParams } from './params.ts';
 import type { PbftRules } from './rules.ts';
 import { createSimulatedSignature } from './signatures.ts';

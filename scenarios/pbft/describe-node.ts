@@ -8,7 +8,7 @@ import {
   LOG_GAP,
   listAssignments,
   type NodeDescription,
-} from '../../packages/sim/src/node-description.ts';
+} from '@quorum/sim';
 import type { PbftStates } from './roles.ts';
 import type { PbftClientRequest, PbftReplicaState } from './state.ts';
 

@@ -1,5 +1,5 @@
-import { cancelTimer, send } from '../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
+import { cancelTimer, send } from '@quorum/sim';
 import {
   adoptCheckpointAndTrimLog,
   buildStableCheckpoint,

@@ -1,6 +1,5 @@
-import { defineMessageCountMetric } from '../../packages/sim/src/counters.ts';
-import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
-import { computeMean, MetricCounters, PendingOperationTracker } from '../../packages/sim/src/trace-queries.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { computeMean, defineMessageCountMetric, MetricCounters, PendingOperationTracker } from '@quorum/sim';
 import { matchEvent } from './event-data.ts';
 import { ByzantineNodeTracker } from './monitors.ts';
 import type { PbftStates } from './roles.ts';

@@ -1,5 +1,4 @@
-import type { LiveSimulationState, PropertyMonitor, ViolationMessage } from '../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
+import type { LiveSimulationState, PropertyMonitor, TraceEvent, ViolationMessage } from '@quorum/sim';
 import { hasEnoughPbftReplicas, type PbftParams } from './params.ts';
 import type { PbftStates } from './roles.ts';
 import type { PbftReplicaState } from './state.ts';

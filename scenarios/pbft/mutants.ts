@@ -1,4 +1,4 @@
-import type { Mutant } from '../../packages/sim/src/scenario.ts';
+import type { Mutant } from '@quorum/sim';
 import { createPbftClient } from './client.ts';
 import type { params } from './params.ts';
 import { createPbftReplica } from './protocol.ts';

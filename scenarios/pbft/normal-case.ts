@@ -1,4 +1,4 @@
-import { addTraceNote, send } from '../../packages/sim/src/protocol.ts';
+import { addTraceNote, send } from '@quorum/sim';
 import { logEvent, toEventData } from './event-data.ts';
 import { executeCommittedRequests, sendPbftReply, startViewChangeTimerIfNeeded } from './execute.ts';
 import { createSimulatedSignature, isValidSimulatedSignature } from './signatures.ts';

@@ -1,8 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
-import { getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import { describeDurationDistribution, getEventsOfKind } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import { getPbftQuorumSize, type PbftParams } from './params.ts';
 

@@ -1,6 +1,5 @@
-import type { CorrectnessProperty, Exemption, PlannedFault } from '../../packages/sim/src/scenario.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
-import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
+import type { CorrectnessProperty, Exemption, OperationValue, PlannedFault } from '@quorum/sim';
+import { createHistoryConsistencyMonitor } from '@quorum/sim';
 import { createHonestReplicaMonitor, PbftFaultFreePeriodTracker } from './monitors.ts';
 import { hasEnoughPbftReplicas, type PbftParams } from './params.ts';
 import type { PbftStates } from './roles.ts';

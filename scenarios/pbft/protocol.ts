@@ -1,4 +1,4 @@
-import { saveToDisk, setStateLabel, setTimer } from '../../packages/sim/src/protocol.ts';
+import { saveToDisk, setStateLabel, setTimer } from '@quorum/sim';
 import { handlePbftCheckpoint, handleStateTransferRequest } from './checkpoint.ts';
 import { toEventData } from './event-data.ts';
 import { installTransferredState } from './execute.ts';

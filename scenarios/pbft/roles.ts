@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { createPbftClient } from './client.ts';
 import { createPbftReplica } from './protocol.ts';
 import { DEFAULT_PBFT_RULES } from './rules.ts';

@@ -1,5 +1,9 @@
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import {
+  defineScenario,
+  getNetworkConfig,
+  type LiveSimulationState,
+  NON_BYZANTINE_FAULTS,
+} from '@quorum/sim';
 import { byzantineBehaviors } from './byzantine-behaviors.ts';
 import { describeNode } from './describe-node.ts';
 import { createPbftMetricsCollector, metrics } from './metrics.ts';

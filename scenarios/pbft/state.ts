@@ -1,6 +1,5 @@
-import { type NodeContext, type Protocol, type ProtocolEffect, setTimer } from '../../packages/sim/src/protocol.ts';
-import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
+import { type NodeContext, type Protocol, type ProtocolEffect, pickRoundRobin, setTimer } from '@quorum/sim';
 import type { PbftParams } from './params.ts';
 import { computeSimulatedDigest } from './signatures.ts';
 

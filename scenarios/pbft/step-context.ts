@@ -1,5 +1,5 @@
-import { broadcast } from '../../packages/sim/src/protocol.ts';
-import type { TraceEventData } from '../../packages/sim/src/trace.ts';
+import type { TraceEventData } from '@quorum/sim';
+import { broadcast } from '@quorum/sim';
 import type { PbftRules } from './rules.ts';
 import type { PbftContext, PbftEffects, PbftMessage } from './state.ts';
 

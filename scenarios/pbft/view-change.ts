@@ -1,6 +1,5 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '../../packages/sim/src/protocol.ts';
+import { addTraceNote, cancelTimer, send, setStateLabel, setTimer } from '@quorum/sim';
+import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { adoptCheckpointAndTrimLog, requestStateTransfer } from './checkpoint.ts';
 import { logEvent, toEventData } from './event-data.ts';
 import { startViewChangeTimerIfNeeded } from './execute.ts';

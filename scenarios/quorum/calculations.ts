@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import type { NumericQuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getCompletedOperations, getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
+import type { NumericQuestionGenerator, SimulationRun } from '@quorum/sim';
+import { getCompletedOperations, getEventsOfKind } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import type { QuorumParams } from './params.ts';
 
 const toWholeMs = (us: number) => Math.round(us / 1000);

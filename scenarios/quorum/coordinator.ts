@@ -1,18 +1,18 @@
-import { requireDefined } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   broadcast,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
+  pickRoundRobin,
   recordInvocation,
   recordReturn,
   scheduleUncancelableTimer,
   send,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
-import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import {
   type CompletedQuorumRead,

@@ -1,5 +1,5 @@
-import { getOrThrow } from '../../packages/util/src/invariants.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
+import type { TraceEvent } from '@quorum/sim';
+import { getOrThrow } from '@quorum/util';
 
 /**
  * Tracks the clients' operations in real time to detect stale reads. A value is older than another if its

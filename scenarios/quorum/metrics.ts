@@ -1,6 +1,5 @@
-import { countMessages } from '../../packages/sim/src/counters.ts';
-import { highlightLostOperations } from '../../packages/sim/src/evidence.ts';
-import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { countMessages, highlightLostOperations } from '@quorum/sim';
 import { QuorumStaleReadTracker } from './history.ts';
 import type { QuorumParams } from './params.ts';
 import { listHomeReplicaIds } from './properties.ts';

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import type { Mutant } from '../../packages/sim/src/scenario.ts';
+import type { Mutant } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { createQuorumCoordinatorProtocol } from './coordinator.ts';
 import {
   DEFAULT_QUORUM_COORDINATOR_RULES,

@@ -1,4 +1,4 @@
-import type { NodeContext } from '../../packages/sim/src/protocol.ts';
+import type { NodeContext } from '@quorum/sim';
 import type { QuorumParams } from './params.ts';
 import { findNewestQuorumVersion, isNewerQuorumVersion, type QuorumVersionedValue } from './protocol.ts';
 

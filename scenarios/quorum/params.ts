@@ -5,7 +5,7 @@ import {
   intParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 const defineLatencyParam = (what: string, defaultValue: string) =>
   distributionParam({ description: what, default: defaultValue, max: 60_000 });

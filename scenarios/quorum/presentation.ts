@@ -1,8 +1,11 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
-import type { DistributionSampler } from '../../packages/sim/src/protocol.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getCompletedOperations, getFaultEvents, getViolationHeadline } from '../../packages/sim/src/trace-queries.ts';
+import type { DistributionSampler, SimulationRun } from '@quorum/sim';
+import {
+  describeDurationDistribution,
+  getCompletedOperations,
+  getFaultEvents,
+  getViolationHeadline,
+} from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import { doQuorumsOverlap, type QuorumParams } from './params.ts';
 

@@ -1,4 +1,4 @@
-import type { ScenarioPreset } from '../../packages/sim/src/scenario.ts';
+import type { ScenarioPreset } from '@quorum/sim';
 import type { quorumParams } from './params.ts';
 
 /** These are typical delays between a coordinator and three replicas in one building. */

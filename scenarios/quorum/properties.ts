@@ -1,5 +1,3 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
 import type {
   CorrectnessProperty,
   Exemption,
@@ -7,9 +5,9 @@ import type {
   PlannedFault,
   PropertyMonitor,
   PureMonitorReducer,
-} from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
-import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { createHistoryConsistencyMonitor, FaultFreePeriodTracker } from '@quorum/sim';
+import { formatUsAsMs, requireDefined } from '@quorum/util';
 import { QuorumStaleReadTracker } from './history.ts';
 import { doQuorumsOverlap, doWriteStampsFollowRealTime, type QuorumParams } from './params.ts';
 import {

@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind, getTimeBeforeArrival } from '../../packages/sim/src/trace-queries.ts';
+import type { QuestionGenerator, SimulationRun } from '@quorum/sim';
+import { getEventsOfKind, getTimeBeforeArrival } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import type { QuorumParams } from './params.ts';
 
 /** Finds the last write and the writer's first read after it, each with its invocation and return events. */

@@ -7,7 +7,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import type { QuorumParams } from './params.ts';
 import {
   findNewestQuorumVersion,

@@ -1,5 +1,5 @@
-import { describeNodesByRole, type NodeDescription } from '../../packages/sim/src/node-description.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { describeNodesByRole, type NodeDescription } from '@quorum/sim';
 import { createQuorumCoordinatorProtocol } from './coordinator.ts';
 import { createQuorumReplicaProtocol, type QuorumReplicaState } from './replica.ts';
 

@@ -1,7 +1,5 @@
-import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import type { DistributionSampler } from '../../packages/sim/src/protocol.ts';
-import { parseDistribution } from '../../packages/sim/src/random.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import type { DistributionSampler } from '@quorum/sim';
+import { defineScenario, exemptWipedDisks, NON_BYZANTINE_FAULTS, parseDistribution } from '@quorum/sim';
 import { quorumCalculations } from './calculations.ts';
 import { createQuorumMetricsCollector, quorumMetrics } from './metrics.ts';
 import { quorumMutants } from './mutants.ts';

@@ -1,15 +1,15 @@
 /** What the live simulator shows about each node. */
 
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import { describeRetryingClient } from '../../packages/sim/src/client.ts';
 import {
   describeLog,
   describeNodesByRole,
+  describeRetryingClient,
   formatAssignment,
   getCommitStatus,
   listAssignments,
   type NodeDescription,
-} from '../../packages/sim/src/node-description.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import type { RaftCommand } from './log.ts';
 import type { RaftStates } from './roles.ts';
 import type { RaftServerState } from './server.ts';

@@ -5,7 +5,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import { broadcastAppendEntries } from './replication.ts';
 import type { RaftRules } from './rules.ts';

@@ -1,8 +1,8 @@
 /** Finds the events that a Raft headline can be about, each with the interval that the diagram marks. */
 
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { getEventsOfKind, getFaultEvents } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { RaftParams } from './params.ts';
 

@@ -1,8 +1,7 @@
 /** Leader-only logic: commitment (§3.6), client requests (§6) and membership changes (§4). */
 
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { type OperationRequest, sendRejection, sendResponse } from '../../packages/sim/src/client.ts';
-import { addTraceNote, setTimer } from '../../packages/sim/src/protocol.ts';
+import { addTraceNote, type OperationRequest, sendRejection, sendResponse, setTimer } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import type { RaftCommand } from './log.ts';
 import {

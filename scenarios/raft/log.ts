@@ -3,8 +3,8 @@
  * them.
  */
 
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 
 export interface RaftLogEntry {
   readonly term: number;

@@ -1,11 +1,11 @@
-import { defineMessageCountMetric } from '../../packages/sim/src/counters.ts';
-import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
+import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '@quorum/sim';
 import {
+  defineMessageCountMetric,
   KEY_VALUE_CLIENT_METRICS,
   MetricCounters,
   OUTCOME_METRIC_NAMES,
   PendingOperationTracker,
-} from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
 import { findStaleRead } from './key-events.ts';
 import type { RaftParams } from './params.ts';
 import { findHeadlineLogChangeKind, RaftLogChangeRecorder } from './presentation.ts';

@@ -1,4 +1,4 @@
-import type { Mutant } from '../../packages/sim/src/scenario.ts';
+import type { Mutant } from '@quorum/sim';
 import type { params } from './params.ts';
 import { createRaftProtocol } from './protocol.ts';
 import { DEFAULT_RAFT_RULES, type RaftRules } from './rules.ts';

@@ -1,14 +1,14 @@
 /** Derives a run's headline from its trace, along with the server logs that support it. */
 
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
+import type { LiveSimulationState, SimulationRun } from '@quorum/sim';
 import {
+  describeDurationDistribution,
+  getFaultEvents,
   type HeadlineEvidence,
   MAX_VISIBLE_LOG_ENTRIES,
   type ReplicaLogsAtMoment,
-} from '../../packages/sim/src/evidence.ts';
-import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
-import type { LiveSimulationState, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import {
   findFailedPreVote,

@@ -1,4 +1,4 @@
-import type { ScenarioPreset } from '../../packages/sim/src/scenario.ts';
+import type { ScenarioPreset } from '@quorum/sim';
 import type { params } from './params.ts';
 
 /** Each preset is just parameters and scheduled faults. The seeds were picked to give a readable diagram. */

@@ -1,5 +1,5 @@
-import type { CorrectnessProperty, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+import type { CorrectnessProperty, PropertyMonitor } from '@quorum/sim';
+import { FaultFreePeriodTracker } from '@quorum/sim';
 import { findLastMatchingLogIndex } from './log.ts';
 import type { RaftParams } from './params.ts';
 import type { RaftStates } from './roles.ts';

@@ -1,5 +1,4 @@
-import { recordAttemptIfNew } from '../../packages/sim/src/client.ts';
-import { saveToDisk, setStateLabel } from '../../packages/sim/src/protocol.ts';
+import { recordAttemptIfNew, saveToDisk, setStateLabel } from '@quorum/sim';
 import {
   becomeLeaderIfSoleVoter,
   handleRaftElectionTimeout,

@@ -1,6 +1,6 @@
-import { formatUsAsMs, joinWithAnd } from '../../packages/util/src/format.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../packages/sim/src/scenario.ts';
-import { getCompletedOperations, getEventsOfKind, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
+import { getCompletedOperations, getEventsOfKind, getFaultEvents } from '@quorum/sim';
+import { formatUsAsMs, joinWithAnd } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { RaftParams } from './params.ts';
 import { getElectionHistory } from './presentation.ts';

@@ -1,8 +1,7 @@
 /** Log replication: what a leader sends, and how a follower handles it (§3.5, §3.6, §5). */
 
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import { sendResponse } from '../../packages/sim/src/client.ts';
-import { addTraceNote, scheduleUncancelableTimer, send, setTimer } from '../../packages/sim/src/protocol.ts';
+import { addTraceNote, scheduleUncancelableTimer, send, sendResponse, setTimer } from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import { applyRaftCommand, type RaftCommand, type RaftLog, type RaftLogEntry } from './log.ts';
 import type { RaftRules } from './rules.ts';

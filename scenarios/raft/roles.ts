@@ -1,7 +1,5 @@
-import { createRetryingClient, GET_AND_PUT } from '../../packages/sim/src/client.ts';
-import { parseDistribution } from '../../packages/sim/src/random.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
-import { pickRandomElement } from '../../packages/sim/src/selection.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { createRetryingClient, GET_AND_PUT, parseDistribution, pickRandomElement } from '@quorum/sim';
 import { CURRENT_LEADER_ALIAS } from './leader.ts';
 import type { RaftParams } from './params.ts';
 import { createRaftProtocol } from './protocol.ts';

@@ -1,12 +1,11 @@
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import { getClockRateRatio } from '../../packages/sim/src/exemptions.ts';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
   PropertyMonitor,
   ViolationMessage,
-} from '../../packages/sim/src/scenario.ts';
-import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { createHistoryConsistencyMonitor, getClockRateRatio } from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { findLastMatchingLogIndex, isSameRaftLogEntry, type RaftLog, type RaftLogEntry } from './log.ts';
 import type { RaftParams } from './params.ts';
 import type { RaftStates } from './roles.ts';

@@ -1,7 +1,11 @@
-import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { RESPONSE_STYLE } from '../../packages/sim/src/message-styles.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import {
+  defineScenario,
+  exemptWipedDisks,
+  getNetworkConfig,
+  type LiveSimulationState,
+  NON_BYZANTINE_FAULTS,
+  RESPONSE_STYLE,
+} from '@quorum/sim';
 import { describeNode } from './describe-node.ts';
 import { findEvents } from './event-data.ts';
 import { createRaftMetricsCollector, metrics } from './metrics.ts';

@@ -1,22 +1,20 @@
 /** The messages, state and term changes that are common to all Raft roles (figure 3.1). */
 import {
+  addTraceNote,
   type ClientMessage,
+  cancelTimer,
   type LatestAttemptByClient,
+  type NodeContext,
   type OperationRejection,
   type OperationRequest,
   type OperationResponse,
-  sendRejection,
-} from '../../packages/sim/src/client.ts';
-import {
-  addTraceNote,
-  cancelTimer,
-  type NodeContext,
   type Protocol,
   type ProtocolEffect,
   saveToDisk,
+  sendRejection,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import type { RaftLogEntry, RaftPersistentState, RaftSnapshot, RaftStateMachine } from './log.ts';
 import type { RaftParams } from './params.ts';
 import type { RaftRules } from './rules.ts';

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { WINDOW_US } from './params.ts';
 import { countEvents, matchEvent } from './protocol.ts';
 

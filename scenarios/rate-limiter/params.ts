@@ -1,14 +1,14 @@
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
+  type ArrivalProcess,
   choiceParam,
   intParam,
   numberParam,
   type ParamDefinition,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
-import { US_PER_MS } from '../../packages/sim/src/protocol.ts';
-import { type ArrivalProcess, parseArrivals } from '../../packages/sim/src/random.ts';
+  parseArrivals,
+  US_PER_MS,
+} from '@quorum/sim';
+import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 
 /** Limits are per second, and every window is one second long. */
 export const WINDOW_US = 1_000_000;

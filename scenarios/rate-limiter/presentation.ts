@@ -1,5 +1,5 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../packages/util/src/format.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { isBucket } from './algorithms.ts';
 import { findBusiestSecond } from './metrics.ts';
 import type { RateLimiterParams } from './params.ts';

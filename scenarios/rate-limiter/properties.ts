@@ -1,9 +1,8 @@
 /** The properties look only at the gateways' responses, never at a limiter's own state. */
 
-import { formatCountWithNoun, formatUsAsMs } from '../../packages/util/src/format.ts';
-import { canDelayProgress, getClockRateRatio, mayAffect } from '../../packages/sim/src/exemptions.ts';
-import type { CorrectnessProperty, Exemption, PlannedFault } from '../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
+import type { CorrectnessProperty, Exemption, PlannedFault, TraceEvent } from '@quorum/sim';
+import { canDelayProgress, getClockRateRatio, mayAffect } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { isBucket } from './algorithms.ts';
 import { type RateLimiterParams, WINDOW_US } from './params.ts';
 import { matchEvent } from './protocol.ts';

@@ -8,22 +8,22 @@
  * - Get, Value and Set replace Check in the mutant that reads and writes the count in separate steps.
  */
 
+import type { StatesByRole } from '@quorum/sim';
 import {
   addTraceNote,
+  createRandomStream,
+  createScenarioEventHelpers,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
+  pickRoundRobin,
   recordSample,
   scheduleUncancelableTimer,
   send,
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../packages/sim/src/random.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
-import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
 import {
   CORRECT_LIMITER_RULES,
   checkLimit,

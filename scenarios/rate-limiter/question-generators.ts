@@ -1,4 +1,4 @@
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../packages/sim/src/scenario.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
 import type { RateLimiterParams } from './params.ts';
 import { findEvents } from './protocol.ts';
 

@@ -1,6 +1,4 @@
-import { describeNodesByRole, type NodeDescription } from '../../packages/sim/src/node-description.ts';
-import { parseDistribution } from '../../packages/sim/src/random.ts';
-import { defineScenario } from '../../packages/sim/src/scenario.ts';
+import { defineScenario, describeNodesByRole, type NodeDescription, parseDistribution } from '@quorum/sim';
 import { type LimiterSettings, type LimiterState, MICROTOKENS_PER_TOKEN } from './algorithms.ts';
 import { createMetricsCollector, rateLimiterMetrics } from './metrics.ts';
 import { MAX_REQUESTS_PER_SECOND, type RateLimiterParams, rateLimiterParams } from './params.ts';

@@ -1,7 +1,6 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
+  computeMean,
   type Protocol,
   recordSample,
   scheduleUncancelableTimer,
@@ -9,8 +8,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
-import { computeMean } from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import {
   cacheDnsAnswer,
   connectOrQueryDns,

@@ -6,7 +6,7 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import {
   cacheDnsAnswer,
   connectOrQueryDns,

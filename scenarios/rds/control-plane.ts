@@ -1,13 +1,5 @@
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import {
-  broadcast,
-  type Protocol,
-  saveToDisk,
-  send,
-  setStateLabel,
-  setTimer,
-  US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
+import { broadcast, type Protocol, saveToDisk, send, setStateLabel, setTimer, US_PER_MS } from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { getInitialEndpoints } from './dns.ts';
 import {
   CONTROL_PLANE_RETRY_DELAY_US,

@@ -1,12 +1,4 @@
-import {
-  addTraceNote,
-  cancelTimer,
-  type Protocol,
-  saveToDisk,
-  send,
-  setTimer,
-  US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
+import { addTraceNote, cancelTimer, type Protocol, saveToDisk, send, setTimer, US_PER_MS } from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import {
   type DbInstanceDurableState,

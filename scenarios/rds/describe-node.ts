@@ -7,7 +7,7 @@ import {
   getCommitStatus,
   type NodeDescription,
   type NodeLog,
-} from '../../packages/sim/src/node-description.ts';
+} from '@quorum/sim';
 import type { EndpointDnsState } from './dns.ts';
 import type { RdsControlPlaneState } from './failover.ts';
 import type { DbInstanceState } from './instance.ts';

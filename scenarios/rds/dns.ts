@@ -1,4 +1,4 @@
-import { type Protocol, saveToDisk, send, setStateLabel } from '../../packages/sim/src/protocol.ts';
+import { type Protocol, saveToDisk, send, setStateLabel } from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import { listReadReplicas, listWriterCandidates, type RdsParams } from './params.ts';
 import type { RdsEndpoints, RdsMessage } from './protocol.ts';

@@ -1,5 +1,4 @@
-import { send, US_PER_MS } from '../../packages/sim/src/protocol.ts';
-import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
+import { pickRoundRobin, send, US_PER_MS } from '@quorum/sim';
 import {
   DNS_NODE,
   RDS_PROXY_NODE,

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 /** Structured data that the control plane, the instances, and their callers attach to trace events. */
 type RdsEventData =

@@ -1,14 +1,14 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   broadcast,
+  pickRoundRobin,
   saveToDisk,
   send,
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
-import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import type { WriteAheadLog } from './log.ts';
 import { listReadReplicas, listWriterCandidates, type RdsParams } from './params.ts';

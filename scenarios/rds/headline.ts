@@ -1,7 +1,7 @@
-import { formatCountWithNoun, formatUsAsSeconds } from '../../packages/util/src/format.ts';
-import { RDS_LIMITS } from '../../packages/sim/src/aws/rds.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getFaultEvents, getViolationHeadline } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { getFaultEvents, getViolationHeadline } from '@quorum/sim';
+import { RDS_LIMITS } from '@quorum/sim/aws/rds';
+import { formatCountWithNoun, formatUsAsSeconds } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import { listAuroraStorageNodes, type RdsParams } from './params.ts';
 

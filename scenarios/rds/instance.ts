@@ -1,5 +1,5 @@
-import { RDS_LIMITS } from '../../packages/sim/src/aws/rds.ts';
-import { setStateLabel } from '../../packages/sim/src/protocol.ts';
+import { setStateLabel } from '@quorum/sim';
+import { RDS_LIMITS } from '@quorum/sim/aws/rds';
 import {
   DEFAULT_LOG_REPLICATION_RULES,
   type LogReplicationRules,

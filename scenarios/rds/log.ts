@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import type { RdsMessage, WalRecord } from './protocol.ts';
 
 /**

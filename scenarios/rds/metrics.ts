@@ -1,7 +1,7 @@
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { type HeadlineEvidence, MAX_VISIBLE_LOG_ENTRIES } from '@quorum/sim';
+import { getOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { getOrThrow } from '../../packages/util/src/invariants.ts';
-import { type HeadlineEvidence, MAX_VISIBLE_LOG_ENTRIES } from '../../packages/sim/src/evidence.ts';
-import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
 import { listReadReplicas, type RdsParams } from './params.ts';
 import { type AcknowledgedLog, EMPTY_ACKNOWLEDGED_LOG, isServingPrimary } from './properties.ts';
 import type { RdsStates } from './roles.ts';

@@ -1,4 +1,4 @@
-import type { Mutant } from '../../packages/sim/src/scenario.ts';
+import type { Mutant } from '@quorum/sim';
 import { createAppServerProtocol } from './app.ts';
 import { createDbClientProtocol } from './client.ts';
 import { createRdsControlPlaneProtocol } from './control-plane.ts';

@@ -1,14 +1,15 @@
-import { RDS_ASSUMPTIONS, RDS_LIMITS } from '../../packages/sim/src/aws/rds.ts';
-import { LOSS_PARAM, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
   choiceParam,
   distributionParam,
   intParam,
+  LOSS_PARAM,
+  latencyParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
+import { RDS_ASSUMPTIONS, RDS_LIMITS } from '@quorum/sim/aws/rds';
 
 export const rdsParams = {
   mode: choiceParam({

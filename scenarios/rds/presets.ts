@@ -1,4 +1,4 @@
-import type { ScenarioPreset } from '../../packages/sim/src/scenario.ts';
+import type { ScenarioPreset } from '@quorum/sim';
 import type { rdsParams } from './params.ts';
 
 const PRIMARY_CRASH = { at: 15_000, fault: 'crash', nodes: ['db1'] } as const;

@@ -1,4 +1,3 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -8,7 +7,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import {
   type DbInstanceEffects,

@@ -1,13 +1,5 @@
-import { RDS_LIMITS } from '../../packages/sim/src/aws/rds.ts';
-import {
-  addTraceNote,
-  broadcast,
-  cancelTimer,
-  saveToDisk,
-  send,
-  setTimer,
-  US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
+import { addTraceNote, broadcast, cancelTimer, saveToDisk, send, setTimer, US_PER_MS } from '@quorum/sim';
+import { RDS_LIMITS } from '@quorum/sim/aws/rds';
 import {
   type DbInstanceHandlerResult,
   type DbInstanceRules,

@@ -1,15 +1,13 @@
-import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { getElementOrThrow, isNonEmpty } from '../../packages/util/src/invariants.ts';
 import type {
   CorrectnessProperty,
   Exemption,
   LiveSimulationState,
   PureMonitorReducer,
   StateChange,
-} from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
-import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { createHistoryConsistencyMonitor, FaultFreePeriodTracker } from '@quorum/sim';
+import { formatCountWithNoun, getElementOrThrow, isNonEmpty } from '@quorum/util';
+import { sumBy } from 'es-toolkit/math';
 import type { DbInstanceState } from './instance.ts';
 import type { WriteAheadLog } from './log.ts';
 import {

@@ -1,4 +1,4 @@
-import type { HandlerResult, NodeContext, ProtocolEffect } from '../../packages/sim/src/protocol.ts';
+import type { HandlerResult, NodeContext, ProtocolEffect } from '@quorum/sim';
 import type { RdsParams } from './params.ts';
 
 /**

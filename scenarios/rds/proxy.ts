@@ -1,4 +1,3 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import {
   addTraceNote,
   broadcast,
@@ -8,7 +7,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { listWriterCandidates, type RdsParams } from './params.ts';
 import type { RdsMessage, RdsNodeContext, RdsNodeEffects, RdsNodeStep } from './protocol.ts';
 

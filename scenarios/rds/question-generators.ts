@@ -1,8 +1,7 @@
+import type { QuestionGenerator, SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import { getCompletedOperations, getFaultEvents } from '@quorum/sim';
+import { formatUsAsSeconds } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { formatUsAsSeconds } from '../../packages/util/src/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
-import { getCompletedOperations, getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
 import { findEvents, matchEvent } from './event-data.ts';
 import { getReplicaLagAt, listLongestOutagePerApp } from './headline.ts';
 import type { RdsParams } from './params.ts';

@@ -1,13 +1,5 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import {
-  cancelTimer,
-  recordSample,
-  saveToDisk,
-  send,
-  setStateLabel,
-  setTimer,
-  US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
+import { cancelTimer, recordSample, saveToDisk, send, setStateLabel, setTimer, US_PER_MS } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import {
   type DbInstanceEffects,
   type DbInstanceHandlerResult,

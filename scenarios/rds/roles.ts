@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { createAppServerProtocol } from './app.ts';
 import { createDbClientProtocol } from './client.ts';
 import { createRdsControlPlaneProtocol } from './control-plane.ts';

@@ -1,12 +1,12 @@
-import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { REJECTION_STYLE } from '../../packages/sim/src/message-styles.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
 import {
   defineScenario,
+  getNetworkConfig,
   type LiveSimulationState,
   type MessageStyle,
   NON_BYZANTINE_FAULTS,
-} from '../../packages/sim/src/scenario.ts';
+  REJECTION_STYLE,
+  rejectWipedDisks,
+} from '@quorum/sim';
 import { describeNode } from './describe-node.ts';
 import { findRdsHighlightSpan, formatRdsAssumptionsFooter, formatRdsHeadline } from './headline.ts';
 import { createRdsMetricsCollector, rdsMetrics } from './metrics.ts';

@@ -1,4 +1,4 @@
-import { type Protocol, saveToDisk, send, setStateLabel } from '../../packages/sim/src/protocol.ts';
+import { type Protocol, saveToDisk, send, setStateLabel } from '@quorum/sim';
 import {
   DEFAULT_LOG_REPLICATION_RULES,
   getLastLogGeneration,

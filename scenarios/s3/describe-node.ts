@@ -1,11 +1,7 @@
 /** What the live simulator shows about each node. */
 
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import {
-  describeNodesByRole,
-  listAssignments,
-  type NodeDescription,
-} from '../../packages/sim/src/node-description.ts';
+import { describeNodesByRole, listAssignments, type NodeDescription } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import type { BucketLoadStates } from './load/protocol.ts';
 import type { MultipartStates } from './multipart/roles.ts';
 import type { ObjectMetadataByKey } from './region/messages.ts';

@@ -1,12 +1,11 @@
-import { requireDefined } from '../../packages/util/src/invariants.ts';
+import type { OperationValue, PropertyMonitor, TraceEvent, TraceEventOfKind } from '@quorum/sim';
 import {
   type Counterexample,
   checkLinearizability,
   createSequentialSpec,
   type HistoryOperation,
-} from '../../packages/sim/src/history.ts';
-import type { PropertyMonitor } from '../../packages/sim/src/scenario.ts';
-import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim/checkers';
+import { requireDefined } from '@quorum/util';
 import { formatRoundedDuration, S3_EMPTY_LISTING, S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from './values.ts';
 
 /**

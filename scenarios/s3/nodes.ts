@@ -1,4 +1,4 @@
-import type { Actor } from '../../packages/sim/src/scenario.ts';
+import type { Actor } from '@quorum/sim';
 
 /** Creates nodes with the IDs `c1`, `c2` and so on for the prefix `c`. */
 export const createNumberedNodes = (count: number, prefix: string, role: string): Actor[] =>

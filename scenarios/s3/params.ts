@@ -1,11 +1,11 @@
-import { latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   choiceParam,
   distributionParam,
   intParam,
+  latencyParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 /** The client parameters that all S3 scenarios share. */
 export const s3ClientParams = {

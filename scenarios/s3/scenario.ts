@@ -1,5 +1,4 @@
-import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { mergeVariantsIntoScenario } from '../../packages/sim/src/scenario-group.ts';
+import { mergeVariantsIntoScenario, rejectWipedDisks } from '@quorum/sim';
 import { describeNode } from './describe-node.ts';
 import { bucketLoadScenario } from './load/scenario.ts';
 import { multipartUploadScenario } from './multipart/scenario.ts';

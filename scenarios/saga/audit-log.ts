@@ -1,5 +1,5 @@
+import type { StateChange } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import type { StateChange } from '../../packages/sim/src/scenario.ts';
 import type { SagaLedgerEntry } from './ledger.ts';
 import { formatSagaStepTitle, SAGA_STEPS, type SagaResult } from './plan.ts';
 import type { SagaStates } from './roles.ts';

@@ -8,7 +8,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import {
   CORRECT_SAGA_LEDGER_RULES,
   compensateSagaStep,

@@ -8,7 +8,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import type { SagaParams } from './params.ts';
 import type { SagaCustomerMessage, SagaResult } from './plan.ts';
 

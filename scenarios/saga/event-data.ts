@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 import type { LocalTransactionResult } from './ledger.ts';
 
 interface HandledStepRequest extends Pick<LocalTransactionResult, 'outcome' | 'isFirstAttempt'> {

@@ -1,4 +1,4 @@
-import type { MetricDefinition } from '../../packages/sim/src/scenario.ts';
+import type { MetricDefinition } from '@quorum/sim';
 
 export const metrics: Readonly<Record<string, MetricDefinition>> = {
   orders_done: {

@@ -9,7 +9,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { MAX_SAGA_ORDERS, type SagaParams } from './params.ts';
 import {
   formatSagaStepTitle,

@@ -1,13 +1,13 @@
-import { sum, sumBy } from 'es-toolkit/math';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
   MetricsCollector,
   StateChange,
+  TraceEvent,
   ViolationMessage,
-} from '../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
-import { computeMean } from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { computeMean } from '@quorum/sim';
+import { sum, sumBy } from 'es-toolkit/math';
 import {
   countNetSagaStepExecutions,
   describeUncompensatedSteps,

@@ -1,7 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
-import { getTimeBeforeArrival } from '../../packages/sim/src/trace-queries.ts';
+import type { QuestionGenerator, SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import { getTimeBeforeArrival } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import type { SagaParams } from './params.ts';
 import { formatSagaStepTitle, SAGA_STEPS } from './plan.ts';
 

@@ -1,10 +1,5 @@
-import {
-  describeList,
-  describeNodesByRole,
-  listAssignments,
-  type NodeLog,
-} from '../../packages/sim/src/node-description.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { describeList, describeNodesByRole, listAssignments, type NodeLog } from '@quorum/sim';
 import {
   CORRECT_CHOREOGRAPHY_RULES,
   createChoreographedServiceProtocol,

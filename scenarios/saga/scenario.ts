@@ -1,9 +1,14 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { REQUEST_STYLE, RESPONSE_STYLE } from '../../packages/sim/src/message-styles.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { defineScenario, NON_BYZANTINE_FAULTS, type SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
+import {
+  defineScenario,
+  exemptWipedDisks,
+  getEventsOfKind,
+  getNetworkConfig,
+  NON_BYZANTINE_FAULTS,
+  REQUEST_STYLE,
+  RESPONSE_STYLE,
+  type SimulationRun,
+} from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { CORRECT_CHOREOGRAPHY_RULES, createChoreographedServiceProtocol } from './choreography.ts';
 import { findEvents } from './event-data.ts';
 import { CORRECT_SAGA_LEDGER_RULES } from './ledger.ts';

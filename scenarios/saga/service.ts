@@ -7,7 +7,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import {
   compensateSagaStep,

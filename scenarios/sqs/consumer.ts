@@ -1,14 +1,14 @@
 import {
   addTraceNote,
   cancelTimer,
+  getFirstNodeIdWithRole,
   type HandlerResult,
   type NodeContext,
   type Protocol,
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
 import { logEvent, toEventData } from './event-data.ts';
 import type { SqsMessageBody, SqsProtocolMessage, SqsReceiptHandle } from './messages.ts';
 import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';

@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { getFaultEvents } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import { formatRoundedSeconds } from './messages.ts';
 import { isFairQueue, type SqsParams } from './params.ts';

@@ -1,6 +1,6 @@
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { computeMean } from '@quorum/sim';
 import { sum } from 'es-toolkit/math';
-import type { MetricDefinition, MetricsCollector } from '../../packages/sim/src/scenario.ts';
-import { computeMean } from '../../packages/sim/src/trace-queries.ts';
 import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
 import { LastKnownSqsStates } from './properties.ts';
 import type { SqsQueueState } from './queue-state.ts';

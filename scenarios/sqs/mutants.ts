@@ -1,4 +1,4 @@
-import type { Mutant } from '../../packages/sim/src/scenario.ts';
+import type { Mutant } from '@quorum/sim';
 import { createSqsConsumerProtocol, DEFAULT_SQS_CONSUMER_RULES } from './consumer.ts';
 import type { sqsParams } from './params.ts';
 import { createSqsQueueProtocol, DEFAULT_SQS_QUEUE_RULES } from './queue.ts';

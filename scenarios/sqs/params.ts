@@ -1,14 +1,15 @@
-import { SQS_ASSUMPTIONS, SQS_DEFAULTS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '../../packages/sim/src/aws/sqs.ts';
-import { LOSS_PARAM, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
   choiceParam,
   distributionParam,
   intParam,
+  LOSS_PARAM,
+  latencyParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
+import { SQS_ASSUMPTIONS, SQS_DEFAULTS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '@quorum/sim/aws/sqs';
 
 /** Longer runs take more time to simulate without showing anything new. */
 const MAX_RUN_LENGTH_MS = 4 * 3_600_000;

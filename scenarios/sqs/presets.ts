@@ -1,4 +1,4 @@
-import type { ScenarioPreset } from '../../packages/sim/src/scenario.ts';
+import type { ScenarioPreset } from '@quorum/sim';
 import type { sqsParams } from './params.ts';
 
 export const sqsPresets: Record<string, ScenarioPreset<typeof sqsParams>> = {

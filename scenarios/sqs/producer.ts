@@ -1,13 +1,13 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
+  getFirstNodeIdWithRole,
   type NodeContext,
   type Protocol,
   saveToDisk,
   send,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import type { SqsMessageBody, SqsProtocolMessage } from './messages.ts';
 import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
 

@@ -1,5 +1,5 @@
-import type { CorrectnessProperty, StateChange, ViolationMessage } from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+import type { CorrectnessProperty, StateChange, ViolationMessage } from '@quorum/sim';
+import { FaultFreePeriodTracker } from '@quorum/sim';
 import { formatRoundedSeconds } from './messages.ts';
 import { isFairQueue, type SqsParams } from './params.ts';
 import type { SqsProducerState } from './producer.ts';

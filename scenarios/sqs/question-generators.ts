@@ -1,5 +1,5 @@
-import type { QuestionGenerator } from '../../packages/sim/src/scenario.ts';
-import { getFaultEvents } from '../../packages/sim/src/trace-queries.ts';
+import type { QuestionGenerator } from '@quorum/sim';
+import { getFaultEvents } from '@quorum/sim';
 import { findEvents } from './event-data.ts';
 import { formatRoundedSeconds } from './messages.ts';
 import type { SqsParams } from './params.ts';

@@ -1,4 +1,4 @@
-import { SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '../../packages/sim/src/aws/sqs.ts';
+import { SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '@quorum/sim/aws/sqs';
 import type { SqsMessageBody } from './messages.ts';
 import type { SqsParams } from './params.ts';
 

@@ -10,7 +10,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { logEvent, toEventData } from './event-data.ts';
 import { selectFairQueueCandidates, updateNoisyTenants } from './fair.ts';
 import type { SqsProtocolMessage, SqsReceiptHandle } from './messages.ts';

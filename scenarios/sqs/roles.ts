@@ -1,5 +1,5 @@
-import { describeList, describeNodesByRole, type NodeDescription } from '../../packages/sim/src/node-description.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { describeList, describeNodesByRole, type NodeDescription } from '@quorum/sim';
 import { createSqsConsumerProtocol, DEFAULT_SQS_CONSUMER_RULES } from './consumer.ts';
 import { sqsProducerProtocol } from './producer.ts';
 import { createSqsQueueProtocol, DEFAULT_SQS_QUEUE_RULES } from './queue.ts';

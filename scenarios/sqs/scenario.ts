@@ -1,7 +1,11 @@
-import { rejectWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { REJECTION_STYLE } from '../../packages/sim/src/message-styles.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import {
+  defineScenario,
+  getNetworkConfig,
+  type LiveSimulationState,
+  NON_BYZANTINE_FAULTS,
+  REJECTION_STYLE,
+  rejectWipedDisks,
+} from '@quorum/sim';
 import { findHighlightSpan, findLastActivityUs, formatHeadline } from './headline.ts';
 import { formatRoundedSeconds } from './messages.ts';
 import { createMetricsCollector, sqsMetrics } from './metrics.ts';

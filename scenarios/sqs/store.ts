@@ -1,5 +1,5 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { addTraceNote, type Protocol, saveToDisk, send, setStateLabel } from '../../packages/sim/src/protocol.ts';
+import { addTraceNote, type Protocol, saveToDisk, send, setStateLabel } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import type { SqsProtocolMessage } from './messages.ts';
 import type { SqsParams } from './params.ts';
 

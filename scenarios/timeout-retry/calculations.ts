@@ -1,6 +1,6 @@
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import type { NumericQuestionGenerator } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
+import type { NumericQuestionGenerator } from '@quorum/sim';
+import { getEventsOfKind } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import type { TimeoutRetryParams } from './params.ts';
 
 const retryAmplification: NumericQuestionGenerator<TimeoutRetryParams> = {

@@ -1,7 +1,7 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { computeBackoffMs } from '../../packages/sim/src/backoff.ts';
 import {
   addTraceNote,
+  computeBackoffMs,
+  getFirstNodeIdWithRole,
   type Protocol,
   recordInvocation,
   recordReturn,
@@ -9,8 +9,8 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../packages/sim/src/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import type { TimeoutRetryParams } from './params.ts';
 
 /**

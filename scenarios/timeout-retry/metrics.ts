@@ -1,4 +1,4 @@
-import type { MetricDefinition } from '../../packages/sim/src/scenario.ts';
+import type { MetricDefinition } from '@quorum/sim';
 
 export const timeoutRetryMetrics: Readonly<Record<string, MetricDefinition>> = {
   calls: { title: 'total attempts', unit: 'calls', description: 'total attempts, including retries' },

@@ -1,13 +1,14 @@
-import { fractionParam, latencyParam } from '../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
   choiceParam,
   distributionParam,
+  fractionParam,
   intParam,
+  latencyParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 export const timeoutRetryParams = {
   workload: choiceParam({

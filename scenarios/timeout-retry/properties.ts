@@ -1,5 +1,5 @@
-import { canDelayProgress } from '../../packages/sim/src/exemptions.ts';
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '@quorum/sim';
+import { canDelayProgress } from '@quorum/sim';
 import type { TimeoutRetryParams } from './params.ts';
 import type { TimeoutRetryStates } from './roles.ts';
 

@@ -1,5 +1,5 @@
-import { describeNodesByRole } from '../../packages/sim/src/node-description.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { describeNodesByRole } from '@quorum/sim';
 import { createContendedRowProtocol, createContendingClientProtocol } from './contention.ts';
 import { CORRECT_RETRY_RULES, createRetryLoadProtocol, slowdownIndicatorProtocol } from './service.ts';
 

@@ -1,9 +1,13 @@
+import {
+  defineScenario,
+  getEventsOfKind,
+  getNetworkConfig,
+  type MetricsCollector,
+  PERCENTILE_SERIES,
+  type SimulationRun,
+} from '@quorum/sim';
+import { formatCountWithNoun, formatPercent, formatThousands } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun, formatPercent, formatThousands } from '../../packages/util/src/format.ts';
-import { PERCENTILE_SERIES } from '../../packages/sim/src/load.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { defineScenario, type MetricsCollector, type SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../packages/sim/src/trace-queries.ts';
 import { timeoutRetryCalculations } from './calculations.ts';
 import { createContendedRowProtocol } from './contention.ts';
 import { timeoutRetryMetrics } from './metrics.ts';

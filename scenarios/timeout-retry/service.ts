@@ -1,10 +1,11 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { computeBackoffMs, getBackoffRangeMs } from '../../packages/sim/src/backoff.ts';
-import { flushPercentileSamples, LatencyHistogram } from '../../packages/sim/src/load.ts';
 import {
   addTraceNote,
+  computeBackoffMs,
+  createRandomStream,
+  flushPercentileSamples,
+  getBackoffRangeMs,
   type HandlerResult,
+  LatencyHistogram,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
@@ -12,8 +13,8 @@ import {
   scheduleUncancelableTimer,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../packages/sim/src/random.ts';
+} from '@quorum/sim';
+import { formatUsAsMs, getElementOrThrow } from '@quorum/util';
 import {
   getAttemptNumberAtRetryingLayer,
   getMaxAttemptsPerRequest,

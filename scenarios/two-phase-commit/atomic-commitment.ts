@@ -1,9 +1,4 @@
-import type {
-  CorrectnessProperty,
-  PureMonitorReducer,
-  StateChange,
-  ViolationMessage,
-} from '../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, PureMonitorReducer, StateChange, ViolationMessage } from '@quorum/sim';
 import type { CommitParticipantState } from './branches.ts';
 import type { CommitCoordinatorState } from './coordinator.ts';
 import type { TwoPhaseCommitParams } from './params.ts';

@@ -1,11 +1,11 @@
-import { sendResponse } from '../../packages/sim/src/client.ts';
 import {
   type NodeContext,
   type ProtocolEffect,
   scheduleUncancelableTimer,
   send,
+  sendResponse,
   setStateLabel,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { type TransactionBranchStatus, toEventData } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { COORDINATOR_NODE_ID, forceLogWrite, skipLogWrite, type TwoPhaseCommitMessage } from './protocol.ts';

@@ -1,22 +1,20 @@
 import {
-  type LatestAttemptByClient,
-  type OperationRequest,
-  recordAttemptIfNew,
-  sendRejection,
-  sendResponse,
-  sendUnknownOutcome,
-} from '../../packages/sim/src/client.ts';
-import {
   addTraceNote,
   broadcast,
+  type LatestAttemptByClient,
   type NodeContext,
+  type OperationRequest,
   type Protocol,
   type ProtocolEffect,
+  recordAttemptIfNew,
   saveToDisk,
   scheduleUncancelableTimer,
   send,
+  sendRejection,
+  sendResponse,
+  sendUnknownOutcome,
   setStateLabel,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import {

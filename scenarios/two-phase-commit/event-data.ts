@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 export type TransactionBranchStatus = 'in doubt' | 'committed' | 'aborted';
 

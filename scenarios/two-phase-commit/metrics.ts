@@ -1,7 +1,6 @@
-import { getOrThrow } from '../../packages/util/src/invariants.ts';
-import { countMessages } from '../../packages/sim/src/counters.ts';
-import type { MetricDefinition, MetricsCollector, StateChange } from '../../packages/sim/src/scenario.ts';
-import { computeMean } from '../../packages/sim/src/trace-queries.ts';
+import type { MetricDefinition, MetricsCollector, StateChange } from '@quorum/sim';
+import { computeMean, countMessages } from '@quorum/sim';
+import { getOrThrow } from '@quorum/util';
 import { InDoubtTracker } from './properties.ts';
 import { COMMIT_PROTOCOL_MESSAGE_TYPES, COORDINATOR_NODE_ID } from './protocol.ts';
 import type { TwoPhaseCommitStates } from './roles.ts';

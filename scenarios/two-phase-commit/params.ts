@@ -1,12 +1,13 @@
-import { createNetworkParams, fractionParam } from '../../packages/sim/src/network-params.ts';
 import {
   booleanParam,
   choiceParam,
+  createNetworkParams,
   distributionParam,
+  fractionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../packages/sim/src/params.ts';
+} from '@quorum/sim';
 
 export const params = {
   participants: intParam({

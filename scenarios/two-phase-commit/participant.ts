@@ -5,7 +5,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import {
   abortBranchDurably,
   abortTransactionBranch,

@@ -1,8 +1,11 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { describeDurationDistribution } from '../../packages/sim/src/params.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../packages/sim/src/trace.ts';
-import { getEventsOfKind, getFaultEvents, getViolationHeadline } from '../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import {
+  describeDurationDistribution,
+  getEventsOfKind,
+  getFaultEvents,
+  getViolationHeadline,
+} from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { COMMIT_PROTOCOL_MESSAGE_TYPES, COORDINATOR_NODE_ID } from './protocol.ts';

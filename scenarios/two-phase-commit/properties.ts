@@ -1,7 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { getOrThrow } from '../../packages/util/src/invariants.ts';
-import type { CorrectnessProperty, StateChange, ViolationMessage } from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
+import type { CorrectnessProperty, StateChange, ViolationMessage } from '@quorum/sim';
+import { FaultFreePeriodTracker } from '@quorum/sim';
+import { formatUsAsMs, getOrThrow } from '@quorum/util';
 import { atomicCommitmentProperties, type CommitDecision } from './atomic-commitment.ts';
 import type { TransactionBranchStage } from './branches.ts';
 import type { TwoPhaseCommitParams } from './params.ts';

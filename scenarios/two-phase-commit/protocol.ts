@@ -1,10 +1,10 @@
-import type { ClientMessage } from '../../packages/sim/src/client.ts';
+import type { ClientMessage } from '@quorum/sim';
 import {
   type ProtocolEffect,
   type ProtocolMessage,
   saveToDisk,
   scheduleUncancelableTimer,
-} from '../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 
 /**
  * Two-phase commit, following Gray, "Notes on Data Base Operating Systems" (1978), section 5.8.3, and

@@ -1,7 +1,6 @@
-import { formatUsAsMs } from '../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../packages/sim/src/scenario.ts';
-import { getEventsOfKind, getFaultEvents, getTimeBeforeArrival } from '../../packages/sim/src/trace-queries.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
+import { getEventsOfKind, getFaultEvents, getTimeBeforeArrival } from '@quorum/sim';
+import { formatUsAsMs, getElementOrThrow } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { listStateEvents } from './presentation.ts';

@@ -1,8 +1,12 @@
-import { createRetryingClient, describeRetryingClient } from '../../packages/sim/src/client.ts';
-import { describeList, describeNodesByRole, type NodeLogEntry } from '../../packages/sim/src/node-description.ts';
-import type { NodeContext } from '../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../packages/sim/src/scenario.ts';
-import { pickRoundRobin } from '../../packages/sim/src/selection.ts';
+import type { NodeContext, StatesByRole } from '@quorum/sim';
+import {
+  createRetryingClient,
+  describeList,
+  describeNodesByRole,
+  describeRetryingClient,
+  type NodeLogEntry,
+  pickRoundRobin,
+} from '@quorum/sim';
 import { createCommitCoordinatorProtocol } from './coordinator.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { createCommitParticipantProtocol } from './participant.ts';

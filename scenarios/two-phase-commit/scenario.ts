@@ -1,7 +1,11 @@
-import { exemptWipedDisks } from '../../packages/sim/src/exemptions.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../packages/sim/src/message-styles.ts';
-import { getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { defineScenario, type LiveSimulationState, NON_BYZANTINE_FAULTS } from '../../packages/sim/src/scenario.ts';
+import {
+  CLIENT_MESSAGE_STYLES,
+  defineScenario,
+  exemptWipedDisks,
+  getNetworkConfig,
+  type LiveSimulationState,
+  NON_BYZANTINE_FAULTS,
+} from '@quorum/sim';
 import { CORRECT_COMMIT_PARTICIPANT_RULES, type TransactionBranchStage } from './branches.ts';
 import { CORRECT_COMMIT_COORDINATOR_RULES, createCommitCoordinatorProtocol } from './coordinator.ts';
 import { createMetricsCollector, metrics } from './metrics.ts';

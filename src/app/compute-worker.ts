@@ -1,5 +1,6 @@
 /** The entry point of the worker threads. It registers the job handlers of every feature. */
 import { flushCompileCache } from 'node:module';
+import { formatVirtualDuration, RunAbortedError } from '@quorum/sim';
 import { createQuestionJobHandlers } from '../content/questions/worker.ts';
 import {
   DesignTrialTimeoutError,
@@ -16,7 +17,6 @@ import { loadScenarios } from '../infra/content-loader.ts';
 import { renderJobHandlers } from '../infra/render/worker.ts';
 import { createWorkerJobDispatcher } from '../infra/workers/dispatcher.ts';
 import type { JobTimeoutResponse } from '../infra/workers/messages.ts';
-import { formatVirtualDuration, RunAbortedError } from '../../packages/sim/src/budget.ts';
 
 // The scenarios load before the thread accepts work, so that the first job's budget does not pay for them.
 const simulations = await loadScenarios();

@@ -1,5 +1,6 @@
 /** Starts the adapter of each platform from the configuration. */
 
+import { requireDefined } from '@quorum/util';
 import { startWebAdapter } from '../../adapters/web/index.ts';
 import type { WebAdapterOptions } from '../../adapters/web/options.ts';
 import { createBot } from '../bot/index.ts';
@@ -11,7 +12,6 @@ import type { createCertificateHttpHandler } from '../features/exam/index.ts';
 import { importAndDeleteLegacyWebFiles } from '../infra/db/legacy-web-import.ts';
 import { readPackageManifest } from '../infra/installation.ts';
 import { type AppConfig, parseShardRange } from '../lib/config.ts';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
 import type { AppCore } from './create-core.ts';
 import type { Monitoring } from './monitoring.ts';
 

@@ -1,3 +1,4 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import type { Outbox } from '../chat/adapter.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
 import type { GuestSessions } from '../chat/guest-sessions.ts';
@@ -22,7 +23,6 @@ import type { LanguageModel } from '../infra/llm/index.ts';
 import type { InterviewerModel } from '../infra/llm/interviewer-model.ts';
 import type { SpeechRecognizer } from '../infra/speech/index.ts';
 import type { WorkerPool } from '../infra/workers/pool.ts';
-import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
 import type { Store } from './store/index.ts';
 
 /** Everything that any command may ask for. A new feature adds its services interface here. */

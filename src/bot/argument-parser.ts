@@ -1,9 +1,7 @@
+import { findClosestMatch, formatThousands, getElementOrThrow } from '@quorum/util';
 import { z } from 'zod';
 import type { CommandOptionSpec, CommandSpec } from '../chat/adapter.ts';
 import { describeAcceptedFiles, type FileConstraints } from '../chat/attachments.ts';
-import { formatThousands } from '../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { findClosestMatch } from '../../packages/util/src/text.ts';
 import { type Command, type CommandInputSchema, UserError } from './command.ts';
 
 /**

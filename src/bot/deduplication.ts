@@ -1,10 +1,10 @@
+import { InvalidInputError } from '@quorum/util';
 import type { AppLogger, Bot, InterimReply } from '../chat/adapter.ts';
 import { EMPTY_REPLY, getChatEventKey, text } from '../chat/index.ts';
 import { recordMeasurement } from '../chat/metrics.ts';
 import { createKeyedQueue } from '../chat/ordering.ts';
 import { retryOnDatabaseOutage } from '../chat/outage.ts';
 import { getCurrentWorkClaim } from '../chat/request-context.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import { type ChatEventHandler, UserError } from './command.ts';
 import { createErrorReply } from './error-replies.ts';
 import type { RejectedFormRecovery } from './forms.ts';

@@ -1,5 +1,6 @@
 /** Runs the endpoints of the web app's JSON API. See `src/chat/endpoints.ts` for their types. */
 import { hash } from 'node:crypto';
+import { InvalidInputError } from '@quorum/util';
 import type { z } from 'zod';
 import type { AppLogger } from '../chat/adapter.ts';
 import type { ApiContract, EndpointRequest, EndpointResult } from '../chat/endpoints.ts';
@@ -7,7 +8,6 @@ import { type ChatEvent, getAccountKey, getChatEventKey, toPlainText } from '../
 import { recordMeasurement } from '../chat/metrics.ts';
 import { runAsRequester, runWithCurrentChatEvent } from '../chat/request-context.ts';
 import { BusyError } from '../chat/user-error.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import { createInFlightCounter } from './admission.ts';
 import {
   type AuthorizationPolicy,

@@ -1,3 +1,4 @@
+import { InvalidInputError } from '@quorum/util';
 import type { AppLogger } from '../chat/adapter.ts';
 import {
   type ChatEvent,
@@ -9,7 +10,6 @@ import {
   text,
 } from '../chat/index.ts';
 import { recordMeasurement } from '../chat/metrics.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import { type RequestContext, UserError } from './command.ts';
 import type { BotServices } from './services.ts';
 

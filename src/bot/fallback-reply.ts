@@ -1,5 +1,5 @@
 /** Replies to messages that contain no known command. */
-import { computeEditDistance, findClosestMatch } from '../../packages/util/src/text.ts';
+import { computeEditDistance, findClosestMatch } from '@quorum/util';
 import type { Command } from './command.ts';
 
 const GREETING_MESSAGE =

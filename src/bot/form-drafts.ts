@@ -3,6 +3,7 @@
  * memory, because a form must open with no time for a database query.
  */
 import { hash, randomBytes } from 'node:crypto';
+import { HOUR_MS, InvalidInputError } from '@quorum/util';
 import { maxBy } from 'es-toolkit/array';
 import { LRUCache } from 'lru-cache';
 import type { ClusterCoordination } from '../chat/cluster.ts';
@@ -14,8 +15,6 @@ import {
   type PlatformIdentity,
   toPlatformIdentity,
 } from '../infra/db/index.ts';
-import { HOUR_MS } from '../../packages/util/src/durations.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import type { RequestContext } from './command.ts';
 
 interface CachedText {

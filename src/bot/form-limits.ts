@@ -3,10 +3,10 @@
  * their adapters make every box as large as the platform allows, and a field's own limit is checked here instead.
  */
 
+import { formatThousands } from '@quorum/util';
 import type { ChatEvent, Form, FormField, Platform } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { UserError } from '../chat/user-error.ts';
-import { formatThousands } from '../../packages/util/src/format.ts';
 
 /** The limit of a text field that declares none. */
 const DEFAULT_MAX_LENGTH = 4000;

@@ -1,5 +1,5 @@
+import { DAY_MS } from '@quorum/util';
 import type { Learner, StudyDaysOffSchedule } from '../infra/db/index.ts';
-import { DAY_MS } from '../../packages/util/src/durations.ts';
 import { formatIsoDate, getIsoWeekday, localTimeToEpochMs, toLocalTimeMs } from '../lib/time/index.ts';
 
 /** Returns the date in a time zone, such as `2026-11-22`. It uses UTC if the zone is unknown. */

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { formatCountWithNoun } from '@quorum/util';
 import type { AppLogger, InterimReply } from '../chat/adapter.ts';
 import type { ClusterCoordination, NamedLease } from '../chat/cluster.ts';
 import {
@@ -19,7 +20,6 @@ import {
   runAsRequester,
 } from '../chat/request-context.ts';
 import type { DeliveryRepository } from '../infra/db/index.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import type { ButtonPressEvent } from './route.ts';
 
 /** Warns users before a slow request starts, and lets them cancel it. */

@@ -1,5 +1,6 @@
 /** Routes typed commands, free text and interactions to a command, subcommand or action. */
 
+import { findClosestMatch } from '@quorum/util';
 import { isClickableCommand } from '../chat/command-links.ts';
 import {
   buttons,
@@ -12,7 +13,6 @@ import {
   toPlainText,
 } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
-import { findClosestMatch } from '../../packages/util/src/text.ts';
 import { splitActionId } from './action-id.ts';
 import { parseArgumentLine, readFirstToken, validateCommandOptions } from './argument-parser.ts';
 import {

@@ -1,5 +1,6 @@
 /** Adds the Details and Share buttons to replies, and handles them. `visibility.ts` decides which one a reply gets. */
 import { hash } from 'node:crypto';
+import { DAY_MS } from '@quorum/util';
 import { z } from 'zod';
 import { disambiguateName, escapeDisplayName } from '../chat/display-names.ts';
 import {
@@ -16,7 +17,6 @@ import {
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { postOnce } from '../chat/post-once.ts';
 import type { SavedReply } from '../infra/db/index.ts';
-import { DAY_MS } from '../../packages/util/src/durations.ts';
 import { assertCanReadChannel, isRequestFromChannel } from './access.ts';
 import { bindActionHandlers } from './action-handlers.ts';
 import { defineActions } from './action-id.ts';

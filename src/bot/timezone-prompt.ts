@@ -1,10 +1,8 @@
 /** On platforms that do not report a time zone, users set theirs by picking their current local time. */
 
+import { getElementOrThrow, InvalidInputError, MINUTE_MS } from '@quorum/util';
 import { footnote, type MessageBlock, text } from '../chat/index.ts';
 import type { Learner, LearnerRepository } from '../infra/db/index.ts';
-import { MINUTE_MS } from '../../packages/util/src/durations.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   findCityTimeZones,
   getIsoWeekday,

@@ -1,4 +1,6 @@
 /** Decides who sees a reply, and how much of it. */
+
+import { MINUTE_MS } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import type { AppLogger } from '../chat/adapter.ts';
 import {
@@ -12,7 +14,6 @@ import {
 } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { getWorkspaceScope } from '../infra/db/index.ts';
-import { MINUTE_MS } from '../../packages/util/src/durations.ts';
 import type { Command, RequestContext } from './command.ts';
 import type { RouteMatch } from './route.ts';
 import { buildPublicBlocks, createShareButton } from './saved-replies.ts';

@@ -1,6 +1,6 @@
 /** Makes display names distinguishable. Users can choose any name, so no permission depends on one. */
 import { createRequire } from 'node:module';
-import { splitNameAndLearnerId, truncateAtWord } from '../../packages/util/src/text.ts';
+import { splitNameAndLearnerId, truncateAtWord } from '@quorum/util';
 
 let confusables: Readonly<Record<string, string>> | undefined;
 

@@ -1,5 +1,5 @@
 /** Converts the events, replies, channels and users that earlier versions stored. Current values stay as they are. */
-import { renameLegacyFields, renameLegacyTag } from '../../packages/util/src/legacy-fields.ts';
+import { renameLegacyFields, renameLegacyTag } from '@quorum/util';
 import type { ChannelRef, ChatEvent, ChatUser, MessageBlock, Reply } from './index.ts';
 
 export const upgradeChannelRef = (stored: ChannelRef): ChannelRef =>

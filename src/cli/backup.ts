@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { formatCountWithNoun } from '@quorum/util';
 import { createBackup } from './backup/index.ts';
 import { resolvePathFromCallerDirectory, writeOutput } from './command-line.ts';
 import { withConfiguredDeploymentStorage } from './configured-deployment.ts';

@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
+import { tryParseJson } from '@quorum/util';
 import {
   buildIssuerKeysAndRevocations,
   formatIsoTimestampToSecond,
@@ -11,7 +12,6 @@ import {
   verifyCertificateFile,
 } from '../features/exam/cli.ts';
 import { getDataFolder } from '../lib/config.ts';
-import { tryParseJson } from '../../packages/util/src/text.ts';
 import {
   describeReadError,
   EXIT_FAILURE,

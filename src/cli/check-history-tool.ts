@@ -1,8 +1,8 @@
+import { ISOLATION_LEVELS } from '@quorum/sim/checkers';
 import { z } from 'zod';
 import { allowAll, defineCommand } from '../bot/command.ts';
 import { reply, text } from '../chat/index.ts';
 import { checkHistory, HISTORY_MODELS, parseHistoryFile, startTimeBudget } from '../histories/index.ts';
-import { ISOLATION_LEVELS } from '../../packages/sim/src/history.ts';
 import { HISTORY_FILE_FORMAT_HELP, INITIAL_VALUE_HELP } from './check-history.ts';
 
 const MAX_HISTORY_LENGTH = 100_000;

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { type Command, Option } from '@commander-js/extra-typings';
+import { ISOLATION_LEVELS } from '@quorum/sim/checkers';
 import { checkHistory, HISTORY_MODELS, parseHistoryFile, startTimeBudget } from '../histories/index.ts';
-import { ISOLATION_LEVELS } from '../../packages/sim/src/history.ts';
 import {
   createChoiceOption,
   describeReadError,

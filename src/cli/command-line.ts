@@ -3,10 +3,9 @@ import { writeFileSync, writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { CommanderError, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { capitalize, findClosestMatch, InvalidInputError } from '@quorum/util';
 import { assertSupportedNodeVersion, ConfigError } from '../lib/config.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import { setOwnerOnlyUmask } from '../lib/file-permissions.ts';
-import { capitalize, findClosestMatch } from '../../packages/util/src/text.ts';
 
 /** A guarantee, target or grade failed. */
 export const EXIT_FAILURE = 1;

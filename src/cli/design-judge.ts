@@ -1,14 +1,14 @@
 /** The subcommands of `quorum design` that belong to the judge. They keep no submissions, so nothing is locked. */
 import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
+import { judgeDesign } from '@quorum/judge';
+import { createBrief, createStarter, listBriefSections } from '@quorum/judge/notation';
+import type { Specification } from '@quorum/judge/problem';
+import { formatNotationError, formatVerdict, formatVerdictTitle } from '@quorum/judge/report';
+import type { Verdict } from '@quorum/judge/verdict';
+import { listJudgedTitles, requireJudgedTarget } from '../content/problems/judged-targets.ts';
 import { buildSequenceView } from '../design/diagram/sequence.ts';
 import { layoutSequence } from '../design/diagram/sequence-layout.ts';
-import { listJudgedTitles, requireJudgedTarget } from '../design/examples/judged-targets.ts';
-import { judgeDesign } from '../../packages/judge/src/judge.ts';
-import { createBrief, createStarter, listBriefSections } from '../../packages/judge/src/problem/brief.ts';
-import type { Specification } from '../../packages/judge/src/problem/specification.ts';
-import { formatNotationError, formatVerdict, formatVerdictTitle } from '../../packages/judge/src/report.ts';
-import type { Verdict } from '../../packages/judge/src/verdict.ts';
 import { convertSvgToPng, renderLayoutSvg } from '../infra/render/render.ts';
 import { describeReadError, EXIT_FAILURE, parseInteger, UsageError, writeOutput } from './command-line.ts';
 

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
+import { formatJudgeNotationHelp } from '@quorum/judge/notation';
+import { formatTitledHeadline } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { simulateAndBuildDesignView } from '../design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../design/diagram/svg.ts';
 import { applyDesignSettingOverrides } from '../design/edit/variants.ts';
 import { loadDesignLibrary } from '../design/examples/library.ts';
-import { formatJudgeNotationHelp } from '../../packages/judge/src/notation/help.ts';
 import { DESIGN_FAULT_OPTIONS } from '../design/model/fault-description.ts';
 import type { DesignRunConfig } from '../design/model/run-config.ts';
 import { formatDesign } from '../design/text/format.ts';
@@ -23,8 +25,6 @@ import {
 import { parseDesignFault } from '../design/verdict/fault-input.ts';
 import { describeDesignReport, formatFixLine, formatTargetLine } from '../design/verdict/report-text.ts';
 import { convertSvgToPng } from '../infra/render/render.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { formatTitledHeadline } from '../../packages/sim/src/summary.ts';
 import {
   createChoiceOption,
   createIntegerOption,

@@ -1,6 +1,6 @@
 import type { Command } from '@commander-js/extra-typings';
+import { formatVerdict } from '@quorum/judge/report';
 import { formatUtcDateTime } from '../chat/index.ts';
-import { formatVerdict } from '../../packages/judge/src/report.ts';
 import { createChoiceOption, sanitizeForTerminal, writeOutput } from './command-line.ts';
 import { withConfiguredStore } from './configured-store.ts';
 

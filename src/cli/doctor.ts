@@ -1,4 +1,5 @@
 import type { Command } from '@commander-js/extra-typings';
+import { formatCountWithNoun } from '@quorum/util';
 import { isReachableFromOtherMachines, MISSING_WEB_TOKEN_MESSAGE } from '../../adapters/web/auth.ts';
 import { decodeCookieSecret } from '../../adapters/web/cookie-secret.ts';
 import type { Store } from '../app/store/index.ts';
@@ -11,7 +12,6 @@ import {
 import type { Platform } from '../chat/index.ts';
 import { createLogger } from '../infra/ops/log.ts';
 import { type AppConfig, parseShardRange, readConfig } from '../lib/config.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { EXIT_FAILURE, writeOutput } from './command-line.ts';
 import { type PlatformDiagnostics, runDiagnostics } from './doctor/index.ts';
 

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { type Command, Option } from '@commander-js/extra-typings';
+import { getElementOrThrow } from '@quorum/util';
 import { getFailingRun } from '../grader/grade.ts';
 import { createGradingService, type GradingProgress } from '../grader/index.ts';
 import type { SubmittedCode } from '../grader/language.ts';
@@ -15,7 +16,6 @@ import {
 } from '../grader/self-test.ts';
 import { encodeLocalGradeToken, hasAllRuns } from '../grader/submission-code.ts';
 import { configureFonts } from '../infra/render/fonts.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,

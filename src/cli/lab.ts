@@ -2,6 +2,8 @@ import { accessSync, existsSync, constants as fileConstants, mkdirSync } from 'n
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
+import { createRunConfig, simulate } from '@quorum/sim';
+import { formatCountWithNoun, getOrThrow } from '@quorum/util';
 import { loadScenarios } from '../infra/content-loader.ts';
 import { ANOMALY_PHRASES, type Experiment, type ExperimentVariant } from '../lab/experiment.ts';
 import { EXPERIMENTS } from '../lab/experiments/index.ts';
@@ -9,10 +11,6 @@ import type { LabOptions } from '../lab/lab.ts';
 import { LabError } from '../lab/lab-error.ts';
 import { type LabReport, renderLabDiagram, runExperiment } from '../lab/report.ts';
 import { findServer } from '../lab/servers.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { getOrThrow } from '../../packages/util/src/invariants.ts';
-import { simulate } from '../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../packages/sim/src/run-config.ts';
 import {
   createChoiceOption,
   createIntegerOption,

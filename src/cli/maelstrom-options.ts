@@ -1,4 +1,6 @@
 import { type Command, Option } from '@commander-js/extra-typings';
+import { parseDistribution } from '@quorum/sim';
+import { ISOLATION_LEVELS } from '@quorum/sim/checkers';
 import {
   EFFICIENCY_CHALLENGE_SETTINGS,
   EFFICIENCY_CHALLENGES,
@@ -13,8 +15,6 @@ import {
   type MaelstromSettings,
 } from '../grader/maelstrom/settings.ts';
 import type { MaelstromWorkload } from '../grader/maelstrom/workload.ts';
-import { ISOLATION_LEVELS } from '../../packages/sim/src/history.ts';
-import { parseDistribution } from '../../packages/sim/src/random.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,

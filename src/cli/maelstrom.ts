@@ -2,6 +2,7 @@
 import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
+import { formatCountWithNoun, formatThousands } from '@quorum/util';
 import { EFFICIENCY_CHALLENGES } from '../grader/maelstrom/efficiency.ts';
 import {
   checkMaelstromRun,
@@ -11,7 +12,6 @@ import {
   recordMaelstromRun,
 } from '../grader/maelstrom/index.ts';
 import type { MaelstromSettings } from '../grader/maelstrom/settings.ts';
-import { formatCountWithNoun, formatThousands } from '../../packages/util/src/format.ts';
 import {
   EXIT_FAILURE,
   enterCallerDirectory,

@@ -1,10 +1,9 @@
 /** Formats simulation results as text and JSON. The JSON field names are a stable contract. */
 
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import type { ModelCheckResult } from '../../packages/sim/src/explore.ts';
-import type { MultiSeedResult } from '../../packages/sim/src/multi-seed.ts';
-import type { Scenario, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { formatRunConfigLine, formatTitledHeadline, formatVerdict, summarizeRun } from '../../packages/sim/src/summary.ts';
+import type { MultiSeedResult, Scenario, SimulationRun } from '@quorum/sim';
+import { formatRunConfigLine, formatTitledHeadline, formatVerdict, summarizeRun } from '@quorum/sim';
+import type { ModelCheckResult } from '@quorum/sim/exploration';
+import { formatCountWithNoun } from '@quorum/util';
 
 /** Parsed values, such as distributions, are serialized as the text that they were parsed from. */
 function serializeParams(params: Readonly<Record<string, unknown>>): Record<string, unknown> {

@@ -1,6 +1,5 @@
 /** The output of `quorum simulate --list` and `--describe`. */
-import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
-import type { Scenario } from '../../packages/sim/src/scenario.ts';
+import type { Scenario, ScenarioRegistry } from '@quorum/sim';
 
 /** Lists every scenario with its presets, as JSON if `format` is `json` and otherwise as text. */
 export function formatScenarioCatalog(simulations: ScenarioRegistry, format: string): string {

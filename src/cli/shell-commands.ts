@@ -1,8 +1,8 @@
 /** Formats the commands that messages tell the user to run in a terminal. */
 import { join } from 'node:path';
+import { formatRunShellArguments } from '@quorum/sim';
 import { projectRoot } from '../infra/content-loader.ts';
 import { IS_INSTALLED_PACKAGE } from '../infra/installation.ts';
-import { formatRunShellArguments } from '../../packages/sim/src/run-config.ts';
 import { resolvePathFromCallerDirectory } from './command-line.ts';
 
 /** Double quotes also work on Windows, so single quotes are used only where a POSIX shell would expand something. */

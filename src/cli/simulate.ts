@@ -1,14 +1,18 @@
 import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
+import type { RunConfig, Scenario, SimulationRun } from '@quorum/sim';
+import {
+  type AggregateVerdict,
+  chooseRunsToCompare,
+  createComparisonBaseConfig,
+  parseRunSettingPairs,
+  simulate,
+  simulateSeeds,
+} from '@quorum/sim';
+import { DEFAULT_MODEL_CHECK_BOUNDS, exploreStateSpace } from '@quorum/sim/exploration';
 import { loadScenarios } from '../infra/content-loader.ts';
 import { renderTimelineGif } from '../infra/render/gif.ts';
 import { renderTimeline } from '../infra/render/render.ts';
-import { chooseRunsToCompare } from '../../packages/sim/src/compare.ts';
-import { DEFAULT_MODEL_CHECK_BOUNDS, exploreStateSpace } from '../../packages/sim/src/explore.ts';
-import { type AggregateVerdict, simulateSeeds } from '../../packages/sim/src/multi-seed.ts';
-import { simulate } from '../../packages/sim/src/run.ts';
-import { createComparisonBaseConfig, parseRunSettingPairs } from '../../packages/sim/src/run-config.ts';
-import type { RunConfig, Scenario, SimulationRun } from '../../packages/sim/src/scenario.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,

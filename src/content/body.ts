@@ -1,6 +1,6 @@
 /** Parses the body of a question file, which consists of a prompt followed by a list of items. */
 
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 
 /**
  * A content file is invalid. The message is one line that starts with its location, such as

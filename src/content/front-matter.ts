@@ -1,8 +1,8 @@
 /** Parses and validates the YAML between the two `---` lines at the top of a content file. */
+
+import { findClosestMatch, getElementOrThrow } from '@quorum/util';
 import { isMap, LineCounter, parseDocument } from 'yaml';
 import type { z } from 'zod';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { findClosestMatch } from '../../packages/util/src/text.ts';
 import { ContentFileError } from './body.ts';
 
 export interface FrontMatter<T> {

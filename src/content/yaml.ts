@@ -1,6 +1,6 @@
+import { getElementOrThrow } from '@quorum/util';
 import { isNode, LineCounter, parseDocument } from 'yaml';
 import type { z } from 'zod';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import { ContentFileError } from './body.ts';
 
 /**

@@ -1,5 +1,50 @@
 /** The parts of the design lab that run in a browser: parsing, checking, editing and layout, but not simulation or judging. */
 
+export { COMPONENT_SIZES } from '@quorum/judge/catalog';
+export {
+  addDeclaration,
+  addMissingConsumers,
+  addSteps,
+  type Draft,
+  describePart,
+  draftCaches,
+  draftComponents,
+  draftPatterns,
+  draftSteps,
+  draftTables,
+  draftTriggers,
+  type Entry,
+  type FormContext,
+  type FormField,
+  type FormPart,
+  findLineForStep,
+  formatPhrases,
+  LineForm,
+  listEntries,
+  moveEntry,
+  moveToFlow,
+  type PatternDraft,
+  type Phrase,
+  removeEntry,
+  replaceEntry,
+  updateDefaultName,
+  wrapInTransaction,
+} from '@quorum/judge/forms';
+export {
+  type Brief,
+  COMPONENT_TYPES,
+  type ComponentType,
+  type Flow,
+  type FlowDesign,
+  flattenStatements,
+  listBriefSections,
+  listCompletions,
+  NOTATION_HELP,
+  type NotationError,
+  readFlowDesign,
+} from '@quorum/judge/notation';
+export { formatHeadroom, formatVerdictTitle, shouldShowCost, summarizeVerdict } from '@quorum/judge/report';
+export { type RowChange, TEST_NAMES, type TestName, type Verdict } from '@quorum/judge/verdict';
 export { type DiagramPoint, type DiagramRect, placeDiagram } from './diagram/place/index.ts';
 export {
   applyDesignEdit,
@@ -9,48 +54,6 @@ export {
   isBlankDesign,
 } from './edit/index.ts';
 export { isImportedDiagram } from './edit/rewrite.ts';
-export { COMPONENT_SIZES } from '../../packages/judge/src/catalog.ts';
-export {
-  type Draft,
-  draftCaches,
-  draftComponents,
-  draftPatterns,
-  draftSteps,
-  draftTables,
-  draftTriggers,
-  type PatternDraft,
-  updateDefaultName,
-} from '../../packages/judge/src/forms/drafts.ts';
-export {
-  addDeclaration,
-  addMissingConsumers,
-  addSteps,
-  type Entry,
-  findLineForStep,
-  listEntries,
-  moveEntry,
-  moveToFlow,
-  removeEntry,
-  replaceEntry,
-  wrapInTransaction,
-} from '../../packages/judge/src/forms/edit.ts';
-export { type FormContext, type FormField, type FormPart, LineForm } from '../../packages/judge/src/forms/form.ts';
-export { describePart } from '../../packages/judge/src/forms/part-descriptions.ts';
-export { formatPhrases, type Phrase } from '../../packages/judge/src/forms/phrases.ts';
-export { listCompletions } from '../../packages/judge/src/notation/complete.ts';
-export { NOTATION_HELP } from '../../packages/judge/src/notation/help.ts';
-export { readFlowDesign } from '../../packages/judge/src/notation/read.ts';
-export {
-  COMPONENT_TYPES,
-  type ComponentType,
-  type Flow,
-  type FlowDesign,
-  flattenStatements,
-  type NotationError,
-} from '../../packages/judge/src/notation/syntax.ts';
-export { type Brief, listBriefSections } from '../../packages/judge/src/problem/brief.ts';
-export { formatHeadroom, formatVerdictTitle, shouldShowCost, summarizeVerdict } from '../../packages/judge/src/report.ts';
-export { type RowChange, TEST_NAMES, type TestName, type Verdict } from '../../packages/judge/src/verdict.ts';
 export type { Design, DesignCall, DesignComponent, DesignSettingValue } from './model/design.ts';
 export { DESIGN_FAULT_OPTIONS } from './model/fault-description.ts';
 export type { ComponentSetting, ComponentSettingDefinitions } from './model/kind.ts';

@@ -1,12 +1,9 @@
 /** What nodes report with `node.apply`, and the check that they all apply the same log. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { truncate } from '../../packages/util/src/text.ts';
-import type { CorrectnessProperty } from '../../packages/sim/src/scenario.ts';
-import { formatVirtualTime } from '../../packages/sim/src/summary.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
+import type { CorrectnessProperty, TraceEvent } from '@quorum/sim';
+import { createScenarioEventHelpers, formatVirtualTime } from '@quorum/sim';
+import { getElementOrThrow, truncate } from '@quorum/util';
 import { countPrimitiveValues } from './lines/response.ts';
 import type { AppliedEntry } from './program.ts';
 

@@ -5,18 +5,14 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Scenario, ScenarioRegistry } from '@quorum/sim';
+import { createRandomStream, createRunConfig, shuffleList } from '@quorum/sim';
+import type { FaultPuzzle } from '@quorum/sim/exploration';
+import { FAULT_OPTION_KINDS, type FaultOption } from '@quorum/sim/exploration';
+import { findClosestMatch, getElementOrThrow, InvalidInputError } from '@quorum/util';
 import { z } from 'zod';
 import { parseYamlContent } from '../content/yaml.ts';
 import { projectRoot } from '../infra/content-loader.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { findClosestMatch } from '../../packages/util/src/text.ts';
-import type { FaultPuzzle } from '../../packages/sim/src/explorer/faults.ts';
-import { FAULT_OPTION_KINDS, type FaultOption } from '../../packages/sim/src/fault-options.ts';
-import { createRandomStream, shuffleList } from '../../packages/sim/src/random.ts';
-import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../packages/sim/src/run-config.ts';
-import type { Scenario } from '../../packages/sim/src/scenario.ts';
 
 /** The best possible solution, as found by `npm run bench -- par`. */
 const parSchema = z.strictObject({ moves: z.int().min(1), failsAtUs: z.int(), answer: z.string() });

@@ -1,6 +1,11 @@
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../packages/sim/src/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import type {
+  CorrectnessProperty,
+  LiveSimulationState,
+  PropertyMonitor,
+  TraceEvent,
+  TraceEventOfKind,
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import type { NetworkAndDiskParams } from './scenario-helpers.ts';
 import {
   type ClientCallObserver,

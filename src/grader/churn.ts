@@ -2,10 +2,10 @@
  * Random fault schedules. A handwritten schedule finds the bug that it was written for, and churn finds the
  * others, as in the MIT 6.5840 tests. Every fault ends by `untilMs`, so liveness can be checked after that.
  */
-import { getOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import { createRandomStream, pickRandom } from '../../packages/sim/src/random.ts';
-import type { PlannedFault } from '../../packages/sim/src/scenario.ts';
-import type { MessageEffect } from '../../packages/sim/src/trace.ts';
+
+import type { MessageEffect, PlannedFault } from '@quorum/sim';
+import { createRandomStream, pickRandom } from '@quorum/sim';
+import { getOrThrow, requireDefined } from '@quorum/util';
 import { planCrashAndRestart } from './scenario-helpers.ts';
 
 /** An inclusive range of milliseconds. */

@@ -2,8 +2,7 @@
  * The stage whose runs expose a bug is not always the stage whose rule is broken. For example, a snapshot bug can
  * appear as soon as a follower falls behind in a replication run.
  */
-import type { PropertyVerdict } from '../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
+import type { PropertyVerdict, TraceEvent } from '@quorum/sim';
 
 export interface FailureDiagnosis {
   /** The stages whose rules may be broken, most likely first. There is at least one. */

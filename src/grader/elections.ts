@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import type { LiveSimulationState, PropertyVerdict, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { LiveSimulationState, PropertyVerdict, SimulationRun } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import {
   type ChurnFault,
   type ChurnModel,

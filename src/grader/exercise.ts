@@ -1,6 +1,5 @@
-import type { AnyParamDefinitions } from '../../packages/sim/src/params.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../packages/sim/src/run-config.ts';
-import type { AnyProtocol, ProtocolsByRole, Scenario, StatesByRole } from '../../packages/sim/src/scenario.ts';
+import type { AnyParamDefinitions, AnyProtocol, ProtocolsByRole, Scenario, StatesByRole } from '@quorum/sim';
+import { createRunConfig, validateAndResolveRunConfig } from '@quorum/sim';
 import type { ChurnModel } from './churn.ts';
 import type { FailureDiagnoser } from './diagnosis.ts';
 import type { NodeReportDefinition } from './node-reports.ts';

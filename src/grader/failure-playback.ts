@@ -1,9 +1,6 @@
 /** Records a submission's failing run for the web app's player. */
-import type { NodeDescription } from '../../packages/sim/src/node-description.ts';
-import type { Playback } from '../../packages/sim/src/playback.ts';
-import { PlaybackRecorder } from '../../packages/sim/src/playback-recorder.ts';
-import type { ProtocolMessage } from '../../packages/sim/src/protocol.ts';
-import type { RunConfig } from '../../packages/sim/src/scenario.ts';
+import type { NodeDescription, Playback, ProtocolMessage, RunConfig } from '@quorum/sim';
+import { PlaybackRecorder } from '@quorum/sim';
 import type { SubmissionJudge } from './judge.ts';
 import { assignMessageStyles, withSubmissionPresentation } from './presentation.ts';
 import { SubmittedProgramError } from './program.ts';

@@ -1,5 +1,5 @@
 /** The results reported for a submission, both during and after grading. */
-import type { RunConfig } from '../../packages/sim/src/scenario.ts';
+import type { RunConfig } from '@quorum/sim';
 import type { FailureDiagnosis } from './diagnosis.ts';
 import type { SkippedCheck } from './exercise.ts';
 import type { RepeatedActivity, SubmissionStackFrame } from './program.ts';

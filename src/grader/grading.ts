@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import type { Playback } from '@quorum/sim';
+import { InvalidInputError } from '@quorum/util';
 import type { TimelineView } from '../infra/render/timeline/view.ts';
 import { type AdmissionTicket, createAdmissionGate } from '../infra/workers/fair-sharing.ts';
 import { limitGradingThreads } from '../infra/workers/memory.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import type { Playback } from '../../packages/sim/src/playback.ts';
 import type { GradingProgress, RenderedGradingViolation, SubmissionGrade } from './grade.ts';
 import { SubmissionProcessPool, type TrustedLocalGradingOptions } from './host-pool.ts';
 import type { SubmittedCode } from './language.ts';

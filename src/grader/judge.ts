@@ -1,11 +1,20 @@
 import { createHash } from 'node:crypto';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import { findMinimalFailingSubset } from '../../packages/sim/src/fuzz.ts';
-import { type SimulationOptions, simulateIncrementally } from '../../packages/sim/src/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../packages/sim/src/run-config.ts';
-import type { InjectedFault, PropertyVerdict, RunConfig, Scenario, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
+import type {
+  InjectedFault,
+  PropertyVerdict,
+  RunConfig,
+  Scenario,
+  SimulationRun,
+  TraceEvent,
+} from '@quorum/sim';
+import {
+  createRunConfig,
+  type SimulationOptions,
+  simulateIncrementally,
+  validateAndResolveRunConfig,
+} from '@quorum/sim';
+import { findMinimalFailingSubset } from '@quorum/sim/exploration';
+import { getElementOrThrow, InvalidInputError, requireDefined } from '@quorum/util';
 import { generateChurn, planAudit } from './churn.ts';
 import type { FailureDiagnosis } from './diagnosis.ts';
 import { type ActionCounts, addSubmissionToScenario, type ExerciseGraderDefinition } from './exercise.ts';

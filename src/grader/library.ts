@@ -1,13 +1,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { findClosestMatch, getElementOrThrow, getOrThrow, InvalidInputError } from '@quorum/util';
 import { z } from 'zod';
 import { ContentFileError } from '../content/body.ts';
 import { parseFrontMatter } from '../content/front-matter.ts';
 import { codeRoot, projectRoot } from '../infra/content-loader.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { getElementOrThrow, getOrThrow } from '../../packages/util/src/invariants.ts';
-import { findClosestMatch } from '../../packages/util/src/text.ts';
 import { API_CHEAT_SHEET } from './api-reference.ts';
 import type { ExerciseGraderDefinition } from './exercise.ts';
 import { parseSolutionMutants, type SolutionMutant } from './mutants.ts';

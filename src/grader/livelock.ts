@@ -1,4 +1,4 @@
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
+import { formatCountWithNoun } from '@quorum/util';
 import type { RepeatedActivity, SubmissionNodeAction, SubmissionNodeEvent } from './program.ts';
 
 /** The simulator reports a stalled clock after 500 events, so a window of this size holds little else. */

@@ -1,6 +1,5 @@
+import { findClosestMatch, getElementOrThrow } from '@quorum/util';
 import { ContentFileError } from '../content/body.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { findClosestMatch } from '../../packages/util/src/text.ts';
 
 /** The reference solution with a few lines changed to introduce a classic bug. */
 export interface SolutionMutant {

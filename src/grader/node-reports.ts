@@ -1,10 +1,9 @@
 /** What nodes tell the grader with `node.report`, so that it can check an invariant at the moment that it breaks. */
 
+import type { TraceEvent } from '@quorum/sim';
+import { createScenarioEventHelpers } from '@quorum/sim';
+import { getElementOrThrow, truncate } from '@quorum/util';
 import { z } from 'zod';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { truncate } from '../../packages/util/src/text.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
-import { createScenarioEventHelpers } from '../../packages/sim/src/trace-queries.ts';
 import { type SubmissionNodeAction, SubmittedProgramError } from './program.ts';
 
 /** The report that an exercise's brief defines. */

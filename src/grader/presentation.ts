@@ -1,7 +1,6 @@
+import type { MessageStyle, PropertyVerdict, Scenario, SimulationRun, TraceEvent } from '@quorum/sim';
+import { US_PER_MS } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import { US_PER_MS } from '../../packages/sim/src/protocol.ts';
-import type { MessageStyle, PropertyVerdict, Scenario, SimulationRun } from '../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
 import { findViolationTimeUs } from './run-trace.ts';
 
 type ScenarioPresentation = Scenario['presentation'];

@@ -1,4 +1,4 @@
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
 
 /**
  * A submission as the grader sees it, in any language. It receives an event at a node and responds with

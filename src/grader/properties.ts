@@ -4,10 +4,8 @@ import type {
   LiveSimulationState,
   PropertyMonitor,
   ViolationMessage,
-} from '../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../packages/sim/src/stable-period.ts';
-import { formatOperationCall } from '../../packages/sim/src/summary.ts';
-import { createHistoryConsistencyMonitor } from '../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { createHistoryConsistencyMonitor, FaultFreePeriodTracker, formatOperationCall } from '@quorum/sim';
 import { isNetworkReliableAndFast, type NetworkAndDiskParams } from './scenario-helpers.ts';
 import { createClientCallMonitor } from './script.ts';
 import type { SubmissionNodeState, SubmissionStates } from './submission-adapter.ts';

@@ -1,6 +1,5 @@
 /** Builds the one report of a grade. Chat, the web app and the command line only lay it out. */
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../packages/util/src/text.ts';
+import { requireDefined, truncateAtWord } from '@quorum/util';
 import { formatDiagnosis } from './diagnosis.ts';
 import type { GradingPropertyViolation, SubmissionGrade } from './grade.ts';
 import { NONDETERMINISM_MESSAGE } from './judge.ts';

@@ -1,8 +1,7 @@
 /** Decides which runs a submission gets. */
 
 import { createHash } from 'node:crypto';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { findClosestMatch } from '../../packages/util/src/text.ts';
+import { findClosestMatch, InvalidInputError } from '@quorum/util';
 
 /** The number of runs in a full grade, across all stages. */
 export const FULL_RUN_COUNT = 1000;

@@ -1,16 +1,16 @@
 /** The trace that a learner reads to debug a run: its messages, timers, faults and printed output, in order. */
 
-import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { truncate } from '../../packages/util/src/text.ts';
 import type {
   LiveSimulationState,
   PropertyMonitor,
   PropertyVerdict,
   SimulationRun,
-} from '../../packages/sim/src/scenario.ts';
-import { describeFaultEvent, formatOperationCall } from '../../packages/sim/src/summary.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+  TraceEvent,
+  TraceEventOfKind,
+} from '@quorum/sim';
+import { describeFaultEvent, formatOperationCall } from '@quorum/sim';
+import { formatCountWithNoun, truncate } from '@quorum/util';
+import { sumBy } from 'es-toolkit/math';
 import { matchApplyEvent } from './applied-entries.ts';
 import { describeNodeReport } from './node-reports.ts';
 import type { SubmissionNodeAction, SubmissionNodeEvent, SubmittedProgramError } from './program.ts';

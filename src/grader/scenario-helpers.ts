@@ -1,10 +1,15 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { truncate } from '../../packages/util/src/text.ts';
-import { createNetworkParams, getNetworkConfig } from '../../packages/sim/src/network-params.ts';
-import { distributionParam, numberParam, type ParamValues } from '../../packages/sim/src/params.ts';
-import { type NodeContext, US_PER_MS } from '../../packages/sim/src/protocol.ts';
-import { parseDistribution } from '../../packages/sim/src/random.ts';
-import type { Actor, NetworkConfig, PlannedFault, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { Actor, NetworkConfig, PlannedFault, SimulationRun } from '@quorum/sim';
+import {
+  createNetworkParams,
+  distributionParam,
+  getNetworkConfig,
+  type NodeContext,
+  numberParam,
+  type ParamValues,
+  parseDistribution,
+  US_PER_MS,
+} from '@quorum/sim';
+import { getElementOrThrow, truncate } from '@quorum/util';
 
 /**
  * This file has what the exercises' scenarios share: network and disk parameters, fault

@@ -1,5 +1,12 @@
-import { getOrThrow } from '../../packages/util/src/invariants.ts';
-import type { ClientMessage, ClientOperationCall } from '../../packages/sim/src/client.ts';
+import type {
+  ClientMessage,
+  ClientOperationCall,
+  LiveSimulationState,
+  OperationValue,
+  PropertyMonitor,
+  TraceEventOfKind,
+  ViolationMessage,
+} from '@quorum/sim';
 import {
   type HandlerResult,
   type NodeContext,
@@ -10,9 +17,8 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../packages/sim/src/protocol.ts';
-import type { LiveSimulationState, PropertyMonitor, ViolationMessage } from '../../packages/sim/src/scenario.ts';
-import type { OperationValue, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { getOrThrow } from '@quorum/util';
 
 /**
  * A client written as sequential code, for when the next request depends on the last response. Unlike the

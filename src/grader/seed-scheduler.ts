@@ -1,6 +1,5 @@
+import { formatCountWithNoun, getElementOrThrow, requireDefined } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
 import { narrowDiagnosis } from './diagnosis.ts';
 import type { SkippedCheck } from './exercise.ts';
 import type {

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { type ExerciseGraderDefinition, getMaxSubmissionNodeCount } from './exercise.ts';
 import { createNativeProgram } from './javascript/native.ts';
 import { SubmissionJudge } from './judge.ts';

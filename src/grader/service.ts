@@ -1,6 +1,6 @@
+import type { AnyProtocol } from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import type { z } from 'zod';
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import type { AnyProtocol } from '../../packages/sim/src/scenario.ts';
 import { SubmittedProgramError } from './program.ts';
 
 /**

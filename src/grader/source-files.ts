@@ -3,7 +3,7 @@
  * `//// FILE: src/log.ts` starts each file. It can therefore be uploaded, pasted, stored and replayed like a single
  * file. Every engine reports lines of the bundle, which are converted to a file and a line only for display.
  */
-import { formatThousands } from '../../packages/util/src/format.ts';
+import { formatThousands } from '@quorum/util';
 import { SubmittedProgramError } from './program.ts';
 
 export interface SourceFile {

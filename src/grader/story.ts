@@ -1,13 +1,12 @@
+import type { SimulationRun } from '@quorum/sim';
+import { describeFaultEvent, formatVirtualTime, summarizeRun } from '@quorum/sim';
+import { formatCountWithNoun, getElementOrThrow, requireDefined } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
 import { sanitizeLabel } from '../infra/render/text-metrics.ts';
 import { isBackgroundStyle, type MessageArrowView } from '../infra/render/timeline/messages.ts';
 import { getOperationStyle } from '../infra/render/timeline/operations.ts';
 import { buildTimelineView, type TimelineView } from '../infra/render/timeline/view.ts';
 import { getTimelineWindowUs } from '../infra/render/timeline/window.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { describeFaultEvent, formatVirtualTime, summarizeRun } from '../../packages/sim/src/summary.ts';
 import type { ExerciseGraderDefinition } from './exercise.ts';
 import { withSubmissionPresentation } from './presentation.ts';
 import type { FailureStory } from './tasks.ts';

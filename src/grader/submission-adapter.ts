@@ -1,25 +1,23 @@
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import {
-  type ClientMessage,
-  type LatestAttemptByClient,
-  recordAttemptIfNew,
-  sendRejection,
-  sendResponse,
-} from '../../packages/sim/src/client.ts';
+import type { AnyProtocol } from '@quorum/sim';
 import {
   addTraceNote,
+  type ClientMessage,
   cancelTimer,
   createUnhandledMessageError,
+  type LatestAttemptByClient,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
   type ProtocolMessage,
+  recordAttemptIfNew,
   saveToDisk,
   send,
+  sendRejection,
+  sendResponse,
   setStateLabel,
   setTimer,
-} from '../../packages/sim/src/protocol.ts';
-import type { AnyProtocol } from '../../packages/sim/src/scenario.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { logAppliedEntries } from './applied-entries.ts';
 import {
   logNodeReport,

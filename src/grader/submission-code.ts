@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
+import { formatCountWithNoun, InvalidInputError } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import type { SubmissionLanguage } from './language.ts';
 import type { CodingExercise } from './library.ts';
 import { FULL_RUN_COUNT, planRuns } from './run-plan.ts';

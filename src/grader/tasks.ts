@@ -1,8 +1,7 @@
 /** The messages between the main thread and a grading thread. */
+
+import type { Playback, RunConfig, RunSummary } from '@quorum/sim';
 import type { TimelineView } from '../infra/render/timeline/view.ts';
-import type { Playback } from '../../packages/sim/src/playback.ts';
-import type { RunConfig } from '../../packages/sim/src/scenario.ts';
-import type { RunSummary } from '../../packages/sim/src/summary.ts';
 import type { FailureDiagnosis } from './diagnosis.ts';
 import type { SeedGradingResult } from './judge.ts';
 import type { SubmittedCode } from './language.ts';

@@ -1,9 +1,10 @@
 /**
  * The entry point of a grading thread. It runs a submission on some seeds, or explains a seed that failed.
  */
+
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import { isMemoryScarce } from '../infra/workers/memory.ts';
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
 import { CpuStopwatch } from '../lib/stopwatch.ts';
 import { getMaxSubmissionNodeCount } from './exercise.ts';
 import { NONDETERMINISM_MESSAGE, type SeedGradingResult, SubmissionJudge } from './judge.ts';

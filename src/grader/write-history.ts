@@ -1,4 +1,4 @@
-import type { OperationValue, TraceEventOfKind } from '../../packages/sim/src/trace.ts';
+import type { OperationValue, TraceEventOfKind } from '@quorum/sim';
 import type { CompletedClientCall } from './script.ts';
 
 /**

@@ -1,21 +1,22 @@
 /** Checks a history of registers, queues, maps or locks for linearizability and sequential consistency. */
 
-import { sumBy } from 'es-toolkit/math';
-import { layoutTimeline } from '../infra/render/timeline/layout.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { isSameOperationValue, type SequentialSpec } from '../../packages/sim/src/histories/models.ts';
-import { formatHistoryOperation, formatJsonValue } from '../../packages/sim/src/histories/operation.ts';
+import type { OperationValue } from '@quorum/sim';
 import {
   type Counterexample,
   checkLinearizability,
   checkSequentialConsistency,
   createSequentialSpec,
   findLostWrites,
+  formatHistoryOperation,
+  formatJsonValue,
   type HistoryOperation,
+  isSameOperationValue,
+  type SequentialSpec,
   type SequentialSpecName,
-} from '../../packages/sim/src/history.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim/checkers';
+import { formatCountWithNoun, InvalidInputError } from '@quorum/util';
+import { sumBy } from 'es-toolkit/math';
+import { layoutTimeline } from '../infra/render/timeline/layout.ts';
 import { buildRecordingTimeline } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
 import { type HistoryVerdict, rejectOperation } from './verdict.ts';

@@ -1,6 +1,5 @@
 /** Checks a history of transactions against an isolation level. */
-import { layoutTransactionAnomaly } from '../infra/render/anomaly.ts';
-import { layoutTimeline } from '../infra/render/timeline/layout.ts';
+
 import {
   checkTransactions,
   formatAnomalyTitle,
@@ -14,7 +13,9 @@ import {
   type TransactionAnomaly,
   type TransactionCheckOptions,
   type TransactionModel,
-} from '../../packages/sim/src/history.ts';
+} from '@quorum/sim/checkers';
+import { layoutTransactionAnomaly } from '../infra/render/anomaly.ts';
+import { layoutTimeline } from '../infra/render/timeline/layout.ts';
 import { buildRecordingTimeline } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
 import { describeRecordingSource } from './recording.ts';

@@ -1,17 +1,15 @@
 /** Chooses the model and the checker for a history. */
 
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { findClosestMatch } from '../../packages/util/src/text.ts';
-import { formatJsonValue } from '../../packages/sim/src/histories/operation.ts';
+import type { OperationValue } from '@quorum/sim';
 import {
+  formatJsonValue,
   type HistoryOperation,
   ISOLATION_LEVELS,
   SEQUENTIAL_SPEC_NAMES,
   TRANSACTION_MODELS,
   type TransactionValue,
-} from '../../packages/sim/src/history.ts';
-import type { OperationValue } from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim/checkers';
+import { findClosestMatch, formatCountWithNoun, InvalidInputError } from '@quorum/util';
 import { checkObjectHistory } from './check-objects.ts';
 import { checkTransactionHistory, type IsolationLevelNames } from './check-transactions.ts';
 import type { HistoryFile } from './formats/index.ts';

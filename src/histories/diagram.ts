@@ -1,5 +1,9 @@
 /** Turns a recording and its verdict into the view data of a timeline. */
 
+import type { StateStyle } from '@quorum/sim';
+import type { ConsistencyResult, HistoryOperation } from '@quorum/sim/checkers';
+import { formatHistoryOperation, READ_OPERATION_NAMES } from '@quorum/sim/checkers';
+import { formatCountWithNoun } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
 import { measureTextWidth, sanitizeLabel } from '../infra/render/text-metrics.ts';
 import { type FaultIntervalView, findPartitionBoundaries } from '../infra/render/timeline/faults.ts';
@@ -12,10 +16,6 @@ import {
 } from '../infra/render/timeline/operations.ts';
 import { MAX_TIMELINE_LANES, type TimelineView } from '../infra/render/timeline/view.ts';
 import type { TimeWindow } from '../infra/render/timeline/window.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import { formatHistoryOperation, READ_OPERATION_NAMES } from '../../packages/sim/src/histories/operation.ts';
-import type { ConsistencyResult, HistoryOperation } from '../../packages/sim/src/history.ts';
-import type { StateStyle } from '../../packages/sim/src/scenario.ts';
 import { describeRecordingSource, MICROSECONDS_PER_TIME_UNIT, type Recording } from './recording.ts';
 
 /** A period in the recording's own time unit. */

@@ -1,4 +1,4 @@
-import type { HistoryOperation } from '../../packages/sim/src/history.ts';
+import type { HistoryOperation } from '@quorum/sim/checkers';
 
 export const MICROSECONDS_PER_TIME_UNIT = { ns: 0.001, us: 1, ms: 1000, s: 1_000_000 } as const;
 type TimeUnit = keyof typeof MICROSECONDS_PER_TIME_UNIT;

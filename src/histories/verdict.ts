@@ -1,7 +1,7 @@
+import type { AnomalyName, HistoryOperation, TimeBudget } from '@quorum/sim/checkers';
+import { formatHistoryOperation } from '@quorum/sim/checkers';
+import { InvalidInputError } from '@quorum/util';
 import type { DiagramLayout } from '../infra/render/diagram-layout.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { formatHistoryOperation } from '../../packages/sim/src/histories/operation.ts';
-import type { AnomalyName, HistoryOperation, TimeBudget } from '../../packages/sim/src/history.ts';
 import type { RecordingTimelineOptions } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
 

@@ -1,5 +1,5 @@
+import { MINUTE_MS } from '@quorum/util';
 import { schedule } from 'node-cron';
-import { MINUTE_MS } from '../../packages/util/src/durations.ts';
 
 /** How long the ticker may stay silent before it is assumed that the system clock was set back. */
 const STALL_TIMEOUT_MS = MINUTE_MS + 5_000;

@@ -1,5 +1,7 @@
 /** Runs one variant of an experiment, checks what it recorded and draws it above the matching simulation. */
 
+import type { SimulationRun } from '@quorum/sim';
+import { formatSimulateCommandArgs } from '@quorum/sim';
 import {
   checkHistory,
   describeRecordingSource,
@@ -15,8 +17,6 @@ import { DIAGRAM_MARGIN_PX } from '../infra/render/timeline/captions.ts';
 import { DIAGRAM_WIDTH_PX } from '../infra/render/timeline/frame.ts';
 import { layoutTimeline } from '../infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../infra/render/timeline/view.ts';
-import { formatSimulateCommandArgs } from '../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
 import { ANOMALY_PHRASES, type ExperimentVariant } from './experiment.ts';
 import { Lab, type LabOptions } from './lab.ts';
 

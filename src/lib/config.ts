@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { z } from 'zod';
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
 
 /**
  * The environment is read and validated once. A missing or malformed value stops startup with one line that

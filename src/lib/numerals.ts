@@ -4,7 +4,7 @@
  * returned.
  */
 
-import { requireDefined } from '../../packages/util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 
 const ONES = 'zero one two three four five six seven eight nine'.split(' ');
 const TEENS = 'ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen'.split(' ');

@@ -4,7 +4,7 @@
  * treated as a plain word.
  */
 
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { normalizeNumerals, parseLeadingNumber } from './numerals.ts';
 
 interface UnitDefinition {

@@ -1,6 +1,6 @@
+import type { Verdict } from '@quorum/judge/verdict';
 import { describe, expect, it } from 'vitest';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
-import type { Verdict } from '../../packages/judge/src/verdict.ts';
 import { MAX_KEPT_SUBMISSIONS } from '../../src/features/design/judge/rules.ts';
 import { createCardState, createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/store.ts';
 

@@ -1,9 +1,9 @@
+import { createRandomStream } from '@quorum/sim';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
 import { createInterviewState } from '../../src/features/interview/interview.ts';
 import { COLLUSION_WINDOW, type PriorAnswerState } from '../../src/features/practice/store/recording.ts';
-import { createRandomStream } from '../../packages/sim/src/random.ts';
 import {
   createAnswer,
   createCardState,

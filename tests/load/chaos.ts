@@ -5,6 +5,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Command } from '@commander-js/extra-typings';
+import { createRandomStream, pickRandom } from '@quorum/sim';
 import { chunk, countBy, sumBy } from 'es-toolkit';
 import {
   createChoiceOption,
@@ -14,7 +15,6 @@ import {
   UsageError,
   writeOutput,
 } from '../../src/cli/command-line.ts';
-import { createRandomStream, pickRandom } from '../../packages/sim/src/random.ts';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
 import { type AuditFinding, auditEpisodes, formatAuditFindings } from './audit.ts';
 import { TestDeployment } from './deployment.ts';

@@ -1,7 +1,7 @@
 /** The flows that simulated users perform. The function names appear in the chaos and parity reports. */
 import { hash } from 'node:crypto';
+import { MINUTE_MS, WEEK_MS } from '@quorum/util';
 import { POSSIBLE_DUPLICATE_NOTICE } from '../../adapters/slack/answer.ts';
-import { MINUTE_MS, WEEK_MS } from '../../packages/util/src/durations.ts';
 import {
   createMatcher,
   type Episode,

@@ -1,8 +1,8 @@
 /** The flows in which designs are judged. Each needs new users, so that their drafts and direct messages are its own. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { pickRandom } from '@quorum/sim';
 import Database from 'better-sqlite3';
-import { pickRandom } from '../../packages/sim/src/random.ts';
 import { getListedDesign } from '../support/interviews.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../support/judged-designs.ts';
 import type { TestDeployment } from './deployment.ts';

@@ -5,8 +5,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { Command } from '@commander-js/extra-typings';
+import { createRandomStream } from '@quorum/sim';
 import { EXIT_FAILURE, runCliProgram, UsageError } from '../../src/cli/command-line.ts';
-import { createRandomStream } from '../../packages/sim/src/random.ts';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
 import { QUORUM_MAIN } from '../support/process.ts';
 import { auditEpisodes, formatAuditFindings } from './audit.ts';

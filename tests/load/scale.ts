@@ -5,9 +5,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { Command } from '@commander-js/extra-typings';
+import { estimateMonthlyCost, HOURS_PER_MONTH, toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
+import { formatThousands } from '@quorum/util';
 import { runCliProgram, UsageError } from '../../src/cli/command-line.ts';
-import { estimateMonthlyCost, HOURS_PER_MONTH, toMonthlyInstanceHours } from '../../packages/sim/src/aws/cost.ts';
-import { formatThousands } from '../../packages/util/src/format.ts';
 import { REAL_DISCORD_LIMITS } from '../support/discord/limits.ts';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
 import { COST_MEASUREMENT_RATE } from './benchmarks.ts';

@@ -3,8 +3,8 @@
  * latency is measured from that time (Tene, "How NOT to Measure Latency", 2013).
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createRandomStream, pickRandom } from '@quorum/sim';
 import type { ChatUser } from '../../src/chat/index.ts';
-import { createRandomStream, pickRandom } from '../../packages/sim/src/random.ts';
 import type { TestDeployment } from './deployment.ts';
 import { chooseAnswerButton, pressButton, QUESTION_PATTERN, typeCommand, VERDICT_PATTERN } from './flows.ts';
 import type {

@@ -1,8 +1,8 @@
 /** Measures the cost of one command, one judged design, one stored answer and one server, for capacity planning. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { partition } from 'es-toolkit';
-import { loadJudgedProblem } from '../../src/design/examples/judged-problems.ts';
-import { listJudgedTitles } from '../../src/design/examples/judged-targets.ts';
+import { loadJudgedProblem } from '../../src/content/problems/judged.ts';
+import { listJudgedTitles } from '../../src/content/problems/judged-targets.ts';
 import { REAL_DISCORD_LIMITS } from '../support/discord/limits.ts';
 import { LOAD_SCALE, measureCommandCosts, withRunningSetups } from './benchmarks.ts';
 import { TestDeployment } from './deployment.ts';

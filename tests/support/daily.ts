@@ -1,3 +1,4 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import type { Store } from '../../src/app/store/index.ts';
 import type { AppLogger, Outbox, PostedMessage } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, Platform, Reply } from '../../src/chat/index.ts';
@@ -9,7 +10,6 @@ import type { ScheduleSettings } from '../../src/features/daily/store/schedules.
 import { createLearningService, type LearningService } from '../../src/features/practice/learning.ts';
 import type { WorkerPool } from '../../src/infra/workers/pool.ts';
 import { ALL_DAYS_OF_WEEK } from '../../src/lib/time/parse-and-format.ts';
-import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
 import { createFakeWorkers } from './workers.ts';
 
 /** A fake outbox that records every post and outlives restarts of the bot. */

@@ -1,3 +1,4 @@
+import { parseKeyDistribution } from '@quorum/sim';
 import { estimateLruHitRatio } from '../../bench/queueing-formulas.ts';
 import type { DesignCall, DesignComponent, DesignFault } from '../../src/design/model/design.ts';
 import type { ComponentKindId } from '../../src/design/model/kinds/index.ts';
@@ -8,7 +9,6 @@ import { DesignSimulation } from '../../src/design/simulation/index.ts';
 import { DesignEngineKernel } from '../../src/design/simulation/kernel.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../../src/design/simulation/metrics.ts';
 import { compileDesignForEngine } from '../../src/design/simulation/plan.ts';
-import { parseKeyDistribution } from '../../packages/sim/src/keys.ts';
 import { createCall, createComponent, createDesign } from './design.ts';
 
 /**

@@ -1,3 +1,4 @@
+import { formatDesignDuration } from '@quorum/util';
 import { buildDesignComparisonView, type DesignComparisonView } from '../../src/design/diagram/comparison.ts';
 import {
   buildDesignRunView,
@@ -11,7 +12,6 @@ import type {
   DesignFault,
   DesignTarget,
 } from '../../src/design/model/design.ts';
-import { formatDesignDuration } from '../../packages/util/src/quantities.ts';
 import { simulateDesign } from '../../src/design/simulation/index.ts';
 import type { DesignRunMetrics } from '../../src/design/simulation/metrics.ts';
 import { findRootCauseBottleneck } from '../../src/design/verdict/bottleneck.ts';

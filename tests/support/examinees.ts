@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createRandomStream } from '@quorum/sim';
 import { expect, onTestFinished } from 'vitest';
 import type { Platform } from '../../src/chat/index.ts';
 import { loadQuestionBank } from '../../src/content/questions/bank.ts';
@@ -18,7 +19,6 @@ import quiz from '../../src/features/practice/commands/quiz/index.ts';
 import review from '../../src/features/practice/commands/review/index.ts';
 import { createLearningService } from '../../src/features/practice/learning.ts';
 import { loadScenarios } from '../../src/infra/content-loader.ts';
-import { createRandomStream } from '../../packages/sim/src/random.ts';
 import { PIXEL_PNG } from '../contracts/echo.ts';
 import { FakePlatform } from './daily.ts';
 import { createTestApp, TestUser } from './test-app.ts';

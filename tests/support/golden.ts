@@ -1,14 +1,15 @@
 import { parseArgs } from 'node:util';
-import { tokenizeArguments } from '../../src/bot/argument-parser.ts';
-import { type ScenarioRegistry, simulate } from '../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../packages/sim/src/run-config.ts';
+import type { TraceEvent } from '@quorum/sim';
 import {
+  createRunConfig,
   formatRunConfigLine,
   formatVerdict,
   formatVirtualTime,
+  type ScenarioRegistry,
+  simulate,
   TraceNarrator,
-} from '../../packages/sim/src/summary.ts';
-import type { TraceEvent } from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { tokenizeArguments } from '../../src/bot/argument-parser.ts';
 
 /**
  * Reruns the commands in a golden file and returns the file with fresh output. The file consists of comments,

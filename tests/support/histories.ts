@@ -1,4 +1,4 @@
-import type { SequentialSpecName } from '../../packages/sim/src/history.ts';
+import type { SequentialSpecName } from '@quorum/sim/checkers';
 
 /** Histories with known verdicts, written in the notation of the history checker's tests. */
 export const KNOWN_HISTORIES: readonly {

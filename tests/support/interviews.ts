@@ -1,17 +1,17 @@
 /** Reads what interview tests expect from the catalog, so that rewording a problem does not break them. */
 
+import { requireDefined } from '@quorum/util';
 import {
   getProblemCatalog,
   INTERVIEW_STAGE_IDS,
   type InterviewStageId,
   type Problem,
 } from '../../src/content/problems/index.ts';
+import { type ListedDesign, loadJudgedProblem } from '../../src/content/problems/judged.ts';
 import { OPTION_LETTERS } from '../../src/content/questions/index.ts';
-import { type ListedDesign, loadJudgedProblem } from '../../src/design/examples/judged-problems.ts';
 import { getChoiceQuestion } from '../../src/features/interview/conversation/questions.ts';
 import type { InterviewState } from '../../src/features/interview/interview.ts';
 import { listExpectedPoints } from '../../src/features/interview/stages.ts';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
 import type { TestUser } from './test-app.ts';
 
 export const getProblem = (id: string): Problem =>

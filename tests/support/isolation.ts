@@ -1,4 +1,7 @@
 /** Runs the same transactions in the isolation scenario and on a real PostgreSQL server, so that they can be compared. */
+
+import { createRandomStream, createRunConfig, pickRandom, shuffleList, simulate } from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import pg from 'pg';
 import type { IsolationLevel } from '../../scenarios/isolation/database.ts';
 import { isolationParams } from '../../scenarios/isolation/params.ts';
@@ -22,10 +25,6 @@ import {
   shouldRetry,
   WORKLOADS,
 } from '../../scenarios/isolation/workloads.ts';
-import { getElementOrThrow, requireDefined } from '../../packages/util/src/invariants.ts';
-import { createRandomStream, pickRandom, shuffleList } from '../../packages/sim/src/random.ts';
-import { simulate } from '../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../packages/sim/src/run-config.ts';
 
 export interface Interleaving {
   readonly name: string;

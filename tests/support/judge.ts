@@ -1,20 +1,28 @@
 /** Loads the judged problems, and makes designs that nobody wrote: random ones, and right ones with a part missing. */
+
+import type { Flow } from '@quorum/judge/notation';
+import {
+  createBrief,
+  findKnownNames,
+  listColumns,
+  listStatements,
+  readFlowDesign,
+} from '@quorum/judge/notation';
+import type { Specification } from '@quorum/judge/problem';
+import {
+  compileProgram,
+  createSearchBudget,
+  SearchLimitError,
+  searchForViolation,
+} from '@quorum/judge/races';
+import { pickRandom } from '@quorum/sim';
 import { uniq } from 'es-toolkit';
 import {
   type JudgedProblem,
   listJudgedProblemIds,
   listTutorialIds,
   loadJudgedProblem,
-} from '../../src/design/examples/judged-problems.ts';
-import { findKnownNames, listColumns, listStatements } from '../../packages/judge/src/notation/names.ts';
-import { readFlowDesign } from '../../packages/judge/src/notation/read.ts';
-import type { Flow } from '../../packages/judge/src/notation/syntax.ts';
-import { createBrief } from '../../packages/judge/src/problem/brief.ts';
-import type { Specification } from '../../packages/judge/src/problem/specification.ts';
-import { compileProgram } from '../../packages/judge/src/races/program.ts';
-import { searchForViolation } from '../../packages/judge/src/races/search.ts';
-import { createSearchBudget, SearchLimitError } from '../../packages/judge/src/races/state.ts';
-import { pickRandom } from '../../packages/sim/src/random.ts';
+} from '../../src/content/problems/judged.ts';
 
 export const loadAllJudgedProblems = (): Promise<JudgedProblem[]> =>
   Promise.all(

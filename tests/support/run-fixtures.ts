@@ -1,4 +1,4 @@
-import type { ScenarioDisplayConfig, SimulationRun } from '../../packages/sim/src/scenario.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
 import { createVerdict, TraceBuilder } from './trace.ts';
 
 /** The presentation of Raft's states and messages for rendering tests. */

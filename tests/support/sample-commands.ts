@@ -1,5 +1,6 @@
 /** Two small commands for tests of the router. */
 
+import { InvalidInputError } from '@quorum/util';
 import { z } from 'zod';
 import { bindActionHandlers } from '../../src/bot/action-handlers.ts';
 import { defineActions, integerArg, noArgs } from '../../src/bot/action-id.ts';
@@ -12,7 +13,6 @@ import {
 } from '../../src/bot/command.ts';
 import { privateReply, reply, text } from '../../src/chat/index.ts';
 import { getCurrentRequester } from '../../src/chat/request-context.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
 
 const modeArgs = z.object({ mode: z.string().optional() });
 const sayActions = defineActions('say', {

@@ -1,3 +1,4 @@
+import { createScenarioRegistry } from '@quorum/sim';
 import { expect } from 'vitest';
 import type { AppServices, FeatureServices } from '../../src/app/services.ts';
 import type { Store } from '../../src/app/store/index.ts';
@@ -20,7 +21,6 @@ import { createLearningService, type LearningService } from '../../src/features/
 import { createWeekSubmissionListener } from '../../src/features/week/index.ts';
 import { createGradingService } from '../../src/grader/index.ts';
 import type { ChartViews } from '../../src/infra/render/index.ts';
-import { createScenarioRegistry } from '../../packages/sim/src/run.ts';
 import { openStore } from './engine.ts';
 import { createErrorCollectingLog } from './log.ts';
 import { SAMPLE_QUESTION_SOURCES } from './questions.ts';

@@ -1,16 +1,14 @@
 import type {
-  PropertyVerdict,
-  Scenario,
-  ScenarioDisplayConfig,
-  SimulationRun,
-} from '../../packages/sim/src/scenario.ts';
-import type {
   MessageDropReason,
   OperationOutcome,
   OperationValue,
+  PropertyVerdict,
   ResolvedFault,
+  Scenario,
+  ScenarioDisplayConfig,
+  SimulationRun,
   TraceEvent,
-} from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
 
 /**
  * Builds a run by hand, for tests that need an exact trace rather than a protocol's real behavior. Times are

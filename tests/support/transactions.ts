@@ -1,4 +1,4 @@
-import type { MicroOperation, Transaction, TransactionModel } from '../../packages/sim/src/history.ts';
+import type { MicroOperation, Transaction, TransactionModel } from '@quorum/sim/checkers';
 
 /**
  * Builds transactions T1, T2, … from a shorthand: `x=1` writes, `x+1` appends, `x?1` and `x?[1,2]` read, and

@@ -1,5 +1,5 @@
-import type { SimulationRun } from '../../packages/sim/src/scenario.ts';
-import { formatVerdict } from '../../packages/sim/src/summary.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { formatVerdict } from '@quorum/sim';
 
 /** Describes each guaranteed property that a run violated, so that a failing test shows what happened. */
 export const listViolatedGuarantees = (run: SimulationRun): string[] =>

@@ -1,3 +1,5 @@
+import type { ScenarioRegistry } from '@quorum/sim';
+import { chooseRunsToCompare, extendRunPastReaction, generateRunQuestion, summarizeRun } from '@quorum/sim';
 import { memoize } from 'es-toolkit';
 import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
 import { buildDesignViewResult, simulateAndBuildDesignView } from '../../src/design/diagram/lab-response.ts';
@@ -23,11 +25,6 @@ import type { ChartViews, RenderedImage } from '../../src/infra/render/index.ts'
 import { chartRenderJob, figureRenderJob, timelineViewRenderJob } from '../../src/infra/render/jobs.ts';
 import type { JobBudget, WorkerJobDescriptor } from '../../src/infra/workers/job.ts';
 import type { WorkerPool } from '../../src/infra/workers/pool.ts';
-import { chooseRunsToCompare } from '../../packages/sim/src/compare.ts';
-import { generateRunQuestion } from '../../packages/sim/src/question-generation.ts';
-import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
-import { extendRunPastReaction } from '../../packages/sim/src/run-extension.ts';
-import { summarizeRun } from '../../packages/sim/src/summary.ts';
 
 export const PIXEL_PICTURE: RenderedImage = {
   bytes: Buffer.from(

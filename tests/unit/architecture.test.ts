@@ -16,7 +16,8 @@ function listSourceFiles(folder: string): string[] {
     .map((entry) => join(entry.parentPath, entry.name).slice(root.length + 1));
 }
 
-const sourceFiles = ['src', 'adapters', 'web', 'scenarios'].flatMap(listSourceFiles);
+const packageSources = readdirSync(join(root, 'packages')).map((name) => `packages/${name}/src`);
+const sourceFiles = ['src', ...packageSources, 'adapters', 'web', 'scenarios'].flatMap(listSourceFiles);
 const importsByFile = new Map(sourceFiles.map((file) => [file, listLocalImports(root, file)]));
 const features = readdirSync(join(root, 'src/features'));
 
@@ -55,7 +56,6 @@ describe('layers', () => {
     ['content'],
     ['infra'],
     ['chat'],
-    ['sim'],
     ['lib'],
   ];
   const getDepth = (file: string) =>
@@ -95,7 +95,7 @@ describe('layers', () => {
 
 describe('the design layer', () => {
   /** Each folder is one stage on the way from text to diagram, and uses only the folders before it. */
-  const STAGES = ['model', 'text', 'simulation', 'verdict', 'judge', 'diagram', 'edit', 'examples'];
+  const STAGES = ['model', 'text', 'simulation', 'verdict', 'diagram', 'edit', 'examples'];
   const getStage = (file: string) => STAGES.findIndex((name) => file.startsWith(`src/design/${name}/`));
 
   it('imports point one way', () => {
@@ -249,9 +249,12 @@ describe('platforms', () => {
   });
 
   // Otherwise the adapters would depend on the rest of the application through it.
-  it('src/chat imports only itself, Node, es-toolkit and src/lib', () => {
+  it('src/chat imports only itself, Node, es-toolkit and the shared helpers', () => {
     expect(
-      findCode({ in: /^src\/chat\//, forbidden: /from '(?!\.\/|node:|es-toolkit\/|\.\.\/lib\/)/ }),
+      findCode({
+        in: /^src\/chat\//,
+        forbidden: /from '(?!\.\/|node:|es-toolkit\/|@quorum\/util'|\.\.\/lib\/)/,
+      }),
     ).toEqual([]);
   });
 
@@ -268,7 +271,7 @@ describe('deterministic simulation', () => {
   it('simulations use no I/O, wall clock or Math.random', () => {
     expect(
       findCode({
-        in: /^(src\/sim|src\/design\/(model|simulation)|scenarios)\//,
+        in: /^(packages|src\/design\/(model|simulation)|scenarios)\//,
         forbidden:
           /Date\.now|new Date\(|Math\.random|performance\.now|\bprocess\.(?:env|argv|cwd|exit|hrtime|std|on)\b|setTimeout|from 'node:/,
       }),
@@ -279,15 +282,16 @@ describe('deterministic simulation', () => {
   const PURE_PACKAGES = [
     '@noble/hashes/legacy.js',
     '@noble/hashes/utils.js',
+    'es-toolkit',
     'es-toolkit/math',
     'es-toolkit/object',
   ];
 
-  it('the simulator and the scenarios import only pure packages', () => {
+  it('the packages and the scenarios import only pure libraries', () => {
     expect(
       findCode({
-        in: /^(src\/sim|scenarios)\//,
-        forbidden: new RegExp(`from '(?!\\.|(?:${PURE_PACKAGES.join('|')})').*'`),
+        in: /^(packages|scenarios)\//,
+        forbidden: new RegExp(`from '(?!\\.|@quorum/|(?:${PURE_PACKAGES.join('|')})').*'`),
       }),
     ).toEqual([]);
   });
@@ -296,17 +300,17 @@ describe('deterministic simulation', () => {
   it('simulations take no random values from a package', () => {
     expect(
       findCode({
-        in: /^(src\/sim|src\/design\/(model|simulation)|scenarios)\//,
-        forbidden: /import \{[^}]*\b(?:random\w*|sample\w*|shuffle)\b[^}]*\} from '(?!\.)/,
+        in: /^(packages|src\/design\/(model|simulation)|scenarios)\//,
+        forbidden: /import \{[^}]*\b(?:random\w*|sample\w*|shuffle)\b[^}]*\} from '(?!\.|@quorum\/)/,
       }),
     ).toEqual([]);
   });
 
-  it('a scenario imports only its own files, the simulator and src/lib', () => {
+  it('a scenario imports only its own files, the simulator and the shared helpers', () => {
     expect(
       findCode({
         in: /^scenarios\//,
-        forbidden: /from '(?=\.)(?!\.\/|\.\.\/[\w-]+\.ts'|(?:\.\.\/)+src\/(?:sim|lib)\/)/,
+        forbidden: /from '(?=\.)(?!\.\/|\.\.\/[\w-]+\.ts')|from '@quorum\/judge/,
       }),
     ).toEqual([]);
   });

@@ -7,7 +7,7 @@ const root = join(import.meta.dirname, '../..');
 
 /** The link checker reads only Markdown, but error messages, comments and config files point to the docs too. */
 const FILES = [
-  '{src,adapters,bench,tools}/**/*.{ts,mjs,java,yaml}',
+  '{src,packages,adapters,bench,tools}/**/*.{ts,mjs,java,yaml}',
   'deploy/*',
   '.env.example',
   'compose.yaml',

@@ -3,9 +3,10 @@
  * known test-wiseness cues (Millman, Bishop and Ebel 1965; Haladyna, Downing and Rodriguez 2002, guidelines
  * 24 and 28). An option's letter is not a cue, because options are shuffled every time.
  */
+
+import { getElementOrThrow } from '@quorum/util';
 import { stemmer } from 'stemmer';
 import type { Question } from '../../src/content/questions/question.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 
 /** The visible parts of a question with options, together with its answer key. */
 export interface MultipleChoiceItem {

@@ -5,9 +5,9 @@
  * correct in the training data. Like a learner, it is scored all or nothing. The results are deterministic.
  */
 
+import { createRandomStream } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { sum, sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
-import { createRandomStream } from '../../packages/sim/src/random.ts';
 import { findOptionCues, type MultipleChoiceItem } from './cues.ts';
 
 /** The guesser's hit rate may exceed chance by at most this much. */

@@ -18,6 +18,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from '@commander-js/extra-typings';
+import { getElementOrThrow } from '@quorum/util';
 import type { Command as ChatCommand } from '../../src/bot/command.ts';
 import { EXIT_FAILURE, runCliProgram, UsageError, writeOutput } from '../../src/cli/command-line.ts';
 import { loadCurriculum } from '../../src/content/lessons/curriculum.ts';
@@ -31,7 +32,6 @@ import {
 import type { Question } from '../../src/content/questions/question.ts';
 import { loadDesignLibrary } from '../../src/design/examples/library.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../../src/infra/content-loader.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import { compareBlindAnswers, formatBlindReviewSheet } from './blind-review.ts';
 import { formatConceptCoverage } from './concepts.ts';
 import { findQuestionCoverageGaps } from './coverage.ts';

@@ -1,15 +1,13 @@
 /** Enforces the rules that `docs/contributing/lessons.md` explains to authors. */
 
+import type { ScenarioRegistry } from '@quorum/sim';
+import { chooseRunsToCompare, resolveMarks, validateAndResolveRunConfig } from '@quorum/sim';
 import type { Command } from '../../src/bot/command.ts';
 import type { Curriculum, Lesson } from '../../src/content/lessons/curriculum.ts';
 import type { LessonPage } from '../../src/content/lessons/pages.ts';
 import type { QuestionBank } from '../../src/content/questions/bank.ts';
 import { buildQuestionDesignRunConfig } from '../../src/design/examples/question-runs.ts';
 import { parseSimulateCommandLine } from '../../src/features/course/embedded-run.ts';
-import { chooseRunsToCompare } from '../../packages/sim/src/compare.ts';
-import { resolveMarks } from '../../packages/sim/src/marks.ts';
-import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
-import { validateAndResolveRunConfig } from '../../packages/sim/src/run-config.ts';
 
 interface SimulationContext {
   readonly scenarios: ScenarioRegistry;

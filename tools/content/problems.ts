@@ -1,4 +1,6 @@
 /** Checks the rules in `content/problems/README.md` that the schemas cannot express. */
+
+import type { ScenarioRegistry } from '@quorum/sim';
 import { UsageError } from '../../src/cli/command-line.ts';
 import { ContentFileError } from '../../src/content/body.ts';
 import { type Curriculum, loadCurriculum } from '../../src/content/lessons/curriculum.ts';
@@ -11,9 +13,8 @@ import {
   type ProblemCatalog,
   type RubricPoint,
 } from '../../src/content/problems/index.ts';
+import { findListedDesign } from '../../src/content/problems/judged.ts';
 import type { QuestionBank } from '../../src/content/questions/index.ts';
-import { findListedDesign } from '../../src/design/examples/judged-problems.ts';
-import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
 import type { MultipleChoiceItem } from './cues.ts';
 import { findFigureProblems } from './figures.ts';
 import { checkGuessability } from './report.ts';

@@ -3,6 +3,8 @@
  * `shows:` claims.
  */
 
+import type { ScenarioRegistry } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import type { Question } from '../../src/content/questions/question.ts';
 import {
   findUnmetExpectations,
@@ -11,8 +13,6 @@ import {
   resolveQuestionRunConfig,
 } from '../../src/content/questions/run-expectations.ts';
 import { simulateQuestionDesign } from '../../src/design/examples/question-runs.ts';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
-import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
 
 export const hasSimulationProof = ({ run, design }: Question): boolean =>
   run !== undefined || design !== undefined;

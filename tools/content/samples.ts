@@ -1,7 +1,7 @@
 /** Samples generated questions, because their options can contain cues just like handwritten ones. */
 
-import { generateRunQuestion } from '../../packages/sim/src/question-generation.ts';
-import type { ScenarioRegistry } from '../../packages/sim/src/run.ts';
+import type { ScenarioRegistry } from '@quorum/sim';
+import { generateRunQuestion } from '@quorum/sim';
 import type { MultipleChoiceItem } from './cues.ts';
 
 /** Not every run contains the event that a generator asks about, so several seeds are tried. */

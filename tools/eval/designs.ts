@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { InvalidInputError } from '@quorum/util';
 import { median } from 'es-toolkit';
 import { importDrawing, NOT_A_DRAWING_MESSAGE, readCanvas } from '../../src/design/text/import/drawing.ts';
 import { DRAWING_FILE_EXTENSIONS } from '../../src/design/text/import/formats.ts';
@@ -7,7 +8,6 @@ import { describeProposal, formatProposalAsDesign } from '../../src/design/text/
 import { splitLabelIntoLines } from '../../src/design/text/import/sketch.ts';
 import { DESIGN_FILE_EXTENSIONS } from '../../src/design/text/parse.ts';
 import { parseAndCheckDesign } from '../../src/design/verdict/evaluate.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
 
 /** Each line has a file's name, a tab, and the number of corrections that a person counted for it. */
 const CORRECTIONS_FILE = 'corrections.tsv';

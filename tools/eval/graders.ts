@@ -2,8 +2,8 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { InvalidInputError } from '@quorum/util';
 import { median, partition, sumBy } from 'es-toolkit';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
 import { PROJECT_ROOT } from '../checkout.ts';
 
 type Grader = typeof import('../../src/grader/exercise.ts') &

@@ -1,9 +1,9 @@
 /** Compares the verdicts of `check-history` with those that other checkers publish for their test histories. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { InvalidInputError } from '@quorum/util';
 import { UsageError } from '../../src/cli/command-line.ts';
 import { checkHistory, type HistoryCheckOptions, parseHistoryFile } from '../../src/histories/index.ts';
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
 
 interface PublishedVerdict {
   /** The path, relative to the suite's folder. */

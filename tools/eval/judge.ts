@@ -1,15 +1,16 @@
 /** Compares the judge's verdicts with those that the designs' authors expect. */
 import { readFileSync } from 'node:fs';
-import { loadJudgedProblem } from '../../src/design/examples/judged-problems.ts';
-import { judgeDesign } from '../../packages/judge/src/judge.ts';
-import { readFlowDesign } from '../../packages/judge/src/notation/read.ts';
-import { createBrief } from '../../packages/judge/src/problem/brief.ts';
-import { listRequestedOperations, type Specification } from '../../packages/judge/src/problem/specification.ts';
-import { describeViolation } from '../../packages/judge/src/races/counterexample.ts';
-import { compileProgram } from '../../packages/judge/src/races/program.ts';
-import { searchForViolation } from '../../packages/judge/src/races/search.ts';
-import { createSearchBudget } from '../../packages/judge/src/races/state.ts';
-import type { Verdict } from '../../packages/judge/src/verdict.ts';
+import { judgeDesign } from '@quorum/judge';
+import { createBrief, readFlowDesign } from '@quorum/judge/notation';
+import { listRequestedOperations, type Specification } from '@quorum/judge/problem';
+import {
+  compileProgram,
+  createSearchBudget,
+  describeViolation,
+  searchForViolation,
+} from '@quorum/judge/races';
+import type { Verdict } from '@quorum/judge/verdict';
+import { loadJudgedProblem } from '../../src/content/problems/judged.ts';
 
 type Outcome = Pick<Verdict, 'verdict' | 'headline'>;
 

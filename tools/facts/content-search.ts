@@ -3,7 +3,7 @@
  * review the results.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import type { AwsPublishedValue } from '../../packages/sim/src/aws/constant.ts';
+import type { AwsPublishedValue } from '@quorum/sim/aws/constant';
 import { NUMBER_WORDS } from './client-changes.ts';
 
 /** Maps paths relative to the project root to Markdown text, or to YAML that contains it. */

@@ -1,6 +1,6 @@
 import { Command } from '@commander-js/extra-typings';
+import { getElementOrThrow } from '@quorum/util';
 import { EXIT_FAILURE, runCliProgram, UsageError, writeOutput } from '../../src/cli/command-line.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import { type MarkdownByPath, readCourseMarkdown } from './content-search.ts';
 import { downloadPackageFiles, fetchPackageVersions } from './npm-packages.ts';
 import { checkAwsConstants, formatAwsClientChanges, formatAwsFactsByReviewDate } from './report.ts';

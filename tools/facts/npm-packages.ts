@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { requireDefined } from '@quorum/util';
 import { UsageError } from '../../src/cli/command-line.ts';
 import { runNpm } from '../../src/cli/npm.ts';
-import { requireDefined } from '../../packages/util/src/invariants.ts';
 import type { NpmPackageFiles } from './client-changes.ts';
 
 export interface PackageVersion {

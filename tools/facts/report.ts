@@ -3,10 +3,10 @@
  * of facts that no client documents.
  */
 
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
-import type { AwsPublishedValue } from '../../packages/sim/src/aws/constant.ts';
-import { INSTANCE_PRICES } from '../../packages/sim/src/aws/instance-prices.ts';
-import { AWS_PRICES } from '../../packages/sim/src/aws/prices.ts';
+import type { AwsPublishedValue } from '@quorum/sim/aws/constant';
+import { INSTANCE_PRICES } from '@quorum/sim/aws/instance-prices';
+import { AWS_PRICES } from '@quorum/sim/aws/prices';
+import { formatCountWithNoun } from '@quorum/util';
 import {
   diffAwsSdkClientVersions,
   extractAwsSdkDocText,

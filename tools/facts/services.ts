@@ -3,18 +3,18 @@
  * was last reviewed.
  */
 
-import * as apiGateway from '../../packages/sim/src/aws/api-gateway.ts';
-import * as cloudfront from '../../packages/sim/src/aws/cloudfront.ts';
-import type { AwsPublishedValue } from '../../packages/sim/src/aws/constant.ts';
-import * as dynamodb from '../../packages/sim/src/aws/dynamodb.ts';
-import * as elasticache from '../../packages/sim/src/aws/elasticache.ts';
-import * as kinesis from '../../packages/sim/src/aws/kinesis.ts';
-import * as lambda from '../../packages/sim/src/aws/lambda.ts';
-import * as balancer from '../../packages/sim/src/aws/load-balancer.ts';
-import * as rds from '../../packages/sim/src/aws/rds.ts';
-import * as s3 from '../../packages/sim/src/aws/s3.ts';
-import * as sqs from '../../packages/sim/src/aws/sqs.ts';
-import * as steps from '../../packages/sim/src/aws/step-functions.ts';
+import * as apiGateway from '@quorum/sim/aws/api-gateway';
+import * as cloudfront from '@quorum/sim/aws/cloudfront';
+import type { AwsPublishedValue } from '@quorum/sim/aws/constant';
+import * as dynamodb from '@quorum/sim/aws/dynamodb';
+import * as elasticache from '@quorum/sim/aws/elasticache';
+import * as kinesis from '@quorum/sim/aws/kinesis';
+import * as lambda from '@quorum/sim/aws/lambda';
+import * as balancer from '@quorum/sim/aws/load-balancer';
+import * as rds from '@quorum/sim/aws/rds';
+import * as s3 from '@quorum/sim/aws/s3';
+import * as sqs from '@quorum/sim/aws/sqs';
+import * as steps from '@quorum/sim/aws/step-functions';
 
 export interface DocumentedAwsConstant {
   readonly constant: AwsPublishedValue;

@@ -7,11 +7,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { createRunConfig, simulate } from '@quorum/sim';
 import { findEvents } from '../../scenarios/kafka/replication/protocol.ts';
 import kafka from '../../scenarios/kafka/scenario.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
-import { simulate } from '../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../packages/sim/src/run-config.ts';
 
 type PresetOutcome = Readonly<Record<string, string | number | boolean | undefined>>;
 

@@ -1,7 +1,7 @@
+import { formatThousands } from '@quorum/util';
 import { type ChangeEvent, type SubmitEvent, useId, useState } from 'react';
 import type { SignedForm, WebFormField } from '../../adapters/web/wire.ts';
 import { formatFileHint } from '../../src/chat/attachments.ts';
-import { formatThousands } from '../../packages/util/src/format.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { RichText } from '../components/RichText.tsx';

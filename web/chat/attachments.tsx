@@ -1,3 +1,4 @@
+import { stripMarkdown } from '@quorum/util';
 import { FileText, X } from 'lucide-react';
 import { type DragEvent, useState } from 'react';
 import {
@@ -5,7 +6,6 @@ import {
   readBinaryAttachment,
   readTextAttachment,
 } from '../../src/chat/attachments.ts';
-import { stripMarkdown } from '../../packages/util/src/text.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 
 /**

@@ -1,9 +1,9 @@
 import './dashboard.css';
+import { formatCountWithNoun, formatThousands } from '@quorum/util';
 import { Flame, ListChecks, type LucideIcon, Repeat, Trophy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { ProgressOverview } from '../../src/features/practice/api.ts';
-import { formatCountWithNoun, formatThousands } from '../../packages/util/src/format.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSession } from '../lib/session.ts';

@@ -1,7 +1,7 @@
+import { formatCountWithNoun } from '@quorum/util';
 import { ArrowRight } from 'lucide-react';
 import { useState } from 'react';
 import { useLocation } from 'wouter';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { dashboardApi } from './api.ts';
 import { Panel } from './Panel.tsx';

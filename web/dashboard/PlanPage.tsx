@@ -1,7 +1,7 @@
 import './dashboard.css';
+import { formatCountWithNoun } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import type { PlanDay, PlanOverview } from '../../src/features/plan/api.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { dashboardApi } from './api.ts';

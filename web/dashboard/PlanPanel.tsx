@@ -1,8 +1,8 @@
+import { formatCountWithNoun } from '@quorum/util';
 import { BookOpen, CircleCheck, Code, ListChecks, MessagesSquare, Mic, Network, Repeat } from 'lucide-react';
 import { type SubmitEvent, useState } from 'react';
 import { Link } from 'wouter';
 import type { PlanDay, PlanOverview, PlanTask } from '../../src/features/plan/api.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { LocalTime } from '../components/RichText.tsx';

@@ -1,6 +1,6 @@
+import { formatCountWithNoun, formatPercent } from '@quorum/util';
 import { Link } from 'wouter';
 import type { ProgressOverview } from '../../src/features/practice/api.ts';
-import { formatCountWithNoun, formatPercent } from '../../packages/util/src/format.ts';
 import { Chart } from '../components/Chart.tsx';
 import { Panel } from './Panel.tsx';
 

@@ -1,6 +1,6 @@
+import { formatPercent } from '@quorum/util';
 import { Link } from 'wouter';
 import type { Readiness } from '../../src/features/practice/api.ts';
-import { formatPercent } from '../../packages/util/src/format.ts';
 import { Panel } from './Panel.tsx';
 
 export function ReadinessPanel({ readiness: { target, areas, caveat } }: { readonly readiness: Readiness }) {

@@ -1,6 +1,6 @@
+import { formatMinutesAndSeconds } from '@quorum/util';
 import { GraduationCap, type LucideIcon, Mic } from 'lucide-react';
 import { Link } from 'wouter';
-import { formatMinutesAndSeconds } from '../../packages/util/src/format.ts';
 import { interviewApi } from '../interviews/api.ts';
 import { pollEvery } from '../lib/api.ts';
 import { useCountdownMs } from '../lib/countdown.ts';

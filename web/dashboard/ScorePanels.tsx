@@ -1,9 +1,9 @@
+import { formatCountWithNoun } from '@quorum/util';
 import { Code, GraduationCap, ListChecks, Mic } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import type { RecentScore } from '../../src/features/plan/api.ts';
 import type { ProgressApi } from '../../src/features/practice/api.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { Chart } from '../components/Chart.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { dashboardApi } from './api.ts';

@@ -1,5 +1,6 @@
 /** Answers the problem page's endpoints with the app's own judge and rules, and with the browser's storage. */
-import { createTimeoutVerdict, type Verdict } from '../../packages/judge/src/verdict.ts';
+import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
+import { getElementOrThrow } from '@quorum/util';
 import type {
   DesignSubmission,
   JudgeApi,
@@ -13,7 +14,6 @@ import {
   type ProblemContent,
   selectKeptSubmissions,
 } from '../../src/features/design/browser.ts';
-import { getElementOrThrow } from '../../packages/util/src/invariants.ts';
 import type { LocalEndpoints } from '../lib/api.ts';
 import { getTheme } from '../lib/theme.ts';
 import { embedFonts, readPublished } from './files.ts';

@@ -1,6 +1,7 @@
 /** Keeps the visitor's progress in the browser. Whatever is damaged counts as missing, and the rest is still used. */
+
+import { TEST_NAMES } from '@quorum/judge/verdict';
 import * as z from 'zod/mini';
-import { TEST_NAMES } from '../../packages/judge/src/verdict.ts';
 import type { DesignSubmission, JudgeTarget } from '../../src/features/design/api.ts';
 import { showToast } from '../components/Toasts.tsx';
 import { readStoredText, writeStoredText } from '../lib/storage.ts';

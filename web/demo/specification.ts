@@ -1,4 +1,4 @@
-import { getFollowUp, type Specification } from '../../packages/judge/src/problem/specification.ts';
+import { getFollowUp, type Specification } from '@quorum/judge/problem';
 import type { JudgeTarget } from '../../src/features/design/api.ts';
 
 /** Downloads what a problem, tutorial or follow-up requires. Rejects with a message for the user if it can't. */

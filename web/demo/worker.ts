@@ -1,6 +1,7 @@
 /** The Web Worker that judges designs and draws their counterexamples. It answers each `WorkerRequest` in turn. */
+
+import { judgeDesign } from '@quorum/judge';
 import { buildSequenceView } from '../../src/design/diagram/sequence.ts';
-import { judgeDesign } from '../../packages/judge/src/judge.ts';
 import { reportLoaded } from '../lib/workers.ts';
 import { loadSpecification } from './specification.ts';
 import type { WorkerJobs, WorkerRequest, WorkerResponse } from './worker-messages.ts';

@@ -1,4 +1,6 @@
 /** Forms for the selected component or call, generated from the definitions that the parser uses. */
+
+import { capitalize } from '@quorum/util';
 import { ArrowLeft, Trash2 } from 'lucide-react';
 import { type ReactNode, useId, useState } from 'react';
 import {
@@ -19,7 +21,6 @@ import {
   getCallSettingValues,
   listIneffectiveSettings,
 } from '../../src/design/browser.ts';
-import { capitalize } from '../../packages/util/src/text.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';

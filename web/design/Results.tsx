@@ -1,6 +1,6 @@
+import { capitalize } from '@quorum/util';
 import { CircleCheck, CircleHelp, CircleX, History, TriangleAlert, Wrench } from 'lucide-react';
 import { Link } from 'wouter';
-import { capitalize } from '../../packages/util/src/text.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 import type { CompletedDesignRun } from './useDesignRun.ts';
 

@@ -1,10 +1,9 @@
 /** The knowledge exam, and the way to the certificate. The server holds all state, so a reload resumes the exam. */
 import './exam.css';
+import { formatMinutesAndSeconds, MINUTE_MS } from '@quorum/util';
 import { Timer } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { KnowledgeExam } from '../../src/features/exam/api.ts';
-import { MINUTE_MS } from '../../packages/util/src/durations.ts';
-import { formatMinutesAndSeconds } from '../../packages/util/src/format.ts';
 import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';

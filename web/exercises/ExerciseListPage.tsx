@@ -1,7 +1,7 @@
 import './exercise-list.css';
+import { formatCountWithNoun } from '@quorum/util';
 import { Link } from 'wouter';
 import type { ExerciseSummary } from '../../src/features/exercises/api.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { DIFFICULTIES } from '../components/DifficultyBadge.tsx';
 import { FilteredTable } from '../components/FilteredTable.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';

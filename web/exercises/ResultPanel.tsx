@@ -1,3 +1,4 @@
+import { formatCountWithNoun } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import {
   CircleCheck,
@@ -17,7 +18,6 @@ import type {
   SubmissionResult,
 } from '../../src/features/exercises/api.ts';
 import type { GradeReport, GradingProblem } from '../../src/grader/report-types.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { LocalTime } from '../components/RichText.tsx';

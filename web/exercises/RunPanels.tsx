@@ -1,7 +1,8 @@
 /** The two views of a run: the simulator and the printed output. */
+
+import { formatCountWithNoun } from '@quorum/util';
 import { lazy, type ReactNode, Suspense, useCallback, useState } from 'react';
 import type { FailingRun, TraceExcerpt } from '../../src/features/exercises/api.ts';
-import { formatCountWithNoun } from '../../packages/util/src/format.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
 import type { FailingRunQuery } from './useFailingRun.ts';

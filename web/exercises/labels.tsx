@@ -1,7 +1,8 @@
 /** How the list and the workspace name difficulties, statuses and attempts. */
+
+import { formatCountWithNoun, formatThousands } from '@quorum/util';
 import { Circle, CircleCheck, CircleDotDashed } from 'lucide-react';
 import type { AttemptSummary, ExerciseSummary } from '../../src/features/exercises/api.ts';
-import { formatCountWithNoun, formatThousands } from '../../packages/util/src/format.ts';
 import { type Difficulty, DifficultyBadge } from '../components/DifficultyBadge.tsx';
 
 export const LANGUAGE_NAMES: Readonly<Record<string, string>> = { typescript: 'TypeScript', java: 'Java' };

@@ -1,4 +1,6 @@
 /** Submits solutions, and remembers the last result across reloads and tabs. */
+
+import { formatThousands } from '@quorum/util';
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type {
@@ -8,7 +10,6 @@ import type {
   SubmissionResult,
 } from '../../src/features/exercises/api.ts';
 import type { GradeReport } from '../../src/grader/report-types.ts';
-import { formatThousands } from '../../packages/util/src/format.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { useJsonDraft } from '../lib/drafts.ts';
 import { ConnectionError } from '../lib/http.ts';

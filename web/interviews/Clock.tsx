@@ -1,7 +1,7 @@
+import { formatMinutesAndSeconds } from '@quorum/util';
 import { Pause, Timer } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { InterviewClock } from '../../src/features/interview/api.ts';
-import { formatMinutesAndSeconds } from '../../packages/util/src/format.ts';
 
 const TICK_MS = 250;
 

@@ -1,4 +1,5 @@
 import './verdict.css';
+import { formatDollars, formatPercent, joinWithAnd } from '@quorum/util';
 import { Check, CircleCheck, CircleHelp, CircleX, Minus, Play, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import {
@@ -9,9 +10,7 @@ import {
   type TestName,
   type Verdict,
 } from '../../src/design/browser.ts';
-import { formatDollars } from '../../packages/util/src/quantities.ts';
 import type { SubmissionDetails } from '../../src/features/design/api.ts';
-import { formatPercent, joinWithAnd } from '../../packages/util/src/format.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 

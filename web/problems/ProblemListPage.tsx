@@ -1,9 +1,9 @@
 import './problems.css';
+import { formatThousands } from '@quorum/util';
 import { mapValues } from 'es-toolkit/object';
 import { Link } from 'wouter';
 import type { JudgedProblemSummary } from '../../src/features/design/api.ts';
 import { isSolved, PROBLEM_STATUS_LABELS } from '../../src/features/design/browser.ts';
-import { formatThousands } from '../../packages/util/src/format.ts';
 import { DIFFICULTIES } from '../components/DifficultyBadge.tsx';
 import { FilteredTable } from '../components/FilteredTable.tsx';
 import { FullAppLink } from '../components/FullAppLink.tsx';

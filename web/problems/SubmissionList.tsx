@@ -1,5 +1,5 @@
+import { formatDollars } from '@quorum/util';
 import { formatVerdictTitle } from '../../src/design/browser.ts';
-import { formatDollars } from '../../packages/util/src/quantities.ts';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { LocalTime } from '../components/RichText.tsx';

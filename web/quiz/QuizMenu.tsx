@@ -1,7 +1,7 @@
+import { formatPercent } from '@quorum/util';
 import { Repeat, Shuffle, Target } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { formatPercent } from '../../packages/util/src/format.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { quizApi } from './api.ts';
 

@@ -1,7 +1,7 @@
+import type { Playback } from '@quorum/sim';
 import { Maximize2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
-import type { Playback } from '../../packages/sim/src/playback.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
 import { findFirstViolation } from './Results.tsx';

@@ -1,9 +1,8 @@
+import type { InjectedFault, MessageDropReason } from '@quorum/sim';
+import { getNodeStateAt } from '@quorum/sim';
+import { capitalize } from '@quorum/util';
 import { Cable, Eraser, Pause, Play, Power, RotateCcw, Scissors, Send, Unplug, X } from 'lucide-react';
 import { type ComponentType, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
-import { capitalize } from '../../packages/util/src/text.ts';
-import { getNodeStateAt } from '../../packages/sim/src/playback.ts';
-import type { InjectedFault } from '../../packages/sim/src/run-types.ts';
-import type { MessageDropReason } from '../../packages/sim/src/trace.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import {
   describeStatus,

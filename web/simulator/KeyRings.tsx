@@ -1,6 +1,6 @@
+import type { KeyOwnership } from '@quorum/sim';
+import { formatPercent } from '@quorum/util';
 import { memo } from 'react';
-import { formatPercent } from '../../packages/util/src/format.ts';
-import type { KeyOwnership } from '../../packages/sim/src/evidence.ts';
 import type { Palette } from './draw-timeline.ts';
 
 /** Colors repeat when there are more nodes than this, but every bar also has its node's name. */

@@ -1,8 +1,8 @@
+import type { NodeLog, NodeLogEntry } from '@quorum/sim';
+import { getNodeStateAt } from '@quorum/sim';
 import { clamp } from 'es-toolkit/math';
 import { Search } from 'lucide-react';
 import { memo, useMemo } from 'react';
-import type { NodeLog, NodeLogEntry } from '../../packages/sim/src/node-description.ts';
-import { getNodeStateAt } from '../../packages/sim/src/playback.ts';
 import { useElementSize } from '../lib/element-size.ts';
 import type { Palette } from './draw-timeline.ts';
 import { describeStatus, type NodeLane, type RunModel } from './run-model.ts';

@@ -1,11 +1,10 @@
 /** How a run turned out: its badge, its checks and metrics, and the faults that the user injected. */
+
+import type { InjectedFault, Playback, PropertyVerdict } from '@quorum/sim';
+import { formatAllChecksPassed, formatFailedCheck, formatVerdict, listFailedChecks } from '@quorum/sim';
+import { capitalize } from '@quorum/util';
 import { CircleCheck, CircleX, Send, TriangleAlert, Undo2, Zap } from 'lucide-react';
 import { memo } from 'react';
-import { capitalize } from '../../packages/util/src/text.ts';
-import { formatAllChecksPassed, formatFailedCheck, listFailedChecks } from '../../packages/sim/src/outcome.ts';
-import type { Playback } from '../../packages/sim/src/playback.ts';
-import type { InjectedFault, PropertyVerdict } from '../../packages/sim/src/run-types.ts';
-import { formatVerdict } from '../../packages/sim/src/summary.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import type { RunModel } from './run-model.ts';
 import { formatTime } from './time.ts';

@@ -1,4 +1,4 @@
-import type { RunControl } from '../../packages/sim/src/controls.ts';
+import type { RunControl } from '@quorum/sim';
 
 interface RunControlsProps {
   readonly controls: readonly RunControl[];

@@ -1,4 +1,5 @@
 import './player.css';
+import type { Playback, RunConfig } from '@quorum/sim';
 import { FastForward } from 'lucide-react';
 import {
   type ReactNode,
@@ -13,8 +14,6 @@ import {
   useState,
 } from 'react';
 import { THEME_PALETTES } from '../../src/infra/render/palette.ts';
-import type { Playback } from '../../packages/sim/src/playback.ts';
-import type { RunConfig } from '../../packages/sim/src/run-types.ts';
 import { Tabs } from '../components/Tabs.tsx';
 import { useTheme } from '../lib/theme.ts';
 import { Cluster } from './Cluster.tsx';

@@ -1,8 +1,7 @@
+import type { RunConfig, ScenarioDescription } from '@quorum/sim';
+import { capitalize } from '@quorum/util';
 import { Dices } from 'lucide-react';
 import { type ReactNode, useId, useState } from 'react';
-import { capitalize } from '../../packages/util/src/text.ts';
-import type { RunConfig } from '../../packages/sim/src/run-types.ts';
-import type { ScenarioDescription } from '../../packages/sim/src/scenario-description.ts';
 
 interface RunSettingsFormProps {
   readonly scenario: ScenarioDescription;

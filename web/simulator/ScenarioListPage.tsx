@@ -1,10 +1,10 @@
 import './simulator.css';
+import type { ScenarioCatalogEntry } from '@quorum/sim';
+import { capitalize } from '@quorum/util';
 import { Play, Server } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { formatRecordingButtonLabel } from '../../src/content/recordings/browser.ts';
-import { capitalize } from '../../packages/util/src/text.ts';
-import type { ScenarioCatalogEntry } from '../../packages/sim/src/scenario-description.ts';
 import { Page } from '../components/Page.tsx';
 import { SCENARIO_CATALOG } from './catalog.ts';
 import { useRecordings } from './recordings.ts';

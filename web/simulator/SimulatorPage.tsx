@@ -1,11 +1,11 @@
 import './simulator.css';
+import type { RunConfig } from '@quorum/sim';
 import { BookOpen, ChevronLeft, Server, Share2, SlidersHorizontal } from 'lucide-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { Link, useLocation, useParams } from 'wouter';
 import { useSearch } from 'wouter/use-browser-location';
 import type { RecordingSummary } from '../../src/content/recordings/api.ts';
 import { findMatchingRecordings, formatRecordingButtonLabel } from '../../src/content/recordings/browser.ts';
-import type { RunConfig } from '../../packages/sim/src/run-types.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading, useDocumentTitle } from '../components/Page.tsx';
 import { useMediaQuery } from '../lib/media-query.ts';

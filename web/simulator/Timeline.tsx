@@ -1,3 +1,4 @@
+import { capitalize } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
 import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
 import {
@@ -10,7 +11,6 @@ import {
   useRef,
   useState,
 } from 'react';
-import { capitalize } from '../../packages/util/src/text.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { useElementSize } from '../lib/element-size.ts';
 import {

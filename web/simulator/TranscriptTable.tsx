@@ -1,5 +1,5 @@
+import type { Transcript, TranscriptEntry } from '@quorum/sim';
 import { useLayoutEffect, useRef } from 'react';
-import type { Transcript, TranscriptEntry } from '../../packages/sim/src/transcript.ts';
 import type { Palette } from './draw-timeline.ts';
 import { countUntil } from './time.ts';
 

@@ -1,6 +1,6 @@
 /** The list of scenarios, which needs neither a server nor the scenarios' code. */
 import catalog from 'virtual:scenario-catalog';
-import type { ScenarioCatalogEntry } from '../../packages/sim/src/scenario-description.ts';
+import type { ScenarioCatalogEntry } from '@quorum/sim';
 
 export const SCENARIO_CATALOG: readonly ScenarioCatalogEntry[] = catalog;
 

@@ -1,21 +1,22 @@
 /** Indexes a playback once, so that the views can look up any moment without replaying the trace. Times are in µs. */
 
-import { clamp } from 'es-toolkit/math';
+import type {
+  MessageDropReason,
+  MessageStyle,
+  OperationOutcome,
+  StateStyle,
+  TraceEvent,
+  TraceEventOfKind,
+} from '@quorum/sim';
 import {
   type Countdown,
   createPlaybackNarrator,
+  formatOperationCall,
   type Playback,
   type PlaybackChart,
   type PlaybackNode,
-} from '../../packages/sim/src/playback.ts';
-import type { MessageStyle, StateStyle } from '../../packages/sim/src/scenario.ts';
-import { formatOperationCall } from '../../packages/sim/src/summary.ts';
-import type {
-  MessageDropReason,
-  OperationOutcome,
-  TraceEvent,
-  TraceEventOfKind,
-} from '../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { clamp } from 'es-toolkit/math';
 import { findLatest } from './time.ts';
 
 export interface NodeStateBar {

@@ -1,9 +1,8 @@
 /** Converts between a run and its address, `/simulate/<scenario>?preset=…&seed=…&<param>=…&inject=…&t=…`. */
 
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { createInvalidSeedError } from '../../packages/sim/src/run-config.ts';
-import { formatRunPath } from '../../packages/sim/src/run-path.ts';
-import type { RunConfig } from '../../packages/sim/src/run-types.ts';
+import type { RunConfig } from '@quorum/sim';
+import { createInvalidSeedError, formatRunPath } from '@quorum/sim';
+import { InvalidInputError } from '@quorum/util';
 import { findCatalogEntry } from './catalog.ts';
 import type { RunSettings } from './worker-messages.ts';
 

@@ -1,5 +1,5 @@
+import type { ScenarioDescription } from '@quorum/sim';
 import { useCallback, useEffect, useState } from 'react';
-import type { ScenarioDescription } from '../../packages/sim/src/scenario-description.ts';
 import { ConnectionError } from '../lib/http.ts';
 import { runInWorker } from './worker-client.ts';
 import type { CompletedRun, RunRequest } from './worker-messages.ts';

@@ -1,6 +1,6 @@
 /** Sends runs to the one Web Worker that all simulations on the page share. */
 import workerFileName from 'virtual:simulator-worker';
-import { createUnknownScenarioError } from '../../packages/sim/src/run-path.ts';
+import { createUnknownScenarioError } from '@quorum/sim';
 import { createWorkerClient } from '../lib/workers.ts';
 import { findCatalogEntry, SCENARIO_CATALOG } from './catalog.ts';
 import { RUN_TIME_LIMIT_MS, type RunRequest, type RunResponse } from './worker-messages.ts';

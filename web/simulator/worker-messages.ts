@@ -1,7 +1,5 @@
 /** The messages between the page and the simulator's Web Worker. */
-import type { Playback } from '../../packages/sim/src/playback.ts';
-import type { RunConfig } from '../../packages/sim/src/run-types.ts';
-import type { ScenarioDescription } from '../../packages/sim/src/scenario-description.ts';
+import type { Playback, RunConfig, ScenarioDescription } from '@quorum/sim';
 
 /** A run as a user asks for it. Whatever is left out comes from the preset. */
 export interface RunSettings {

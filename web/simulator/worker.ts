@@ -1,16 +1,16 @@
 /** The Web Worker that runs simulations. It answers each `RunRequest` with a `RunResponse`. */
 
-import { InvalidInputError } from '../../packages/util/src/errors.ts';
-import { RunAbortedError } from '../../packages/sim/src/budget.ts';
-import { recordPlayback } from '../../packages/sim/src/playback-recorder.ts';
+import type { Scenario } from '@quorum/sim';
 import {
   createRunConfig,
+  describeScenario,
+  extendRunPastReaction,
   formatSimulateCommandArgs,
   listEffectiveSettings,
-} from '../../packages/sim/src/run-config.ts';
-import { extendRunPastReaction } from '../../packages/sim/src/run-extension.ts';
-import type { Scenario } from '../../packages/sim/src/scenario.ts';
-import { describeScenario } from '../../packages/sim/src/scenario-description.ts';
+  RunAbortedError,
+  recordPlayback,
+} from '@quorum/sim';
+import { InvalidInputError } from '@quorum/util';
 import { reportLoaded } from '../lib/workers.ts';
 import {
   type CompletedRun,

@@ -1,4 +1,4 @@
-import { renameLegacyFields } from '../../../packages/util/src/legacy-fields.ts';
+import { renameLegacyFields } from '@quorum/util';
 
 /** Converts the session checkpoint that an earlier version left in a shard's lease, so that its session can resume. */
 export const upgradeCheckpoint = <Checkpoint extends object>(stored: Checkpoint): Checkpoint =>

@@ -1,3 +1,6 @@
+import type { TraceEvent } from '@quorum/sim';
+import { US_PER_MS } from '@quorum/sim';
+import { formatUsAsMs, getElementOrThrow } from '@quorum/util';
 import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
@@ -10,10 +13,6 @@ import {
   REQUEST_FORWARDING_RULES,
   type TrackedForwardedRequest,
 } from '../../../src/grader/patterns/request-tracker.ts';
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 
 export const BULKHEAD_DEPENDENCY_NAMES = ['catalog', 'reviews'] as const;
 const MAX_CONCURRENT_CALLS = 3;

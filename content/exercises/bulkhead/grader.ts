@@ -1,3 +1,4 @@
+import { pickRandomElement } from '@quorum/sim';
 import lessonScenario from '../../../scenarios/bulkhead/scenario.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import { createOpenLoopCallers, defineCallerParams } from '../../../src/grader/patterns/callers.ts';
@@ -8,7 +9,6 @@ import {
   downstreamServiceProtocol,
 } from '../../../src/grader/patterns/dependency.ts';
 import { createFixedLatencyNetwork } from '../../../src/grader/patterns/request-tracker.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import { BULKHEAD_DEPENDENCY_NAMES, BULKHEAD_EXERCISE_RULES, BulkheadRuleMonitor } from './audit.ts';
 
 /** Every call finishes within 300 ms, because timeouts are not required until the last stage. */

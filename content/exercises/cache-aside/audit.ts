@@ -1,3 +1,6 @@
+import type { LiveSimulationState, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { US_PER_MS } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs, getOrThrow } from '@quorum/util';
 import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
@@ -5,11 +8,6 @@ import type {
 } from '../../../src/grader/patterns/audit.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { getOrThrow } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { LiveSimulationState } from '../../../packages/sim/src/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { INITIAL_PRICES, matchEvent } from './services.ts';
 
 /** Every earlier request has been answered or has timed out by this time. */

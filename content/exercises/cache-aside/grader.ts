@@ -1,13 +1,18 @@
+import {
+  CLIENT_MESSAGE_STYLES,
+  distributionParam,
+  intParam,
+  numberParam,
+  type ParamValues,
+  parseDistribution,
+  pickRandomElement,
+  US_PER_MS,
+} from '@quorum/sim';
 import lessonScenario from '../../../scenarios/cache/scenario.ts';
 import { type ChurnModel, createCrashChurn } from '../../../src/grader/churn.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import { createNumberedActors } from '../../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { distributionParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import { parseDistribution } from '../../../packages/sim/src/random.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import { CACHE_ASIDE_RULES, CacheAsideRuleMonitor, QUIET_PERIOD_START_MS } from './audit.ts';
 import { cacheProtocol, databaseProtocol, INITIAL_PRICES } from './services.ts';
 

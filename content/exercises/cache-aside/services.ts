@@ -1,8 +1,6 @@
-import { z } from 'zod';
-import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
-import { withMessageValidation } from '../../../src/grader/service.ts';
 import {
   addTraceNote,
+  createScenarioEventHelpers,
   type HandlerResult,
   type NodeContext,
   type Protocol,
@@ -10,8 +8,10 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { z } from 'zod';
+import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
+import { withMessageValidation } from '../../../src/grader/service.ts';
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<
   | { eventType: 'read' | 'grant'; key: string; by: string }

@@ -1,3 +1,6 @@
+import type { TraceEvent } from '@quorum/sim';
+import { US_PER_MS } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
@@ -10,9 +13,6 @@ import {
   REQUEST_FORWARDING_RULES,
   type TrackedForwardedRequest,
 } from '../../../src/grader/patterns/request-tracker.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 
 const TIMEOUT_US = 200 * US_PER_MS;
 const OPEN_DURATION_US = 1000 * US_PER_MS;

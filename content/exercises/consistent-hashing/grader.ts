@@ -1,12 +1,17 @@
+import type { NodeContext } from '@quorum/sim';
+import {
+  booleanParam,
+  CLIENT_MESSAGE_STYLES,
+  defineScenario,
+  intParam,
+  type ParamValues,
+  parseDistribution,
+  pickRandomElement,
+  shuffleList,
+} from '@quorum/sim';
 import { defineGrader } from '../../../src/grader/exercise.ts';
 import { createNumberedActors, createViolationHeadlineGetter } from '../../../src/grader/scenario-helpers.ts';
 import { type ClientScript, callAndWait, createScriptedClient } from '../../../src/grader/script.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { booleanParam, intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import type { NodeContext } from '../../../packages/sim/src/protocol.ts';
-import { parseDistribution, shuffleList } from '../../../packages/sim/src/random.ts';
-import { defineScenario } from '../../../packages/sim/src/scenario.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import { formatKeyRange, listKeysInRange, properties, type WeightedServer } from './properties.ts';
 
 const REQUEST_TIMEOUT_MS = 30;

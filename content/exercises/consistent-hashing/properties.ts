@@ -1,10 +1,10 @@
 /** The checks see only the lists of servers that each router was given and the answers that it returned. */
 
+import type { CorrectnessProperty } from '@quorum/sim';
+import { formatPercent } from '@quorum/util';
 import { isEqual } from 'es-toolkit/predicate';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import { createClientCallMonitor } from '../../../src/grader/script.ts';
-import { formatPercent } from '../../../packages/util/src/format.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
 
 export type WeightedServer = { readonly name: string; readonly weight: number };
 

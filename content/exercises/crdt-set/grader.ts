@@ -1,3 +1,14 @@
+import {
+  booleanParam,
+  CLIENT_MESSAGE_STYLES,
+  defineScenario,
+  intParam,
+  numberParam,
+  type ParamValues,
+  type PlannedFault,
+  pickRandom,
+  US_PER_MS,
+} from '@quorum/sim';
 import { answersFromLocalStateProperty } from '../../../src/grader/causality.ts';
 import {
   type ChurnFault,
@@ -18,11 +29,6 @@ import {
   planRollingReboots,
 } from '../../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { booleanParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import { pickRandom } from '../../../packages/sim/src/random.ts';
-import { defineScenario, type PlannedFault } from '../../../packages/sim/src/scenario.ts';
 import { noAddLostProperty, removedItemsStayRemovedProperty, replicasAgreeProperty } from './properties.ts';
 
 const params = {

@@ -1,3 +1,6 @@
+import type { CorrectnessProperty, OperationValue } from '@quorum/sim';
+import { FaultFreePeriodTracker } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import {
   createServedRequestMonitor,
   happenedBefore,
@@ -6,10 +9,6 @@ import {
 } from '../../../src/grader/causality.ts';
 import { formatSubmissionValue, type NetworkAndDiskParams } from '../../../src/grader/scenario-helpers.ts';
 import type { ClientCallViolation } from '../../../src/grader/script.ts';
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 
 /**
  * The grader cannot interpret a submission's messages, so it only has bounds on what a replica knows. A

@@ -1,3 +1,16 @@
+import {
+  booleanParam,
+  CLIENT_MESSAGE_STYLES,
+  defineScenario,
+  intParam,
+  numberParam,
+  type ParamValues,
+  pickRandomElement,
+  shuffleList,
+  US_PER_MS,
+} from '@quorum/sim';
+import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
+import { requireDefined } from '@quorum/util';
 import type { ChurnModel } from '../../../src/grader/churn.ts';
 import { defineGrader } from '../../../src/grader/exercise.ts';
 import {
@@ -7,14 +20,6 @@ import {
   defineNetworkAndDiskParams,
 } from '../../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../packages/sim/src/aws/dynamodb.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { booleanParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import { shuffleList } from '../../../packages/sim/src/random.ts';
-import { defineScenario } from '../../../packages/sim/src/scenario.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import {
   allRequestsAnsweredProperty,
   boundedReadAttemptsProperty,

@@ -1,9 +1,8 @@
+import type { CorrectnessProperty, TraceEventOfKind } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import { createClientCallMonitor } from '../../../src/grader/script.ts';
 import { KeyValuePutHistory } from '../../../src/grader/write-history.ts';
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { getItemReadUnits, matchEvent } from './table.ts';
 
 /** How long a product page may keep showing a price that was replaced. */

@@ -1,23 +1,23 @@
-import { z } from 'zod';
-import { SubmittedProgramError } from '../../../src/grader/program.ts';
-import { withMessageValidation } from '../../../src/grader/service.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { ThroughputAllowance } from '../../../packages/sim/src/aws/allowance.ts';
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../packages/sim/src/aws/dynamodb.ts';
-import { computeDynamoDbReadUnits } from '../../../packages/sim/src/aws/units.ts';
-import { type OperationRequest, sendResponse } from '../../../packages/sim/src/client.ts';
+import type { AnyProtocol, OperationValue } from '@quorum/sim';
 import {
+  createScenarioEventHelpers,
   type HandlerResult,
   type NodeContext,
+  type OperationRequest,
   type ProtocolMessage,
   send,
+  sendResponse,
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import type { AnyProtocol } from '../../../packages/sim/src/scenario.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { ThroughputAllowance } from '@quorum/sim/aws/allowance';
+import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
+import { computeDynamoDbReadUnits } from '@quorum/sim/aws/units';
+import { getElementOrThrow } from '@quorum/util';
+import { z } from 'zod';
+import { SubmittedProgramError } from '../../../src/grader/program.ts';
+import { withMessageValidation } from '../../../src/grader/service.ts';
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<{
   readonly eventType: 'read';

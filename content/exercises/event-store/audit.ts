@@ -1,3 +1,5 @@
+import type { LiveSimulationState, StatesByRole, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { getOrThrow, requireDefined } from '@quorum/util';
 import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
@@ -6,9 +8,6 @@ import type {
 import { findNodeOwingReply } from '../../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { getOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { type EventLogEventData, type eventLogProtocol, getStreamBalances, matchEvent } from './log.ts';
 
 type AuditedStates = StatesByRole<{ log: typeof eventLogProtocol }> & SubmissionStates;

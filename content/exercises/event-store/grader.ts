@@ -1,3 +1,11 @@
+import {
+  distributionParam,
+  fractionParam,
+  intParam,
+  latencyParam,
+  type ParamValues,
+  pickRandomElement,
+} from '@quorum/sim';
 import lessonScenario from '../../../scenarios/event-sourcing/scenario.ts';
 import { type ChurnModel, createCrashChurn } from '../../../src/grader/churn.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
@@ -7,9 +15,6 @@ import {
   defineCallerParams,
 } from '../../../src/grader/patterns/callers.ts';
 import { createNumberedActors, planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
-import { fractionParam, latencyParam } from '../../../packages/sim/src/network-params.ts';
-import { distributionParam, intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import { EVENT_STORE_EXERCISE_RULES, EventStoreRuleMonitor } from './audit.ts';
 import { ACCOUNT_STREAMS, eventLogProtocol } from './log.ts';
 

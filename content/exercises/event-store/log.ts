@@ -1,8 +1,7 @@
+import { createScenarioEventHelpers, type Protocol, recordSample, send, setStateLabel } from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { z } from 'zod';
 import { withMessageValidation } from '../../../src/grader/service.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import { type Protocol, recordSample, send, setStateLabel } from '../../../packages/sim/src/protocol.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 export const ACCOUNT_STREAMS = ['alice', 'bob'] as const;
 const PAGE_SIZE = 10;

@@ -1,3 +1,6 @@
+import type { LiveSimulationState, StatesByRole, TraceEvent } from '@quorum/sim';
+import { FaultFreePeriodTracker, US_PER_MS } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsSeconds, requireDefined } from '@quorum/util';
 import { matchEvent as matchQueueEvent } from '../../../scenarios/sqs/event-data.ts';
 import type { SqsParams } from '../../../scenarios/sqs/params.ts';
 import type {
@@ -6,12 +9,6 @@ import type {
   ViolationReporter,
 } from '../../../src/grader/patterns/audit.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatCountWithNoun, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 import { matchEvent, type paymentQueueProtocol } from './services.ts';
 
 type AuditedStates = StatesByRole<{ queue: typeof paymentQueueProtocol }> & SubmissionStates;

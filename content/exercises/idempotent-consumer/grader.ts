@@ -1,10 +1,10 @@
+import { getNetworkConfig } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { sqsParams } from '../../../scenarios/sqs/params.ts';
 import lessonScenario from '../../../scenarios/sqs/scenario.ts';
 import { type ChurnFault, type ChurnModel, createCrashChurn } from '../../../src/grader/churn.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import { planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
 import { IDEMPOTENT_CONSUMER_RULES, IdempotentConsumerRuleMonitor } from './audit.ts';
 import { paymentQueueProtocol, paymentTableProtocol } from './services.ts';
 

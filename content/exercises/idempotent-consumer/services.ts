@@ -1,16 +1,16 @@
-import { z } from 'zod';
-import type { SqsParams } from '../../../scenarios/sqs/params.ts';
-import { createSqsQueueProtocol, DEFAULT_SQS_QUEUE_RULES } from '../../../scenarios/sqs/queue.ts';
-import type { SqsQueueState } from '../../../scenarios/sqs/queue-state.ts';
-import { withMessageValidation } from '../../../src/grader/service.ts';
 import {
+  createScenarioEventHelpers,
   type Protocol,
   scheduleUncancelableTimer,
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { z } from 'zod';
+import type { SqsParams } from '../../../scenarios/sqs/params.ts';
+import { createSqsQueueProtocol, DEFAULT_SQS_QUEUE_RULES } from '../../../scenarios/sqs/queue.ts';
+import type { SqsQueueState } from '../../../scenarios/sqs/queue-state.ts';
+import { withMessageValidation } from '../../../src/grader/service.ts';
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<
   | { eventType: 'delete' | 'begin'; key: string; by: string }

@@ -1,3 +1,6 @@
+import type { LiveSimulationState, StatesByRole, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { US_PER_MS } from '@quorum/sim';
+import { formatUsAsMs, requireDefined, truncate } from '@quorum/util';
 import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
@@ -5,12 +8,6 @@ import type {
 } from '../../../src/grader/patterns/audit.ts';
 import { findNodeOwingReply } from '../../../src/grader/patterns/callers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { truncate } from '../../../packages/util/src/text.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import {
   describeMessage,
   type eventSourceProtocol,

@@ -1,5 +1,4 @@
-import { z } from 'zod';
-import type { ClientMessage } from '../../../packages/sim/src/client.ts';
+import type { ClientMessage, OperationValue } from '@quorum/sim';
 import {
   addTraceNote,
   type HandlerResult,
@@ -9,10 +8,10 @@ import {
   recordReturn,
   send,
   setTimer,
+  shuffleList,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import { shuffleList } from '../../../packages/sim/src/random.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { z } from 'zod';
 import { FAULTS_END_US, ORDER_COUNT, type Params } from './params.ts';
 
 /** AWS recommends at least six times the function's timeout. */

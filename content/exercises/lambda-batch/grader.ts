@@ -1,8 +1,7 @@
+import { CLIENT_MESSAGE_STYLES, parseDistribution } from '@quorum/sim';
 import lessonScenario from '../../../scenarios/lambda/scenario.ts';
 import { type ChurnModel, createCrashChurn } from '../../../src/grader/churn.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { parseDistribution } from '../../../packages/sim/src/random.ts';
 import { LAMBDA_BATCH_RULES, LambdaBatchRuleMonitor } from './audit.ts';
 import { eventSourceProtocol } from './event-source.ts';
 import { params } from './params.ts';

@@ -1,5 +1,4 @@
-import { booleanParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import { booleanParam, intParam, numberParam, type ParamValues, US_PER_MS } from '@quorum/sim';
 
 /** Orders are numbered from 0. In a FIFO queue, order `n` follows order `n - groups`. */
 export const ORDER_COUNT = 16;

@@ -1,13 +1,13 @@
-import { z } from 'zod';
-import { withMessageValidation } from '../../../src/grader/service.ts';
 import {
+  createScenarioEventHelpers,
   type Protocol,
   scheduleUncancelableTimer,
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { z } from 'zod';
+import { withMessageValidation } from '../../../src/grader/service.ts';
 import { FAULTS_END_US, ORDER_COUNT, type Params } from './params.ts';
 
 export const { logEvent, matchEvent } = createScenarioEventHelpers<

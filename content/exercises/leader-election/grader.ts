@@ -1,3 +1,4 @@
+import { intParam, numberParam } from '@quorum/sim';
 import {
   ELECTION_CHURN,
   electionFaultTargets,
@@ -18,7 +19,6 @@ import {
   defineNetworkAndDiskParams,
   planRollingReboots,
 } from '../../../src/grader/scenario-helpers.ts';
-import { intParam, numberParam } from '../../../packages/sim/src/params.ts';
 import { voteReport, votesCountOnceProperty } from './votes.ts';
 
 const params = {

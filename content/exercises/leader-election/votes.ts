@@ -1,8 +1,8 @@
+import type { CorrectnessProperty } from '@quorum/sim';
+import { formatVirtualTime } from '@quorum/sim';
 import { z } from 'zod';
 import { matchNodeReport } from '../../../src/grader/node-reports.ts';
 import { getTerm, type SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
-import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
 
 export const voteReport = {
   kind: 'vote',

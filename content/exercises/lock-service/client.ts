@@ -1,6 +1,6 @@
+import type { OperationValue } from '@quorum/sim';
+import { type NodeContext, setStateLabel } from '@quorum/sim';
 import { type ClientScript, callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
-import { type NodeContext, setStateLabel } from '../../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 
 type ClientContext = NodeContext<{ readonly writes: boolean }>;
 

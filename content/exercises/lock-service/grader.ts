@@ -1,3 +1,4 @@
+import { booleanParam, CLIENT_MESSAGE_STYLES, defineScenario, type PlannedFault } from '@quorum/sim';
 import {
   type ChurnFault,
   type ChurnModel,
@@ -15,9 +16,6 @@ import {
   planCrashAndRestart,
   planRollingReboots,
 } from '../../../src/grader/scenario-helpers.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { booleanParam } from '../../../packages/sim/src/params.ts';
-import { defineScenario, type PlannedFault } from '../../../packages/sim/src/scenario.ts';
 import { lockClientProtocol } from './client.ts';
 import {
   fencingTokensIncreaseProperty,

@@ -1,11 +1,11 @@
+import type { CorrectnessProperty } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import {
   formatSubmissionValue,
   isNetworkReliableAndFast,
   type NetworkAndDiskParams,
 } from '../../../src/grader/scenario-helpers.ts';
 import { type CompletedClientCall, createClientCallMonitor } from '../../../src/grader/script.ts';
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
 
 /**
  * The length of a lease. A server may keep refusing for the grace period after it, which includes a request's

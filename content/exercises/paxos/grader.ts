@@ -1,4 +1,16 @@
 import {
+  booleanParam,
+  CLIENT_MESSAGE_STYLES,
+  type CorrectnessProperty,
+  createRetryingClient,
+  defineScenario,
+  distributionParam,
+  intParam,
+  type ParamValues,
+  pickRoundRobin,
+  US_PER_MS,
+} from '@quorum/sim';
+import {
   type ChurnFault,
   type ChurnModel,
   createCrashChurn,
@@ -22,12 +34,6 @@ import {
   planRollingReboots,
 } from '../../../src/grader/scenario-helpers.ts';
 import { type CompletedClientCall, createClientCallMonitor } from '../../../src/grader/script.ts';
-import { createRetryingClient } from '../../../packages/sim/src/client.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { booleanParam, distributionParam, intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import { type CorrectnessProperty, defineScenario } from '../../../packages/sim/src/scenario.ts';
-import { pickRoundRobin } from '../../../packages/sim/src/selection.ts';
 import { ballotReport, uniqueBallotsProperty } from './unique-ballots.ts';
 
 const params = {

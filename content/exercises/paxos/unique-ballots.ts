@@ -1,7 +1,7 @@
+import type { CorrectnessProperty } from '@quorum/sim';
+import { formatVirtualTime } from '@quorum/sim';
 import { z } from 'zod';
 import { matchNodeReport, opaqueFieldSchema } from '../../../src/grader/node-reports.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
-import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
 
 export const ballotReport = {
   kind: 'ballot',

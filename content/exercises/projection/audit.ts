@@ -1,3 +1,6 @@
+import type { LiveSimulationState, StatesByRole, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { US_PER_MS } from '@quorum/sim';
+import { formatUsAsMs, getOrThrow, requireDefined } from '@quorum/util';
 import { z } from 'zod';
 import type {
   ExerciseRuleMonitor,
@@ -7,11 +10,6 @@ import type {
 import { findNodeOwingReply } from '../../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { getOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { type AccountLogEntry, type accountLogProtocol, getLastLogPositionAt } from './log.ts';
 
 type AuditedStates = StatesByRole<{ log: typeof accountLogProtocol }> & SubmissionStates;

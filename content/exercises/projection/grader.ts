@@ -1,3 +1,13 @@
+import {
+  DUPLICATE_PARAM,
+  distributionParam,
+  fractionParam,
+  LOSS_PARAM,
+  latencyParam,
+  type ParamValues,
+  pickRandomElement,
+  US_PER_MS,
+} from '@quorum/sim';
 import lessonScenario from '../../../scenarios/event-sourcing/scenario.ts';
 import {
   type ChurnModel,
@@ -15,10 +25,6 @@ import {
   defineCallerParams,
 } from '../../../src/grader/patterns/callers.ts';
 import { planCrashAndRestart, planNetworkPartition } from '../../../src/grader/scenario-helpers.ts';
-import { DUPLICATE_PARAM, fractionParam, LOSS_PARAM, latencyParam } from '../../../packages/sim/src/network-params.ts';
-import { distributionParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import { MAX_PROJECTION_LAG_MS, PROJECTION_EXERCISE_RULES, ProjectionRuleMonitor } from './audit.ts';
 import { accountLogProtocol, getLastLogPositionAt, PROJECTION_ACCOUNT_NAMES } from './log.ts';
 

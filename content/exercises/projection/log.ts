@@ -1,15 +1,15 @@
-import { z } from 'zod';
-import { withMessageValidation } from '../../../src/grader/service.ts';
 import {
   addTraceNote,
   broadcast,
   type Protocol,
+  pickRandomElement,
   scheduleUncancelableTimer,
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
+import { z } from 'zod';
+import { withMessageValidation } from '../../../src/grader/service.ts';
 
 export const PROJECTION_ACCOUNT_NAMES = ['alice', 'bob'] as const;
 const EVENT_COUNT = 30;

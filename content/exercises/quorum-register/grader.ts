@@ -1,4 +1,14 @@
 import {
+  booleanParam,
+  CLIENT_MESSAGE_STYLES,
+  type CorrectnessProperty,
+  defineScenario,
+  intParam,
+  type ParamValues,
+  type PlannedFault,
+} from '@quorum/sim';
+import { formatUsAsMs, requireDefined } from '@quorum/util';
+import {
   type ChurnFault,
   type ChurnModel,
   createCrashChurn,
@@ -30,11 +40,6 @@ import {
   sleep,
 } from '../../../src/grader/script.ts';
 import { KeyValuePutHistory } from '../../../src/grader/write-history.ts';
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { booleanParam, intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { type CorrectnessProperty, defineScenario, type PlannedFault } from '../../../packages/sim/src/scenario.ts';
 import { uniqueVersionsProperty, versionReport } from './unique-versions.ts';
 
 const params = {

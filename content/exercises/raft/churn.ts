@@ -2,6 +2,8 @@
  * The random faults of each stage. Only the stages that are about crashes have them, so that a failure usually
  * appears in the stage whose rule is broken.
  */
+
+import { pickRoundRobin } from '@quorum/sim';
 import {
   type ChurnFault,
   type ChurnModel,
@@ -19,7 +21,6 @@ import {
   MESSAGE_TYPE_CHURN,
   SERVERS,
 } from '../../../src/grader/elections.ts';
-import { pickRoundRobin } from '../../../packages/sim/src/selection.ts';
 
 const ANY_MINORITY = { from: SERVERS, atMost: 2 };
 

@@ -1,9 +1,10 @@
 /** Checks Raft's commit rule against what the nodes report about their disks, without waiting for an entry to be lost. */
+
+import type { CorrectnessProperty, ViolationMessage } from '@quorum/sim';
+import { formatVirtualTime } from '@quorum/sim';
 import { z } from 'zod';
 import { matchApplyEvent } from '../../../src/grader/applied-entries.ts';
 import { matchNodeReport } from '../../../src/grader/node-reports.ts';
-import type { CorrectnessProperty, ViolationMessage } from '../../../packages/sim/src/scenario.ts';
-import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
 
 const integer = z.int('an integer');
 

@@ -2,13 +2,13 @@
  * Works out which stage's rule a failing run breaks. A submission's messages and disk are opaque, so this relies
  * on the entries that nodes report with `node.apply` and on the faults that occurred.
  */
+
+import type { PropertyVerdict, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { formatOperationCall } from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { isSameCommand, matchApplyEvent, parseCommand } from '../../../src/grader/applied-entries.ts';
 import type { FailureDiagnoser, FailureDiagnosis } from '../../../src/grader/diagnosis.ts';
 import type { AppliedEntry } from '../../../src/grader/program.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { PropertyVerdict } from '../../../packages/sim/src/scenario.ts';
-import { formatOperationCall } from '../../../packages/sim/src/summary.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 
 /** One node's report of one entry. */
 interface EntryApplication extends AppliedEntry {

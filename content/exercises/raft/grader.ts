@@ -1,3 +1,4 @@
+import { CLIENT_MESSAGE_STYLES, createRetryingClient } from '@quorum/sim';
 import { stateMachineSafetyProperty } from '../../../src/grader/applied-entries.ts';
 import { electionFaultTargets, getElectionHeadline, hasLowLatency } from '../../../src/grader/elections.ts';
 import { defineGrader, defineScenarioWithSubmission } from '../../../src/grader/exercise.ts';
@@ -11,8 +12,6 @@ import {
   stableLeaderProperty,
 } from '../../../src/grader/properties.ts';
 import { createExerciseNetwork, isAuditing } from '../../../src/grader/scenario-helpers.ts';
-import { createRetryingClient } from '../../../packages/sim/src/client.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
 import { churn } from './churn.ts';
 import { commitSafetyProperty, logReport } from './commit-safety.ts';
 import { raftDiagnoser } from './diagnosis.ts';

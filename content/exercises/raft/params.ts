@@ -1,11 +1,5 @@
+import { booleanParam, distributionParam, intParam, numberParam, type ParamValues } from '@quorum/sim';
 import { auditParams, defineNetworkAndDiskParams } from '../../../src/grader/scenario-helpers.ts';
-import {
-  booleanParam,
-  distributionParam,
-  intParam,
-  numberParam,
-  type ParamValues,
-} from '../../../packages/sim/src/params.ts';
 
 export const params = {
   nodes: intParam({ description: 'number of servers', default: 5, min: 1, max: 5, unit: 'nodes' }),

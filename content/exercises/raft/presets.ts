@@ -1,6 +1,6 @@
+import type { ScenarioPreset } from '@quorum/sim';
 import { ISOLATED_START_PRESET, SERVERS, SPLIT_ELECTION_PRESET } from '../../../src/grader/elections.ts';
 import { planCrashAndRestart, planRollingReboots } from '../../../src/grader/scenario-helpers.ts';
-import type { ScenarioPreset } from '../../../packages/sim/src/scenario.ts';
 import type { params } from './params.ts';
 
 const BUSY_CLIENTS = { clients: 5, keys: 2, think: 'uniform:50:350', giveUp: 3000 };

@@ -1,8 +1,8 @@
+import type { CorrectnessProperty } from '@quorum/sim';
+import { formatOperationCall, formatVirtualTime } from '@quorum/sim';
+import { joinWithAnd } from '@quorum/util';
 import { createClientCallMonitor } from '../../../src/grader/script.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { joinWithAnd } from '../../../packages/util/src/format.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
-import { formatOperationCall, formatVirtualTime } from '../../../packages/sim/src/summary.ts';
 
 /**
  * The grader can't read a disk, but a node that hasn't written to it since a put began can't hold that put. This

@@ -1,3 +1,6 @@
+import type { TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { US_PER_MS } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs, getOrThrow } from '@quorum/util';
 import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
@@ -5,10 +8,6 @@ import type {
 } from '../../../src/grader/patterns/audit.ts';
 import { LATE_DEADLINE_TOLERANCE_US } from '../../../src/grader/patterns/request-tracker.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { getOrThrow } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 
 const CAPACITY = 5;
 const US_PER_TOKEN = 100 * US_PER_MS;

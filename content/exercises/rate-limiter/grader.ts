@@ -1,3 +1,11 @@
+import {
+  CLIENT_MESSAGE_STYLES,
+  intParam,
+  latencyParam,
+  type ParamValues,
+  pickRandomElement,
+  US_PER_MS,
+} from '@quorum/sim';
 import lessonScenario from '../../../scenarios/rate-limiter/scenario.ts';
 import { type ChurnModel, createOneWayCutChurn, createPartitionChurn } from '../../../src/grader/churn.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
@@ -8,11 +16,6 @@ import {
 } from '../../../src/grader/patterns/callers.ts';
 import { LATE_DEADLINE_TOLERANCE_US } from '../../../src/grader/patterns/request-tracker.ts';
 import { createNumberedActors, planNetworkPartition } from '../../../src/grader/scenario-helpers.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { latencyParam } from '../../../packages/sim/src/network-params.ts';
-import { intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 import {
   MAX_GATEWAYS,
   RATE_LIMITER_EXERCISE_RULES,

@@ -1,4 +1,12 @@
 import type {
+  LiveSimulationState,
+  OperationValue,
+  StatesByRole,
+  TraceEvent,
+  TraceEventOfKind,
+} from '@quorum/sim';
+import { formatCountWithNoun, getOrThrow, requireDefined } from '@quorum/util';
+import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
   ViolationReporter,
@@ -6,10 +14,6 @@ import type {
 import { findNodeOwingReply } from '../../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { getOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import {
   type bucketProtocol,
   formatEntry,

@@ -1,17 +1,17 @@
-import { z } from 'zod';
-import { withMessageValidation } from '../../../src/grader/service.ts';
 import {
   addTraceNote,
+  createScenarioEventHelpers,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
+  pickRandomElement,
   scheduleUncancelableTimer,
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { z } from 'zod';
+import { withMessageValidation } from '../../../src/grader/service.ts';
 
 export const FAULTS_END_MS = 3000;
 const MAX_DELAY_MS = 800;

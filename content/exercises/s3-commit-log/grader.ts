@@ -1,3 +1,13 @@
+import {
+  booleanParam,
+  distributionParam,
+  fractionParam,
+  intParam,
+  latencyParam,
+  type ParamValues,
+  scheduleUncancelableTimer,
+  US_PER_MS,
+} from '@quorum/sim';
 import lessonScenario from '../../../scenarios/s3/scenario.ts';
 import { type ChurnModel, createCrashChurn } from '../../../src/grader/churn.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
@@ -7,9 +17,6 @@ import {
   defineCallerParams,
 } from '../../../src/grader/patterns/callers.ts';
 import { createNumberedActors, planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
-import { fractionParam, latencyParam } from '../../../packages/sim/src/network-params.ts';
-import { booleanParam, distributionParam, intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { scheduleUncancelableTimer, US_PER_MS } from '../../../packages/sim/src/protocol.ts';
 import { COMMIT_LOG_RULES, CommitLogRuleMonitor, REPLY_DEADLINE_MS } from './audit.ts';
 import { bucketProtocol, FAULTS_END_MS } from './bucket.ts';
 

@@ -1,3 +1,6 @@
+import type { LiveSimulationState, StatesByRole, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { FaultFreePeriodTracker, US_PER_MS } from '@quorum/sim';
+import { formatUsAsMs, requireDefined } from '@quorum/util';
 import { listSagasWithStepInEffect, type SagaLedgerEntry } from '../../../scenarios/saga/ledger.ts';
 import type { SagaParams } from '../../../scenarios/saga/params.ts';
 import {
@@ -16,12 +19,6 @@ import type {
 import { findNodeOwingReply } from '../../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { LiveSimulationState, StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { matchEvent, type sagaServiceProtocol } from './service.ts';
 
 type AuditedStates = StatesByRole<{ service: typeof sagaServiceProtocol }> & SubmissionStates;

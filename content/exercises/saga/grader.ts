@@ -1,3 +1,4 @@
+import { distributionParam } from '@quorum/sim';
 import { params } from '../../../scenarios/saga/params.ts';
 import { SAGA_SERVICES } from '../../../scenarios/saga/plan.ts';
 import lessonScenario from '../../../scenarios/saga/scenario.ts';
@@ -17,7 +18,6 @@ import {
   defineCallerParams,
 } from '../../../src/grader/patterns/callers.ts';
 import { planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
-import { distributionParam } from '../../../packages/sim/src/params.ts';
 import { FINAL_RESTART_AT_MS, SAGA_EXERCISE_RULES, SagaRuleMonitor } from './audit.ts';
 import { sagaServiceProtocol } from './service.ts';
 

@@ -1,10 +1,9 @@
+import { createScenarioEventHelpers, saveToDisk } from '@quorum/sim';
 import { z } from 'zod';
 import { CORRECT_SAGA_LEDGER_RULES } from '../../../scenarios/saga/ledger.ts';
 import { LAST_SAGA_STEP, type SagaCommand } from '../../../scenarios/saga/plan.ts';
 import { createOrchestratedServiceProtocol } from '../../../scenarios/saga/service.ts';
 import { withMessageValidation } from '../../../src/grader/service.ts';
-import { saveToDisk } from '../../../packages/sim/src/protocol.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 const eventHelpers = createScenarioEventHelpers<{ eventType: 'receive'; command: SagaCommand }>();
 export const { matchEvent } = eventHelpers;

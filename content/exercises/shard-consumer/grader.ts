@@ -1,3 +1,6 @@
+import { choiceParam, defineScenario, type MessageStyle, type PlannedFault } from '@quorum/sim';
+import { KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
+import { getElementOrThrow } from '@quorum/util';
 import {
   type ChurnFault,
   type ChurnModel,
@@ -14,10 +17,6 @@ import {
   defineNetworkAndDiskParams,
   planCrashAndRestart,
 } from '../../../src/grader/scenario-helpers.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { KINESIS_LIMITS } from '../../../packages/sim/src/aws/kinesis.ts';
-import { choiceParam } from '../../../packages/sim/src/params.ts';
-import { defineScenario, type MessageStyle, type PlannedFault } from '../../../packages/sim/src/scenario.ts';
 import {
   allRecordsReachSinkProperty,
   boundedReprocessingProperty,

@@ -1,14 +1,13 @@
-import type { KclLease } from '../../../scenarios/kinesis/workers/messages.ts';
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { getOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
   PropertyMonitor,
+  TraceEventOfKind,
   ViolationMessage,
-} from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
-import type { TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { FaultFreePeriodTracker } from '@quorum/sim';
+import { formatUsAsMs, getOrThrow, requireDefined } from '@quorum/util';
+import type { KclLease } from '../../../scenarios/kinesis/workers/messages.ts';
 import {
   LAST_RECORD_AT_MS,
   matchEvent,

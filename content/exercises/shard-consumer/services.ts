@@ -1,3 +1,7 @@
+import type { StatesByRole } from '@quorum/sim';
+import { createScenarioEventHelpers, type NodeContext, send, setStateLabel, US_PER_MS } from '@quorum/sim';
+import { KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
+import { KinesisShardWriteLimiter } from '@quorum/sim/aws/shard-limit';
 import { z } from 'zod';
 import {
   createLeaseTableProtocol,
@@ -6,11 +10,6 @@ import {
 } from '../../../scenarios/kinesis/workers/lease-table.ts';
 import { SubmittedProgramError } from '../../../src/grader/program.ts';
 import { withMessageValidation } from '../../../src/grader/service.ts';
-import { KINESIS_LIMITS } from '../../../packages/sim/src/aws/kinesis.ts';
-import { KinesisShardWriteLimiter } from '../../../packages/sim/src/aws/shard-limit.ts';
-import { type NodeContext, send, setStateLabel, US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
 
 /**
  * This file defines the services that the workers call. The lease table is the one from the Kinesis scenario,

@@ -1,7 +1,7 @@
 /** The checks for snapshot isolation and serializability. */
 
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { checkTransactions, formatAnomalyTitle } from '../../../packages/sim/src/history.ts';
+import { checkTransactions, formatAnomalyTitle } from '@quorum/sim/checkers';
+import { getElementOrThrow } from '@quorum/util';
 import type { Level } from './client.ts';
 import {
   findLastWrite,

@@ -1,7 +1,6 @@
+import { type NodeContext, pickRandomElement, US_PER_MS } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { type ClientScript, callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { type NodeContext, US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
 
 export const STORE_NODE_ID = 'store';
 export const MESSAGE_LATENCY_MS = 5;

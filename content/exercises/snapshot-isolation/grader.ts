@@ -1,3 +1,12 @@
+import {
+  booleanParam,
+  CLIENT_MESSAGE_STYLES,
+  choiceParam,
+  defineScenario,
+  distributionParam,
+  intParam,
+  latencyParam,
+} from '@quorum/sim';
 import { type ChurnModel, createCrashChurn, createTriggeredCrashChurn } from '../../../src/grader/churn.ts';
 import { defineGrader } from '../../../src/grader/exercise.ts';
 import {
@@ -6,10 +15,6 @@ import {
   createViolationHeadlineGetter,
   planCrashAndRestart,
 } from '../../../src/grader/scenario-helpers.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { latencyParam } from '../../../packages/sim/src/network-params.ts';
-import { booleanParam, choiceParam, distributionParam, intParam } from '../../../packages/sim/src/params.ts';
-import { defineScenario } from '../../../packages/sim/src/scenario.ts';
 import {
   countTransactions,
   LEVELS,

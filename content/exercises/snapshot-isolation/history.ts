@@ -1,7 +1,8 @@
 /** Reconstructs the transactions of a run from what their clients sent and received. */
-import { getElementOrThrow, getOrThrow } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
+
+import type { OperationValue, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { US_PER_MS } from '@quorum/sim';
+import { getElementOrThrow, getOrThrow } from '@quorum/util';
 import { MESSAGE_LATENCY_MS } from './client.ts';
 
 export const INITIAL_VALUE = 0;

@@ -1,13 +1,9 @@
 /** The checks that depend on the timing of requests. Those that depend only on their order are in anomalies.ts. */
 
+import type { CorrectnessProperty, DistributionSampler, TraceEvent } from '@quorum/sim';
+import { formatOperationCall, US_PER_MS } from '@quorum/sim';
+import { formatUsAsMs, requireDefined } from '@quorum/util';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { DistributionSampler } from '../../../packages/sim/src/protocol.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
-import { formatOperationCall } from '../../../packages/sim/src/summary.ts';
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 import { findConcurrentOverwrite, findIsolationAnomaly } from './anomalies.ts';
 import { type Level, MESSAGE_LATENCY_MS, RESPONSE_DEADLINE_MS, type ValueChoice } from './client.ts';
 import {

@@ -1,3 +1,6 @@
+import type { TraceEvent } from '@quorum/sim';
+import { getBackoffRangeMs, US_PER_MS } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs, getElementOrThrow } from '@quorum/util';
 import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,
@@ -11,11 +14,6 @@ import {
   REQUEST_FORWARDING_RULES,
   type TrackedForwardedRequest,
 } from '../../../src/grader/patterns/request-tracker.ts';
-import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { getBackoffRangeMs } from '../../../packages/sim/src/backoff.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
 
 const TIMEOUT_US = 100 * US_PER_MS;
 const MAX_ATTEMPTS = 4;

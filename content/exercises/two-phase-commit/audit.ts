@@ -1,3 +1,6 @@
+import type { LiveSimulationState, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { FaultFreePeriodTracker, US_PER_MS } from '@quorum/sim';
+import { getOrThrow, requireDefined } from '@quorum/util';
 import { COORDINATOR_NODE_ID } from '../../../scenarios/two-phase-commit/protocol.ts';
 import type {
   ExerciseRuleMonitor,
@@ -7,11 +10,6 @@ import type {
 import { findNodeOwingReply } from '../../../src/grader/patterns/callers.ts';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import type { SubmissionStates } from '../../../src/grader/submission-adapter.ts';
-import { getOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { LiveSimulationState } from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 import { matchEvent, PARTICIPANTS, type ParticipantAction, type TransactionOutcome } from './participant.ts';
 
 export const RESPONSE_DEADLINE_MS = 2000;

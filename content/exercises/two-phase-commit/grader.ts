@@ -1,3 +1,4 @@
+import { fractionParam, latencyParam } from '@quorum/sim';
 import { COORDINATOR_NODE_ID } from '../../../scenarios/two-phase-commit/protocol.ts';
 import lessonScenario from '../../../scenarios/two-phase-commit/scenario.ts';
 import {
@@ -20,7 +21,6 @@ import {
   isNetworkReliableAndFast,
   planCrashAndRestart,
 } from '../../../src/grader/scenario-helpers.ts';
-import { fractionParam, latencyParam } from '../../../packages/sim/src/network-params.ts';
 import { COMMIT_EXERCISE_RULES, CommitRuleMonitor, RESPONSE_DEADLINE_MS } from './audit.ts';
 import { PARTICIPANTS, participantProtocol } from './participant.ts';
 

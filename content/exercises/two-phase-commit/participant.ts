@@ -2,10 +2,9 @@
  * The databases that the submission coordinates. Unlike those in the lesson's scenario, they have no shared row
  * and never time out before voting, so only a vote or the submission's decision can abort a transaction.
  */
-import { z } from 'zod';
-import { COORDINATOR_NODE_ID } from '../../../scenarios/two-phase-commit/protocol.ts';
-import { withMessageValidation } from '../../../src/grader/service.ts';
+
 import {
+  createScenarioEventHelpers,
   type HandlerResult,
   type Protocol,
   saveToDisk,
@@ -13,8 +12,10 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { z } from 'zod';
+import { COORDINATOR_NODE_ID } from '../../../scenarios/two-phase-commit/protocol.ts';
+import { withMessageValidation } from '../../../src/grader/service.ts';
 
 export const PARTICIPANTS = ['p1', 'p2', 'p3'];
 const INQUIRY_INTERVAL_US = 300 * US_PER_MS;

@@ -1,3 +1,11 @@
+import type { OperationValue } from '@quorum/sim';
+import {
+  CLIENT_MESSAGE_STYLES,
+  type CorrectnessProperty,
+  defineScenario,
+  pickRandomElement,
+} from '@quorum/sim';
+import { getOrThrow } from '@quorum/util';
 import {
   answersFromLocalStateProperty,
   createServedRequestMonitor,
@@ -25,11 +33,6 @@ import {
   planRollingReboots,
 } from '../../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient } from '../../../src/grader/script.ts';
-import { getOrThrow } from '../../../packages/util/src/invariants.ts';
-import { CLIENT_MESSAGE_STYLES } from '../../../packages/sim/src/message-styles.ts';
-import { type CorrectnessProperty, defineScenario } from '../../../packages/sim/src/scenario.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 
 const NODES = ['a', 'b', 'c'];
 /** This many characters fit three counters in any format, but not a list of all events. */

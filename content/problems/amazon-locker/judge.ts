@@ -1,12 +1,5 @@
-import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Rule,
-  Scenario,
-  Script,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
+import { CLIENTS, findForAnyClient, type History, succeeds } from '@quorum/judge/problem';
 
 const SMALL = 1;
 const LARGE = 2;

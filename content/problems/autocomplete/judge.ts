@@ -1,11 +1,5 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Rule,
-  Scenario,
-  Specification,
-  Traffic,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { History, Rule, Scenario, Specification, Traffic } from '@quorum/judge/problem';
+import { succeeds } from '@quorum/judge/problem';
 
 const PAGE_SIZE = 10;
 const BLOCK_SECONDS = 300;

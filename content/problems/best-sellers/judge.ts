@@ -1,12 +1,5 @@
-import { type History, NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Fields,
-  Request,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Fields, Request, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
 
 /** An earlier purchase, in the category and on the day that the scenario is about unless `fields` says otherwise. */
 const sell = (product: string, quantity: number, fields: Fields = {}): Request => ({

@@ -1,12 +1,13 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
+import type { History } from '@quorum/judge/problem';
 import {
   type Client,
+  findForAnyClient,
   type Request,
   type Rule,
   type Specification,
   START_TIME,
-} from '../../../packages/judge/src/problem/specification.ts';
+  succeeds,
+} from '@quorum/judge/problem';
 
 const RETENTION_DAYS = 365;
 

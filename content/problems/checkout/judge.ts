@@ -1,13 +1,14 @@
-import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
+import type { Client, Rule, Specification } from '@quorum/judge/problem';
 import {
+  CLIENTS,
   chargedAtMostOnce,
   createCardCalls,
   declineCard,
   findForAnyClient,
+  type History,
   isPaid,
   succeeds,
-} from '../../../packages/judge/src/problem/rules.ts';
-import type { Client, Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
+} from '@quorum/judge/problem';
 
 const hasCall = (history: History, call: string, client: Client) =>
   history.countCalls(call, history.getFields(client).order_id) > 0;

@@ -1,10 +1,5 @@
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Rule,
-  Scenario,
-  Script,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
+import { succeeds } from '@quorum/judge/problem';
 
 const LAG_SECONDS = 30;
 

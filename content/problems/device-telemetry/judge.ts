@@ -1,11 +1,5 @@
-import { type History, NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { findForAnyClient, type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
 
 const DEVICES = 10e6;
 const REPORTS_PER_DAY = 1440;

@@ -1,13 +1,6 @@
+import type { Client, History, Request, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { succeeds } from '@quorum/judge/problem';
 import { isEqual, sum } from 'es-toolkit';
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Request,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
 
 const OPENING_BALANCE = 100;
 const ARRIVAL_SECONDS = 5;

@@ -1,11 +1,5 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, History, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { succeeds } from '@quorum/judge/problem';
 
 const STALE_SECONDS = 5;
 

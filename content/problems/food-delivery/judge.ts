@@ -1,13 +1,5 @@
-import { CLIENTS, type History, NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Request,
-  Rule,
-  Scenario,
-  Script,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, Request, Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
+import { CLIENTS, findForAnyClient, type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
 
 const mayHaveAccepted = (history: History, client: Client) =>
   history.isOk(client, 'accept') || history.getStatus(client, 'accept') === NO_REPLY;

@@ -1,18 +1,14 @@
-import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
+import type { Client, Rule, Scenario, Specification } from '@quorum/judge/problem';
 import {
+  CLIENTS,
   chargedAtMostOnce,
   createCardCalls,
   declineCard,
   findForAnyClient,
+  type History,
   isPaid,
   succeeds,
-} from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+} from '@quorum/judge/problem';
 
 const getRooms = (history: History) => Number(history.getFields('A').rooms);
 const hasPaid = (history: History, client: Client) => isPaid(history, history.getFields(client).booking_id);

@@ -1,11 +1,5 @@
-import { type History, NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Rule,
-  Scenario,
-  Specification,
-  Traffic,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Rule, Scenario, Specification, Traffic } from '@quorum/judge/problem';
+import { type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
 
 const getStock = (history: History) => Number(history.getFields('A').stock);
 

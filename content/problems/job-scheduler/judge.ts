@@ -1,12 +1,13 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
+import type { History } from '@quorum/judge/problem';
 import {
   type Client,
+  findForAnyClient,
   type Rule,
   type Scenario,
   type Specification,
   START_TIME,
-} from '../../../packages/judge/src/problem/specification.ts';
+  succeeds,
+} from '@quorum/judge/problem';
 
 const HOUR_SECONDS = 3600;
 const RECOVERY_SECONDS = 1800;

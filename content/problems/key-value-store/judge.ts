@@ -1,4 +1,4 @@
-import type { Specification } from '../../../packages/judge/src/problem/specification.ts';
+import type { Specification } from '@quorum/judge/problem';
 
 export default {
   sizingOnly: {

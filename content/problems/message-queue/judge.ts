@@ -1,4 +1,4 @@
-import type { Specification } from '../../../packages/judge/src/problem/specification.ts';
+import type { Specification } from '@quorum/judge/problem';
 
 /** The busiest queue takes 5,000 of the 10,000 messages per second. */
 const hottest = { queue_name: 0.5 };

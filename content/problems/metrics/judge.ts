@@ -1,6 +1,5 @@
-import { type History, NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type { Rule, Scenario, Specification } from '../../../packages/judge/src/problem/specification.ts';
+import type { Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
 
 const POINTS_PER_SECOND = 1e6;
 const POINTS_PER_SERIES_PER_DAY = 8640;

@@ -1,12 +1,5 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Request,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, History, Request, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const DAY_SECONDS = 86_400;
 const KIND_NAMES = { order: 'an order update', login: 'a login code', marketing: 'a marketing message' };

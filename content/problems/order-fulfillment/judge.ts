@@ -1,13 +1,15 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { atMostOnce, findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
+import type { History } from '@quorum/judge/problem';
 import {
+  atMostOnce,
   type Client,
+  findForAnyClient,
   type Rule,
   type Scenario,
   type Script,
   type Specification,
   START_TIME,
-} from '../../../packages/judge/src/problem/specification.ts';
+  succeeds,
+} from '@quorum/judge/problem';
 
 const STATUSES: readonly unknown[] = ['in_transit', 'out_for_delivery', 'delivered'];
 

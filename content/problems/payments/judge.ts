@@ -1,16 +1,5 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import {
-  atMostOnce,
-  findForAnyClient,
-  onlyAfter,
-  succeeds,
-} from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, History, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { atMostOnce, findForAnyClient, onlyAfter, succeeds } from '@quorum/judge/problem';
 
 const hasCall = (history: History, call: string, client: Client) =>
   history.countCalls(call, history.getFields(client).purchase_id) > 0;

@@ -1,12 +1,6 @@
+import type { Client, History, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { succeeds } from '@quorum/judge/problem';
 import { isEqual } from 'es-toolkit';
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
 
 const LAG_SECONDS = 60;
 

@@ -1,10 +1,5 @@
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Rule,
-  Scenario,
-  Script,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
+import { findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const capHolds: Rule = {
   requirement: 'No more orders commit a code than its cap allows.',

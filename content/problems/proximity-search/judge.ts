@@ -1,11 +1,5 @@
-import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { CLIENTS, type History, succeeds } from '@quorum/judge/problem';
 
 const LAG_SECONDS = 60;
 

@@ -1,6 +1,5 @@
-import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type { Rule, Specification, Traffic } from '../../../packages/judge/src/problem/specification.ts';
+import type { Rule, Specification, Traffic } from '@quorum/judge/problem';
+import { CLIENTS, type History, succeeds } from '@quorum/judge/problem';
 
 /** The clock stops just before the first second is over. */
 const SAME_SECOND = 0.99;

@@ -1,13 +1,5 @@
-import { CLIENTS, type History } from '../../../packages/judge/src/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Request,
-  Rule,
-  Scenario,
-  Script,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, Request, Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
+import { CLIENTS, findForAnyClient, type History, succeeds } from '@quorum/judge/problem';
 
 const listOffers = (history: History, client: Client) =>
   history.listCalls('offer', history.getFields(client).ride_id);

@@ -1,10 +1,5 @@
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const LOGOUT_SECONDS = 60;
 

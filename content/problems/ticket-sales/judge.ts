@@ -1,4 +1,4 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
+import type { Client, History, Rule, Specification } from '@quorum/judge/problem';
 import {
   chargedAtMostOnce,
   createCardCalls,
@@ -6,8 +6,7 @@ import {
   findForAnyClient,
   isPaid,
   succeeds,
-} from '../../../packages/judge/src/problem/rules.ts';
-import type { Client, Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
+} from '@quorum/judge/problem';
 
 const hasTicket = (history: History, client: Client) =>
   history.countCalls('issue', history.getFields(client).order_id) > 0;

@@ -1,11 +1,5 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Rule,
-  Specification,
-  Traffic,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, History, Rule, Specification, Traffic } from '@quorum/judge/problem';
+import { findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const TAKEDOWN_SECONDS = 300;
 const COUNT_DELAY_SECONDS = 300;

@@ -1,12 +1,5 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type {
-  Client,
-  Request,
-  Rule,
-  Scenario,
-  Specification,
-} from '../../../packages/judge/src/problem/specification.ts';
+import type { Client, History, Request, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const YEAR_SECONDS = 365 * 86_400;
 

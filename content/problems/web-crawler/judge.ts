@@ -1,6 +1,5 @@
-import type { History } from '../../../packages/judge/src/problem/history.ts';
-import { findForAnyClient, succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type { Rule, Scenario, Specification } from '../../../packages/judge/src/problem/specification.ts';
+import type { History, Rule, Scenario, Specification } from '@quorum/judge/problem';
+import { findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const MONTH_SECONDS = 30 * 86_400;
 

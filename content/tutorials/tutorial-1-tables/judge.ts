@@ -1,5 +1,5 @@
-import { findForAnyClient } from '../../../packages/judge/src/problem/rules.ts';
-import type { Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
+import type { Rule, Specification } from '@quorum/judge/problem';
+import { findForAnyClient } from '@quorum/judge/problem';
 
 const noteComesBack: Rule = {
   requirement: '`open` returns the text that was saved for that note, and nothing else.',

@@ -1,5 +1,5 @@
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type { Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
+import type { Rule, Specification } from '@quorum/judge/problem';
+import { succeeds } from '@quorum/judge/problem';
 
 const claimedOnce: Rule = {
   requirement: 'At most one person gets a username.',

@@ -1,6 +1,5 @@
-import { NO_REPLY } from '../../../packages/judge/src/problem/history.ts';
-import { succeeds } from '../../../packages/judge/src/problem/rules.ts';
-import type { Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
+import type { Rule, Specification } from '@quorum/judge/problem';
+import { NO_REPLY, succeeds } from '@quorum/judge/problem';
 
 const AMOUNT = 10;
 

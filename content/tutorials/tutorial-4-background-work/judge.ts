@@ -1,5 +1,5 @@
-import { atMostOnce, findForAnyClient } from '../../../packages/judge/src/problem/rules.ts';
-import type { Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
+import type { Rule, Specification } from '@quorum/judge/problem';
+import { atMostOnce, findForAnyClient } from '@quorum/judge/problem';
 
 const welcomed: Rule = {
   requirement: 'A user whose sign-up is acknowledged gets a welcome email.',

@@ -1,4 +1,4 @@
-import type { Rule, Specification } from '../../../packages/judge/src/problem/specification.ts';
+import type { Rule, Specification } from '@quorum/judge/problem';
 
 const showsPrice = (price: number): Rule => ({
   requirement: "`look_up` returns the product's price, and shows a new one within a minute.",

@@ -1,6 +1,7 @@
 /** Generates `docs/reference/judge-catalog.md` from the figures that the judge uses. */
-import { formatPercent } from '../../util/src/format.ts';
-import { estimateMonthlyCost, HOURS_PER_MONTH } from '../../sim/src/aws/cost.ts';
+
+import { estimateMonthlyCost, HOURS_PER_MONTH } from '@quorum/sim/aws/cost';
+import { formatPercent } from '@quorum/util';
 import {
   BILLED_PRICES,
   BROKER_MB_PER_SECOND,

@@ -3,12 +3,12 @@
  * Learners choose sizes, never speeds. `docs/reference/judge-catalog.md` is generated from this file.
  */
 
+import type { AwsPublishedValue } from '@quorum/sim/aws/constant';
+import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
+import { KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
+import { S3_LIMITS } from '@quorum/sim/aws/s3';
+import { SQS_QUOTAS } from '@quorum/sim/aws/sqs';
 import { mapValues } from 'es-toolkit';
-import type { AwsPublishedValue } from '../../sim/src/aws/constant.ts';
-import { DYNAMODB_CAPACITY_LIMITS } from '../../sim/src/aws/dynamodb.ts';
-import { KINESIS_LIMITS } from '../../sim/src/aws/kinesis.ts';
-import { S3_LIMITS } from '../../sim/src/aws/s3.ts';
-import { SQS_QUOTAS } from '../../sim/src/aws/sqs.ts';
 import type { Component, ComponentSize, ComponentType } from './notation/syntax.ts';
 
 export interface CatalogFigure {

@@ -13,7 +13,7 @@
  *   forms/       The menus with which the web app edits a design.
  *   probes.ts    Questions about a design, which an interviewer asks before and after the verdict.
  */
-import { formatCountWithNoun } from '../../util/src/format.ts';
+import { formatCountWithNoun } from '@quorum/util';
 import { estimateDemand } from './capacity/demand.ts';
 import { type CapacityResult, testCapacity } from './capacity/index.ts';
 import { findLostRecord } from './capacity/retention.ts';

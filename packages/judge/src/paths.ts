@@ -1,7 +1,7 @@
 /** The Paths test: does every operation have a flow, can its data reach it, and can each store do what is asked of it? */
+
+import { DAY_MS, joinWithAnd } from '@quorum/util';
 import { isEqual, uniq } from 'es-toolkit';
-import { DAY_MS } from '../../util/src/durations.ts';
-import { joinWithAnd } from '../../util/src/format.ts';
 import { getSize } from './catalog.ts';
 import type { Lineage } from './lineage.ts';
 import { findStatementPath } from './notation/access.ts';

@@ -5,10 +5,10 @@
  * A right design survives everything, so "it holds" would always be a safe answer. That is why some probes ask about a
  * small change to the design (`what-ifs.ts`), after which a requirement may or may not break.
  */
+
+import { createRandomStream, pickRandom, shuffleList } from '@quorum/sim';
+import { capitalize, formatDollars } from '@quorum/util';
 import { clamp, maxBy, orderBy, range } from 'es-toolkit';
-import { capitalize } from '../../util/src/text.ts';
-import { createRandomStream, pickRandom, shuffleList } from '../../sim/src/random.ts';
-import { formatDollars } from '../../util/src/quantities.ts';
 import { type Demand, estimateDemand, GB } from './capacity/demand.ts';
 import { describeOverload, testCapacity } from './capacity/index.ts';
 import {

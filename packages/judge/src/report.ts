@@ -1,6 +1,5 @@
 /** Puts a verdict into words, for chat, MCP, the web app and the command line. */
-import { formatPercent, joinWithAnd } from '../../util/src/format.ts';
-import { formatDollars } from '../../util/src/quantities.ts';
+import { formatDollars, formatPercent, joinWithAnd } from '@quorum/util';
 import type { NotationError } from './notation/syntax.ts';
 import type { ComponentUsage, CounterexampleStep, Verdict } from './verdict.ts';
 

@@ -1,5 +1,4 @@
 /** What the judge answers. The field names appear in the JSON output and in stored submissions. */
-import type { DesignMistake } from './mistakes.ts';
 import type { NotationError } from './notation/syntax.ts';
 
 /** Increase this whenever a change to the judge, its catalog or a specification can change a verdict. */
@@ -11,6 +10,24 @@ const JUDGE_VERSION = 1;
  */
 export const TEST_NAMES = ['Paths', 'Races', 'Capacity', 'Load', 'Faults'] as const;
 export type TestName = (typeof TEST_NAMES)[number];
+
+/** The kinds of mistake for which the judge rejects a design. A lesson's front matter lists those that it explains. */
+export const DESIGN_MISTAKES = [
+  'data-model',
+  'race',
+  'repeated-request',
+  'repeated-message',
+  'partial-failure',
+  'lost-lease',
+  'stale-read',
+  'stale-cache',
+  'overload',
+  'sizing',
+  'lost-server',
+  'outage',
+  'cold-cache',
+] as const;
+export type DesignMistake = (typeof DESIGN_MISTAKES)[number];
 
 export interface Verdict {
   readonly verdict: 'accepted' | 'rejected' | 'not-judged';

@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { getCatalog } from '../src/catalog.ts';
 import { type JudgeOptions, judgeDesign } from '../src/judge.ts';
-import type {
-  CallSpecification,
-  Specification,
-  Traffic,
-} from '../src/problem/specification.ts';
+import type { CallSpecification, Specification, Traffic } from '../src/problem/specification.ts';
 import type { Verdict } from '../src/verdict.ts';
 
 /** It has no scenarios, so any design reaches the Capacity test. */

@@ -1,6 +1,4 @@
-import { InvalidInputError } from '../../util/src/errors.ts';
-import { formatThousands } from '../../util/src/format.ts';
-import { getElementOrThrow } from '../../util/src/invariants.ts';
+import { formatThousands, getElementOrThrow, InvalidInputError } from '@quorum/util';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import type { Scenario } from './scenario.ts';
 

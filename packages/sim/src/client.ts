@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from '../../util/src/invariants.ts';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import type { NodeDescription } from './node-description.ts';
 import {
   cancelTimer,

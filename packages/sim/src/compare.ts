@@ -3,10 +3,7 @@
  * matters.
  */
 
-import { InvalidInputError } from '../../util/src/errors.ts';
-import { formatCountWithNoun } from '../../util/src/format.ts';
-import { requireDefined } from '../../util/src/invariants.ts';
-import { findClosestMatch } from '../../util/src/text.ts';
+import { findClosestMatch, formatCountWithNoun, InvalidInputError, requireDefined } from '@quorum/util';
 import { type SimulationOptions, simulate } from './run.ts';
 import {
   createRunConfig,

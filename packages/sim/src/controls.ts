@@ -1,4 +1,4 @@
-import { capitalize } from '../../util/src/text.ts';
+import { capitalize } from '@quorum/util';
 import type { ParamDefinition } from './params.ts';
 
 /** A labeled group of buttons, each of which reruns the scenario with some parameters changed. */

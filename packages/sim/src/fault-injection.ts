@@ -1,4 +1,4 @@
-import { getOrThrow } from '../../util/src/invariants.ts';
+import { getOrThrow } from '@quorum/util';
 import type { QueuedSimEvent, SimEventQueue } from './event-queue.ts';
 import type { MessageTransport } from './network.ts';
 import type { SimulatedNode } from './node.ts';

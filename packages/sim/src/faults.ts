@@ -1,5 +1,4 @@
-import { InvalidInputError } from '../../util/src/errors.ts';
-import { findClosestMatch } from '../../util/src/text.ts';
+import { findClosestMatch, InvalidInputError } from '@quorum/util';
 import { parseDistribution } from './random.ts';
 import type { Actor, PlannedFault, Scenario } from './scenario.ts';
 

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { createRandomStream, pickRandom } from './random.ts';
 import { simulate } from './run.ts';
 import { validateAndResolveRunConfig } from './run-config.ts';

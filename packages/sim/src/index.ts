@@ -1,6 +1,6 @@
 /**
  * The simulator runs protocols in virtual time with seeded randomness and faults, and checks what they did.
- * It imports only `src/lib` and pure packages, and does no I/O. Read it in this order:
+ * It imports only `@quorum/util` and pure packages, and does no I/O. Read it in this order:
  *
  *   protocol.ts     Handlers return effects as data, and the kernel performs them.
  *   scenario.ts     A protocol with its properties, mutants, and presentation (also `scenario-group.ts`).
@@ -14,7 +14,255 @@
  *   explore.ts      The model checker. `fuzz.ts` generates and shrinks random faults.
  *   fault-options.ts  The faults a user can inject. `explorer/faults.ts` finds the fewest that expose a bug.
  *   aws/            AWS limits and prices with their sources, for scenarios and designs.
- *
- * Import each module directly, so that a worker thread loads only what it needs.
  */
-export {};
+export { type BackoffPolicy, computeBackoffMs, getBackoffRangeMs } from './backoff.ts';
+export { formatVirtualDuration, RunAbortedError } from './budget.ts';
+export {
+  type ClientMessage,
+  type ClientOperationCall,
+  createRetryingClient,
+  describeRetryingClient,
+  GET_AND_PUT,
+  type LatestAttemptByClient,
+  type OperationRejection,
+  type OperationRequest,
+  type OperationResponse,
+  type RetryingClientState,
+  type RetryingClientTimer,
+  recordAttemptIfNew,
+  sendRejection,
+  sendResponse,
+  sendUnknownOutcome,
+} from './client.ts';
+export {
+  type ComparedRunConfigs,
+  chooseRunsToCompare,
+  findRunPairExposingMutant,
+  findVerdict,
+} from './compare.ts';
+export { createChoiceControl, type RunControl } from './controls.ts';
+export { countMessages, defineMessageCountMetric } from './counters.ts';
+export { withDurableState } from './durable.ts';
+export {
+  type HeadlineEvidence,
+  type HighlightedReplicaLogs,
+  highlightLostOperations,
+  type KeyOwnership,
+  type KeyOwnershipAtMoment,
+  MAX_VISIBLE_LOG_ENTRIES,
+  type ReplicaLogCell,
+  type ReplicaLogsAtMoment,
+} from './evidence.ts';
+export {
+  canDelayProgress,
+  exemptWipedDisks,
+  getClockRateRatio,
+  mayAffect,
+  rejectWipedDisks,
+} from './exemptions.ts';
+export { parseFaults } from './faults.ts';
+export { createAliasSampler, type KeyDistribution, parseKeyDistribution } from './keys.ts';
+export {
+  toLegacyRunConfig,
+  upgradeFaultOption,
+  upgradeRunConfig,
+  upgradeRunConfigField,
+} from './legacy-run-config.ts';
+export {
+  CompletionTimeHeap,
+  flushPercentileSamples,
+  LatencyHistogram,
+  PERCENTILE_SERIES,
+  TimeWeightedAverage,
+} from './load.ts';
+export { type ResolvedMark, resolveMarks } from './marks.ts';
+export { CLIENT_MESSAGE_STYLES, REJECTION_STYLE, REQUEST_STYLE, RESPONSE_STYLE } from './message-styles.ts';
+export { type AggregateVerdict, type MultiSeedResult, simulateSeeds } from './multi-seed.ts';
+export { NetworkLinkSimulator } from './network.ts';
+export {
+  createNetworkParams,
+  DUPLICATE_PARAM,
+  fractionParam,
+  getNetworkConfig,
+  LOSS_PARAM,
+  latencyParam,
+} from './network-params.ts';
+export {
+  describeList,
+  describeLog,
+  describeNodesByRole,
+  formatAssignment,
+  getCommitStatus,
+  LOG_GAP,
+  listAssignments,
+  type NodeDescription,
+  type NodeLog,
+  type NodeLogEntry,
+} from './node-description.ts';
+export {
+  findRunWarning,
+  formatAllChecksPassed,
+  formatFailedCheck,
+  hasVisibleFailure,
+  listFailedChecks,
+} from './outcome.ts';
+export {
+  type AnyParamDefinitions,
+  arrivalsParam,
+  booleanParam,
+  choiceParam,
+  describeDurationDistribution,
+  distributionParam,
+  intParam,
+  keyDistributionParam,
+  numberParam,
+  type ParamDefinition,
+  type ParamValues,
+} from './params.ts';
+export {
+  type Countdown,
+  createPlaybackNarrator,
+  getNodeStateAt,
+  type Playback,
+  type PlaybackChart,
+  type PlaybackNode,
+} from './playback.ts';
+export { PlaybackRecorder, recordPlayback } from './playback-recorder.ts';
+export {
+  addTraceNote,
+  broadcast,
+  cancelTimer,
+  createUnhandledMessageError,
+  type DistributionSampler,
+  type HandlerResult,
+  type NodeContext,
+  type Protocol,
+  type ProtocolEffect,
+  type ProtocolMessage,
+  recordInvocation,
+  recordReturn,
+  recordSample,
+  saveToDisk,
+  scheduleUncancelableTimer,
+  send,
+  setStateLabel,
+  setTimer,
+  US_PER_MS,
+} from './protocol.ts';
+export {
+  type GeneratedQuestion,
+  generateRunQuestion,
+  simulateAndEvaluateCalculation,
+} from './question-generation.ts';
+export {
+  type ArrivalProcess,
+  createRandomStream,
+  parseArrivals,
+  parseDistribution,
+  pickRandom,
+  sampleStandardNormal,
+  shuffleList,
+} from './random.ts';
+export {
+  createScenarioRegistry,
+  type ScenarioRegistry,
+  type SimulationOptions,
+  simulate,
+  simulateIncrementally,
+} from './run.ts';
+export {
+  assertFaultIsMeaningful,
+  createComparisonBaseConfig,
+  createInvalidSeedError,
+  createRunConfig,
+  formatRunShellArguments,
+  formatSimulateCommandArgs,
+  getMutant,
+  listEffectiveSettings,
+  parseRunSettingPairs,
+  resolveConfigAliases,
+  stringifyRunSettings,
+  validateAndResolveRunConfig,
+} from './run-config.ts';
+export { extendRunPastReaction } from './run-extension.ts';
+export { createUnknownScenarioError, formatRunPath } from './run-path.ts';
+export type { InjectedFault, PropertyVerdict, RunConfig } from './run-types.ts';
+export {
+  type Actor,
+  type AnyProtocol,
+  type CorrectnessProperty,
+  defineScenario,
+  type Exemption,
+  type LiveSimulationState,
+  type MessageStyle,
+  type MetricChartDefinition,
+  type MetricDefinition,
+  type MetricsCollector,
+  type Mutant,
+  type NetworkConfig,
+  NON_BYZANTINE_FAULTS,
+  type NumericQuestionGenerator,
+  type PlannedFault,
+  type PropertyMonitor,
+  type ProtocolsByRole,
+  type PureMonitorReducer,
+  type QuestionGenerator,
+  type Scenario,
+  type ScenarioDisplayConfig,
+  type ScenarioPreset,
+  type SimulationRun,
+  type StateChange,
+  type StateStyle,
+  type StatesByRole,
+  type UnknownStates,
+  type UntimedFault,
+  type ViolationMessage,
+} from './scenario.ts';
+export {
+  createCatalogEntry,
+  describeScenario,
+  type ScenarioCatalogEntry,
+  type ScenarioDescription,
+} from './scenario-description.ts';
+export { defineVariant, mergeVariantsIntoScenario } from './scenario-group.ts';
+export { getFirstNodeIdWithRole, pickRandomElement, pickRoundRobin } from './selection.ts';
+export { FaultFreePeriodTracker } from './stable-period.ts';
+export {
+  describeFaultEvent,
+  formatOperationCall,
+  formatRunConfigLine,
+  formatTitledHeadline,
+  formatVerdict,
+  formatVirtualTime,
+  type MetricValue,
+  type RunSummary,
+  summarizeRun,
+  TraceNarrator,
+} from './summary.ts';
+export { TokenBucket } from './token-bucket.ts';
+export type {
+  MessageDropReason,
+  MessageEffect,
+  OperationOutcome,
+  OperationValue,
+  ResolvedFault,
+  TraceEvent,
+  TraceEventData,
+  TraceEventOfKind,
+} from './trace.ts';
+export {
+  type ConsistencyModel,
+  computeMean,
+  createHistoryConsistencyMonitor,
+  createScenarioEventHelpers,
+  getCompletedOperations,
+  getEventsOfKind,
+  getFaultEvents,
+  getTimeBeforeArrival,
+  getViolationHeadline,
+  KEY_VALUE_CLIENT_METRICS,
+  MetricCounters,
+  OUTCOME_METRIC_NAMES,
+  PendingOperationTracker,
+} from './trace-queries.ts';
+export type { Transcript, TranscriptEntry } from './transcript.ts';

@@ -1,5 +1,4 @@
-import { formatThousands } from '../../util/src/format.ts';
-import { getOrThrow } from '../../util/src/invariants.ts';
+import { formatThousands, getOrThrow } from '@quorum/util';
 import { formatVirtualDuration, SimulationProgressWatchdog } from './budget.ts';
 import { type QueuedSimEvent, SimEventQueue } from './event-queue.ts';
 import { injectFault } from './fault-injection.ts';

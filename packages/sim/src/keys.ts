@@ -1,5 +1,4 @@
-import { InvalidInputError } from '../../util/src/errors.ts';
-import { getElementOrThrow } from '../../util/src/invariants.ts';
+import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 
 /** The popularity of keys among requests. Key 0 is the most popular. */
 export interface KeyDistribution {

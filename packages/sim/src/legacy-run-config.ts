@@ -1,5 +1,5 @@
 /** Converts run configs that earlier versions stored. Each upgrade leaves a current value as it is. */
-import { renameLegacyFields } from '../../util/src/legacy-fields.ts';
+import { renameLegacyFields } from '@quorum/util';
 import type { FaultOption } from './fault-options.ts';
 import type { InjectedFault, RunConfig } from './run-types.ts';
 

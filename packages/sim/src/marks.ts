@@ -1,6 +1,6 @@
 /** Finds the events that a diagram numbers, so that a lesson can explain a run step by step. */
 
-import { InvalidInputError } from '../../util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 import type { SimulationRun } from './scenario.ts';
 import { formatVirtualTime, TraceNarrator } from './summary.ts';
 

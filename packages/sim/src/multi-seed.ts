@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { type SimulationOptions, simulate } from './run.ts';
 import type { RunConfig, Scenario } from './scenario.ts';
 import { computeMean } from './trace-queries.ts';

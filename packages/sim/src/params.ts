@@ -1,7 +1,11 @@
-import { InvalidInputError } from '../../util/src/errors.ts';
-import { formatPercent, joinWithOr } from '../../util/src/format.ts';
-import { getElementOrThrow } from '../../util/src/invariants.ts';
-import { findClosestMatch, truncate } from '../../util/src/text.ts';
+import {
+  findClosestMatch,
+  formatPercent,
+  getElementOrThrow,
+  InvalidInputError,
+  joinWithOr,
+  truncate,
+} from '@quorum/util';
 import { type KeyDistribution, parseKeyDistribution } from './keys.ts';
 import type { DistributionSampler } from './protocol.ts';
 import { type ArrivalProcess, parseArrivals, parseDistribution } from './random.ts';

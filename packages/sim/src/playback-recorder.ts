@@ -1,7 +1,6 @@
 /** Records what a trace lacks (node states and message bodies) and assembles a run's `Playback`. */
 
-import { requireDefined } from '../../util/src/invariants.ts';
-import { truncate } from '../../util/src/text.ts';
+import { requireDefined, truncate } from '@quorum/util';
 import type { RunInspector, SimulationKernel } from './kernel.ts';
 import type { SimulatedNode } from './node.ts';
 import type { FieldValue, NodeDescription, NodeLogEntry } from './node-description.ts';

@@ -3,7 +3,7 @@
  * `playback-recorder.ts` produces it. All times are in µs of virtual time.
  */
 
-import { getElementOrThrow } from '../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import type { RunControl } from './controls.ts';
 import type { KeyOwnership } from './evidence.ts';
 import type { NodeLog, NodeLogEntry } from './node-description.ts';

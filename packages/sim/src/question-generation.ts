@@ -1,4 +1,4 @@
-import { requireDefined } from '../../util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import { createRandomStream, pickRandom, shuffleList } from './random.ts';
 import { type SimulationOptions, simulate } from './run.ts';
 import { createRunConfig } from './run-config.ts';

@@ -1,6 +1,5 @@
+import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { InvalidInputError } from '../../util/src/errors.ts';
-import { getElementOrThrow } from '../../util/src/invariants.ts';
 import type { DistributionSampler } from './protocol.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Records a run's trace and the violations that its monitors find. */
 
-import { formatThousands } from '../../util/src/format.ts';
+import { formatThousands } from '@quorum/util';
 import { formatVirtualDuration } from './budget.ts';
 import type { ProtocolEffect } from './protocol.ts';
 import type { LiveSimulationState, PropertyMonitor, Scenario, StateChange } from './scenario.ts';

@@ -3,9 +3,7 @@
  * reproduces it.
  */
 
-import { InvalidInputError } from '../../util/src/errors.ts';
-import { getElementOrThrow } from '../../util/src/invariants.ts';
-import { findClosestMatch } from '../../util/src/text.ts';
+import { findClosestMatch, getElementOrThrow, InvalidInputError } from '@quorum/util';
 import { assertNodeExists, FAULT_GRAMMAR, formatFaults, parseFaults } from './faults.ts';
 import { type AnyParamDefinitions, numberParam, type ParamValues } from './params.ts';
 import { parseArrivals } from './random.ts';

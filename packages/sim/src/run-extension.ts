@@ -3,7 +3,7 @@
  * settings, so a config that was saved without it still produces the same trace.
  */
 
-import { InvalidInputError } from '../../util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 import { type SimulationOptions, simulate } from './run.ts';
 import { findLengthParam, stringifyRunSettings, validateAndResolveRunConfig } from './run-config.ts';
 import type { RunConfig, Scenario, SimulationRun } from './scenario.ts';

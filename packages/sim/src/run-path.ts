@@ -1,6 +1,5 @@
 /** Formats the web app's address of a run. Its query uses the same settings as `/simulate` in chat. */
-import { InvalidInputError } from '../../util/src/errors.ts';
-import { findClosestMatch } from '../../util/src/text.ts';
+import { findClosestMatch, InvalidInputError } from '@quorum/util';
 import { listRunSettings } from './run-config.ts';
 import type { RunConfig } from './run-types.ts';
 

@@ -1,6 +1,6 @@
 /** Executes a run config: the kernel runs the scenario under its monitors, which produce the verdicts. */
 
-import { requireDefined } from '../../util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import { suggestSettingToShortenRun } from './budget.ts';
 import { createCounterCollector } from './counters.ts';
 import { findExemptionReason } from './exemptions.ts';

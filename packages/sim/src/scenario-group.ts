@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from '../../util/src/invariants.ts';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import type {
   CorrectnessProperty,

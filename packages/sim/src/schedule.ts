@@ -1,4 +1,4 @@
-import { requireDefined } from '../../util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import type { QueuedSimEvent, SimEventQueue } from './event-queue.ts';
 import type { SimulatedNode } from './node.ts';
 import type { ProtocolMessage } from './protocol.ts';

@@ -1,6 +1,6 @@
 /** The ways in which protocols choose a peer, a key, or another element of a list that is never empty. */
 
-import { getElementOrThrow } from '../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import type { NodeContext } from './protocol.ts';
 
 /**

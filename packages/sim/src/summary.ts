@@ -1,5 +1,4 @@
-import { formatCountWithNoun, joinWithAnd } from '../../util/src/format.ts';
-import { getElementOrThrow } from '../../util/src/invariants.ts';
+import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/util';
 import { type FaultOption, listInjectableFaults } from './fault-options.ts';
 import { findRunWarning } from './outcome.ts';
 import { describeDurationDistribution } from './params.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import type { ClientMessage } from './client.ts';
 import type { MessageTypeChoice } from './run-types.ts';
 import type { LiveSimulationState, PlannedFault, Scenario } from './scenario.ts';

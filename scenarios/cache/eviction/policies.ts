@@ -1,4 +1,4 @@
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 
 /** A cache of keys without values, which is all that a hit ratio depends on. */
 export interface KeyCache {

@@ -1,8 +1,7 @@
 /** One node replays the same reads against a cache of each policy, so that only the policy differs. */
 
-import { type Protocol, recordSample, setStateLabel, setTimer } from '../../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { createRandomStream, type Protocol, recordSample, setStateLabel, setTimer } from '@quorum/sim';
 import type { EvictionParams } from '../params.ts';
 import { type KeyCache, LfuCache, LruCache, SampledLruCache } from './policies.ts';
 

@@ -1,8 +1,6 @@
-import { formatPercent, formatThousands } from '../../../packages/util/src/format.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { QuestionGenerator, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
-import { computeMean } from '../../../packages/sim/src/trace-queries.ts';
+import type { QuestionGenerator, SimulationRun } from '@quorum/sim';
+import { computeMean, defineVariant, US_PER_MS } from '@quorum/sim';
+import { formatPercent, formatThousands } from '@quorum/util';
 import { type EvictionParams, evictionParams } from '../params.ts';
 import { LruCache } from './policies.ts';
 import {

@@ -6,7 +6,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import type { SingleKeyParams } from '../params.ts';
 import { type CacheMessage, logEvent, OLD_PRICE, usesLeases } from './messages.ts';
 

@@ -1,14 +1,12 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { canDelayProgress, mayAffect } from '../../../packages/sim/src/exemptions.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
 import type {
   CorrectnessProperty,
   MetricDefinition,
   MetricsCollector,
   PlannedFault,
   PropertyMonitor,
-} from '../../../packages/sim/src/scenario.ts';
-import { computeMean, PendingOperationTracker } from '../../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { canDelayProgress, computeMean, mayAffect, PendingOperationTracker, US_PER_MS } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import type { SingleKeyParams } from '../params.ts';
 import { countEvents, hasWriter, matchEvent, OLD_PRICE, usesLeases } from './messages.ts';
 import type { SingleKeyStates } from './roles.ts';

@@ -12,7 +12,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import type { SingleKeyParams } from '../params.ts';
 import {
   CACHE_NODE_ID,

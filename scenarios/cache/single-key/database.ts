@@ -6,7 +6,7 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import type { SingleKeyParams } from '../params.ts';
 import { type CacheMessage, hasWriter, logEvent, NEW_PRICE, OLD_PRICE } from './messages.ts';
 

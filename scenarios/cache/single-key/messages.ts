@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 import type { SingleKeyParams } from '../params.ts';
 
 /** `request` identifies a read, and `lease` is the token that allows its holder to fill the cache. */

@@ -1,5 +1,5 @@
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import type { SingleKeyParams } from '../params.ts';
 import { findEvents, NEW_PRICE, OLD_PRICE } from './messages.ts';
 

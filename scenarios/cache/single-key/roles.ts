@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { createCacheProtocol } from './cache.ts';
 import { appProtocol, writerProtocol } from './clients.ts';
 import { databaseProtocol } from './database.ts';

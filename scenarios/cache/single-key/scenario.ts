@@ -1,5 +1,4 @@
-import { parseDistribution } from '../../../packages/sim/src/random.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { defineVariant, parseDistribution } from '@quorum/sim';
 import { singleKeyParams } from '../params.ts';
 import { createCacheProtocol } from './cache.ts';
 import { createSingleKeyMetricsCollector, singleKeyMetrics, singleKeyProperties } from './checks.ts';

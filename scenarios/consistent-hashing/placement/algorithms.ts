@@ -1,6 +1,6 @@
 /** Four ways to assign keys to servers. All hashes are unsigned 32-bit integers. */
 
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 
 export const HASH_SPACE = 2 ** 32;
 /** The number of hash slots in a Valkey or Redis cluster. */

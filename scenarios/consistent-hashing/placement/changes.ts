@@ -1,9 +1,7 @@
 /** The `change` parameter: servers that join and leave, such as `add,remove:s2`. A run shows the last step. */
 
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { truncate } from '../../../packages/util/src/text.ts';
-import type { ParamDefinition } from '../../../packages/sim/src/params.ts';
+import type { ParamDefinition } from '@quorum/sim';
+import { getElementOrThrow, InvalidInputError, truncate } from '@quorum/util';
 
 const MAX_STEPS = 30;
 /** More servers than this cannot be told apart on a ring. */

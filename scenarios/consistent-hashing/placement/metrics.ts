@@ -1,6 +1,5 @@
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import type { PlacementParams } from '../params.ts';
 import { HASH_SPACE, hashText } from './algorithms.ts';
 import { formatKey, type KeyAssignment, type PlacementStates } from './protocol.ts';

@@ -3,10 +3,9 @@
  * request misses if its key's new owner has not loaded it yet.
  */
 
-import { formatThousands } from '../../../packages/util/src/format.ts';
-import { type Protocol, recordSample, setTimer, US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { createScenarioEventHelpers, type Protocol, recordSample, setTimer, US_PER_MS } from '@quorum/sim';
+import { formatThousands } from '@quorum/util';
 import type { PlacementParams } from '../params.ts';
 import {
   assignSlots,

@@ -1,6 +1,6 @@
-import { formatPercent } from '../../../packages/util/src/format.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
+import { US_PER_MS } from '@quorum/sim';
+import { formatPercent } from '@quorum/util';
 import type { PlacementParams } from '../params.ts';
 import { CHANGE_AT_MS } from './protocol.ts';
 

@@ -1,7 +1,6 @@
-import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import { createChoiceControl } from '../../../packages/sim/src/controls.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { createChoiceControl, defineVariant } from '@quorum/sim';
+import { formatPercent, formatThousands, formatUsAsSeconds } from '@quorum/util';
 import { type PlacementParams, placementParams } from '../params.ts';
 import { getLastChange, listNextChanges, validateChanges } from './changes.ts';
 import { createPlacementMetricsCollector, listMoves, placementMetrics } from './metrics.ts';

@@ -3,33 +3,30 @@
  * stops serving, and hands off what changed since. From then on, it redirects clients whose shard map is stale.
  */
 
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import type { OperationValue, StatesByRole } from '@quorum/sim';
 import {
   type ClientMessage,
   createRetryingClient,
+  createScenarioEventHelpers,
   GET_AND_PUT,
+  type HandlerResult,
   type LatestAttemptByClient,
+  type NodeContext,
   type OperationRequest,
+  type Protocol,
+  pickRandomElement,
   type RetryingClientState,
   type RetryingClientTimer,
   recordAttemptIfNew,
-  sendRejection,
-  sendResponse,
-} from '../../../packages/sim/src/client.ts';
-import {
-  type HandlerResult,
-  type NodeContext,
-  type Protocol,
   saveToDisk,
   send,
+  sendRejection,
+  sendResponse,
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import type { ReshardingParams } from '../params.ts';
 
 export const OLD_OWNER = 's1';

@@ -1,10 +1,13 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { canDelayProgress, mayAffect } from '../../../packages/sim/src/exemptions.ts';
-import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { MetricsCollector, QuestionGenerator, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
-import { createHistoryConsistencyMonitor } from '../../../packages/sim/src/trace-queries.ts';
+import type { MetricsCollector, QuestionGenerator, SimulationRun } from '@quorum/sim';
+import {
+  canDelayProgress,
+  createHistoryConsistencyMonitor,
+  defineVariant,
+  getNetworkConfig,
+  mayAffect,
+  US_PER_MS,
+} from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { type ReshardingParams, reshardingParams } from '../params.ts';
 import {
   COPY_STARTS_AT_MS,

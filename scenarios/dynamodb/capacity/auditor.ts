@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: These counters are updated for every simulated request, and their indexes are always in range.
 
-import { formatThousands } from '../../../packages/util/src/format.ts';
-import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../packages/sim/src/aws/units.ts';
+import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '@quorum/sim/aws/units';
+import { formatThousands } from '@quorum/util';
 import type { TableCapacityParams } from './params.ts';
 
 /** Sums of whole and half capacity units are exact, but other sums have floating-point error. */

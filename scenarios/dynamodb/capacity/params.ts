@@ -1,15 +1,15 @@
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../packages/sim/src/aws/dynamodb.ts';
-import { fractionParam } from '../../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   booleanParam,
   choiceParam,
   distributionParam,
+  fractionParam,
   intParam,
   keyDistributionParam,
   numberParam,
   type ParamValues,
-} from '../../../packages/sim/src/params.ts';
+} from '@quorum/sim';
+import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
 import { dynamoDbScenarioChoiceParam } from '../options.ts';
 
 const describeDocumentedLimit = (name: keyof typeof DYNAMODB_CAPACITY_LIMITS) =>

@@ -1,10 +1,5 @@
-import { formatPercent, formatThousands } from '../../../packages/util/src/format.ts';
-import type {
-  MetricChartDefinition,
-  ScenarioDisplayConfig,
-  SimulationRun,
-  StateStyle,
-} from '../../../packages/sim/src/scenario.ts';
+import type { MetricChartDefinition, ScenarioDisplayConfig, SimulationRun, StateStyle } from '@quorum/sim';
+import { formatPercent, formatThousands } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
 import { getInitialPartitionCount } from './table-model.ts';

@@ -4,7 +4,7 @@ import type {
   MetricDefinition,
   MetricsCollector,
   PropertyMonitor,
-} from '../../../packages/sim/src/scenario.ts';
+} from '@quorum/sim';
 import type { TableCapacityParams } from './params.ts';
 import type { TableCapacityStates } from './protocol.ts';
 import type { DynamoDbTableModel } from './table-model.ts';

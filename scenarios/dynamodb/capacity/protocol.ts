@@ -1,7 +1,4 @@
-import { formatThousands } from '../../../packages/util/src/format.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { DYNAMODB_ADMISSION_RULES } from '../../../packages/sim/src/aws/admission.ts';
-import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../packages/sim/src/aws/units.ts';
+import type { StatesByRole } from '@quorum/sim';
 import {
   addTraceNote,
   type Protocol,
@@ -10,8 +7,10 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+} from '@quorum/sim';
+import { DYNAMODB_ADMISSION_RULES } from '@quorum/sim/aws/admission';
+import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '@quorum/sim/aws/units';
+import { formatThousands, requireDefined } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
 import { AWS_THROTTLING_REASON_NAMES, type ThrottlingReason } from './request-stats.ts';

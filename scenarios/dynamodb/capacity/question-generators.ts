@@ -1,6 +1,6 @@
-import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { computeMean } from '../../../packages/sim/src/trace-queries.ts';
+import type { QuestionGenerator, SimulationRun } from '@quorum/sim';
+import { computeMean } from '@quorum/sim';
+import { formatPercent, formatThousands, formatUsAsSeconds } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { TableCapacityParams } from './params.ts';
 import { getInitialPartitionCount } from './table-model.ts';

@@ -1,6 +1,6 @@
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../packages/sim/src/aws/dynamodb.ts';
-import type { NodeContext } from '../../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import type { NodeContext } from '@quorum/sim';
+import { createRandomStream } from '@quorum/sim';
+import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
 import type { TableCapacityParams } from './params.ts';
 
 /**

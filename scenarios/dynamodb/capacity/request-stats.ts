@@ -1,5 +1,5 @@
 // biome-ignore-all lint/style/noNonNullAssertion: The typed array has a slot for every partition and is updated for every request.
-import { MAX_DYNAMODB_PARTITIONS } from '../../../packages/sim/src/aws/partitions.ts';
+import { MAX_DYNAMODB_PARTITIONS } from '@quorum/sim/aws/partitions';
 import type { TableCapacityParams } from './params.ts';
 
 /**

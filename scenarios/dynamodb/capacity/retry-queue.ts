@@ -1,5 +1,5 @@
 // biome-ignore-all lint/style/noNonNullAssertion: Every retry passes through these typed arrays, at a slot that the heap returned.
-import { CompletionTimeHeap } from '../../../packages/sim/src/load.ts';
+import { CompletionTimeHeap } from '@quorum/sim';
 
 /** One attempt of a request. A single instance is reused for all attempts to avoid allocations. */
 export interface TableRequestAttempt {

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/style/noNonNullAssertion: These typed arrays have a slot for every partition and are updated for every simulated write.
-import { ThroughputAllowance } from '../../../packages/sim/src/aws/allowance.ts';
+import { ThroughputAllowance } from '@quorum/sim/aws/allowance';
 import type { TableCapacityParams } from './params.ts';
 import type { ThrottlingReason } from './request-stats.ts';
 

@@ -1,17 +1,18 @@
 // biome-ignore-all lint/style/noNonNullAssertion: These typed arrays have a slot for every item or partition and are updated for every request.
+
+import type { NodeContext } from '@quorum/sim';
 import {
   DYNAMODB_READ,
   DYNAMODB_WRITE,
   DynamoDbAdmissionController,
   type DynamoDbAdmissionRules,
-} from '../../../packages/sim/src/aws/admission.ts';
+} from '@quorum/sim/aws/admission';
 import {
   type DynamoDbPartitionSplit,
   DynamoDbTablePartitions,
   MAX_DYNAMODB_PARTITIONS,
-} from '../../../packages/sim/src/aws/partitions.ts';
-import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../packages/sim/src/aws/units.ts';
-import type { NodeContext } from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim/aws/partitions';
+import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '@quorum/sim/aws/units';
 import { DynamoDbCapacityAuditor } from './auditor.ts';
 import type { TableCapacityParams } from './params.ts';
 import { createTableRequestSampler, type TableRequestSampler } from './request-sampler.ts';

@@ -1,5 +1,4 @@
-import { sum } from 'es-toolkit/math';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import type { Actor, OperationOutcome, OperationValue } from '@quorum/sim';
 import {
   cancelTimer,
   type HandlerResult,
@@ -12,9 +11,9 @@ import {
   send,
   setTimer,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import type { Actor } from '../../../packages/sim/src/scenario.ts';
-import type { OperationOutcome, OperationValue } from '../../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
+import { sum } from 'es-toolkit/math';
 import {
   type DynamoDbApiMessage,
   type DynamoDbOperationName,

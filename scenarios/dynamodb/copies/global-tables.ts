@@ -1,12 +1,11 @@
-import { choiceParam, distributionParam, type ParamValues } from '../../../packages/sim/src/params.ts';
 import type {
   CorrectnessProperty,
   LiveSimulationState,
   MetricDefinition,
   PlannedFault,
   UnknownStates,
-} from '../../../packages/sim/src/scenario.ts';
-import { pickRoundRobin } from '../../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
+import { choiceParam, distributionParam, type ParamValues, pickRoundRobin } from '@quorum/sim';
 import { createDynamoDbAppProtocol, createPlannedDynamoDbOperation } from './app.ts';
 import {
   appLatencyMetrics,

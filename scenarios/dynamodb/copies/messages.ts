@@ -1,5 +1,5 @@
-import { send } from '../../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
+import { send } from '@quorum/sim';
 
 /**
  * The messages between an application and DynamoDB in all of the replication scenarios.

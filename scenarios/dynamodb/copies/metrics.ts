@@ -1,6 +1,5 @@
-import type { MetricDefinition } from '../../../packages/sim/src/scenario.ts';
-import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
-import { computeMean, MetricCounters, PendingOperationTracker } from '../../../packages/sim/src/trace-queries.ts';
+import type { MetricDefinition, OperationValue, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { computeMean, MetricCounters, PendingOperationTracker } from '@quorum/sim';
 
 /** The latencies that applications see in every DynamoDB replication scenario. */
 

@@ -1,5 +1,4 @@
-import { distributionParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
+import { distributionParam, intParam, numberParam, type ParamValues, US_PER_MS } from '@quorum/sim';
 import { dynamoDbScenarioChoiceParam, replicationScenarioChoiceParam } from '../options.ts';
 
 /**

@@ -1,7 +1,6 @@
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { REJECTION_STYLE, REQUEST_STYLE, RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { getCompletedOperations } from '../../../packages/sim/src/trace-queries.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
+import { getCompletedOperations, REJECTION_STYLE, REQUEST_STYLE, RESPONSE_STYLE } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 
 /** This file has the timeline styles and helpers that the DynamoDB replication scenarios share. */
 

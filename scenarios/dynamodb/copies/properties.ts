@@ -2,11 +2,10 @@ import type {
   CorrectnessProperty,
   LiveSimulationState,
   PropertyMonitor,
+  TraceEvent,
   UnknownStates,
-} from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
-import { createHistoryConsistencyMonitor } from '../../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { createHistoryConsistencyMonitor, FaultFreePeriodTracker } from '@quorum/sim';
 import type { DynamoDbAppParams } from './params.ts';
 
 /** This file has the properties and monitor helpers that the DynamoDB replication scenarios share. */

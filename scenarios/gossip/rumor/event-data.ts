@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 import type { VersionedRumorValue } from './messages.ts';
 
 /** Structured data attached to the trace events of rumor spreading. */

@@ -1,4 +1,4 @@
-import type { ProtocolMessage } from '../../../packages/sim/src/protocol.ts';
+import type { ProtocolMessage } from '@quorum/sim';
 
 /**
  * Rumor spreading follows Demers et al., Epidemic Algorithms for Replicated Database Maintenance (PODC 1987).

@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
 import { sharedGossipMetrics } from '../metrics.ts';
 import type { RumorParams } from './params.ts';
 import type { RumorStates } from './protocol.ts';

@@ -1,17 +1,18 @@
+import type { StatesByRole } from '@quorum/sim';
 import {
   addTraceNote,
+  getFirstNodeIdWithRole,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
+  pickRandomElement,
   recordInvocation,
   recordReturn,
   saveToDisk,
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import { getFirstNodeIdWithRole, pickRandomElement } from '../../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
 import { logEvent } from './event-data.ts';
 import type { RumorMessage, VersionedRumorValue } from './messages.ts';
 import type { RumorParams } from './params.ts';

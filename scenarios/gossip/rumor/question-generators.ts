@@ -1,4 +1,4 @@
-import type { QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
+import type { QuestionGenerator } from '@quorum/sim';
 import type { RumorParams } from './params.ts';
 import { listRumorArrivalTimes } from './presentation.ts';
 

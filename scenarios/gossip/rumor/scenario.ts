@@ -1,5 +1,4 @@
-import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { defineVariant, getNetworkConfig } from '@quorum/sim';
 import { findHighestNumberedNode } from '../fault-targets.ts';
 import { createRumorMetricsCollector, rumorMetrics } from './metrics.ts';
 import { rumorParams } from './params.ts';

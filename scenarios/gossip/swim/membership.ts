@@ -1,4 +1,3 @@
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type NodeContext,
@@ -7,7 +6,8 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import { isNewerMembershipUpdate, type SwimMembershipUpdate, type SwimMessage } from './messages.ts';
 import type { SwimParams } from './params.ts';

@@ -1,4 +1,4 @@
-import type { ProtocolMessage } from '../../../packages/sim/src/protocol.ts';
+import type { ProtocolMessage } from '@quorum/sim';
 
 /**
  * SWIM membership (Das, Gupta & Motivala, DSN 2002) with Lifeguard's local health (Dadgar, Phillips & Currey

@@ -1,5 +1,5 @@
-import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
-import { computeMean } from '../../../packages/sim/src/trace-queries.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { computeMean } from '@quorum/sim';
 import { sharedGossipMetrics } from '../metrics.ts';
 import type { SwimParams } from './params.ts';
 import type { SwimStates } from './protocol.ts';

@@ -1,4 +1,4 @@
-import { booleanParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { booleanParam, intParam, numberParam, type ParamValues } from '@quorum/sim';
 import { sharedGossipParams } from '../params.ts';
 
 export const swimParams = {

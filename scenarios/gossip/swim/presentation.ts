@@ -1,8 +1,6 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { describeDurationDistribution } from '../../../packages/sim/src/params.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { getFaultEvents, getViolationHeadline } from '../../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { describeDurationDistribution, getFaultEvents, getViolationHeadline } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs, getElementOrThrow } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { SwimParams } from './params.ts';
 

@@ -1,8 +1,6 @@
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { parseDistribution } from '../../../packages/sim/src/random.ts';
-import type { CorrectnessProperty, PureMonitorReducer, ViolationMessage } from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
+import type { CorrectnessProperty, PureMonitorReducer, TraceEvent, ViolationMessage } from '@quorum/sim';
+import { FaultFreePeriodTracker, parseDistribution } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { isNewerMembershipUpdate } from './messages.ts';
 import type { SwimParams } from './params.ts';
 import type { SwimStates } from './protocol.ts';

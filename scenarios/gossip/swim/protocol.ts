@@ -1,13 +1,13 @@
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import type { StatesByRole } from '@quorum/sim';
 import {
   addTraceNote,
   type NodeContext,
   type Protocol,
+  pickRandomElement,
   saveToDisk,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import {
   adjustLocalHealthMultiplier,
   applyAndQueueMembershipUpdate,

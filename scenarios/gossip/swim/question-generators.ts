@@ -1,6 +1,6 @@
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import type { QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
-import { getFaultEvents } from '../../../packages/sim/src/trace-queries.ts';
+import type { QuestionGenerator } from '@quorum/sim';
+import { getFaultEvents } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { SwimParams } from './params.ts';
 

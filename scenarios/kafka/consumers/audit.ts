@@ -1,5 +1,4 @@
-import type { LiveSimulationState, StateChange } from '../../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
+import type { LiveSimulationState, StateChange, TraceEvent } from '@quorum/sim';
 import type { KafkaClusterState } from './cluster.ts';
 import { matchEvent, type TopicRecord } from './protocol.ts';
 import type { ConsumerGroupStates } from './roles.ts';

@@ -1,6 +1,3 @@
-import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -11,7 +8,10 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
+  withDurableState,
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
+import { sumBy } from 'es-toolkit/math';
 import { getHeartbeatIntervalUs } from '../params.ts';
 import type { ConsumerParams } from './params.ts';
 import { choosePartition } from './partitioner.ts';

@@ -1,4 +1,3 @@
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -7,7 +6,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { getHeartbeatIntervalUs } from '../params.ts';
 import type { ConsumerParams } from './params.ts';
 import {

@@ -1,6 +1,5 @@
-import { MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogCell } from '../../../packages/sim/src/evidence.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogCell, US_PER_MS } from '@quorum/sim';
 import { GroupAudit } from './audit.ts';
 import { countEvents, matchEvent, type TopicRecord } from './protocol.ts';
 import type { ConsumerGroupStates } from './roles.ts';

@@ -1,4 +1,4 @@
-import { choiceParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { choiceParam, intParam, numberParam, type ParamValues } from '@quorum/sim';
 import { sharedParams } from '../params.ts';
 
 export const consumerParams = {

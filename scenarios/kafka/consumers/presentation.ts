@@ -1,6 +1,6 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { getViolationHeadline } from '../../../packages/sim/src/trace-queries.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
+import { getViolationHeadline } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { describeUnmodeledWipe } from '../faults.ts';
 import type { ConsumerParams } from './params.ts';
 import { findEvents } from './protocol.ts';

@@ -1,7 +1,6 @@
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { CorrectnessProperty, LiveSimulationState } from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
+import type { CorrectnessProperty, LiveSimulationState } from '@quorum/sim';
+import { FaultFreePeriodTracker, US_PER_MS } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { GroupAudit } from './audit.ts';
 import type { ConsumerParams } from './params.ts';
 import { CLUSTER_ID, matchEvent, type TopicRecord } from './protocol.ts';

@@ -14,7 +14,7 @@
  *   CommitFailed    cluster → consumer  The partition has been taken away from this consumer.
  */
 
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 export const CLUSTER_ID = 'kafka';
 

@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { createClusterProtocol } from './cluster.ts';
 import { consumerProtocol } from './consumer.ts';
 import { GROUP_RULES } from './protocol.ts';

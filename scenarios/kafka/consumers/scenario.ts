@@ -1,5 +1,4 @@
-import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { defineVariant, getNetworkConfig } from '@quorum/sim';
 import { rejectSlowDisk } from '../params.ts';
 import { createClusterProtocol } from './cluster.ts';
 import { createGroupMetricsCollector, groupMetrics } from './metrics.ts';

@@ -1,4 +1,4 @@
-import type { StateChange } from '../../../packages/sim/src/scenario.ts';
+import type { StateChange } from '@quorum/sim';
 import type { BrokerState } from './leader.ts';
 import { BROKER_IDS, type KafkaLogEntry } from './protocol.ts';
 import type { ReplicationStates } from './roles.ts';

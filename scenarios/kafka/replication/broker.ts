@@ -1,5 +1,4 @@
-import { withDurableState } from '../../../packages/sim/src/durable.ts';
-import { addTraceNote, type Protocol, send, setStateLabel, setTimer } from '../../../packages/sim/src/protocol.ts';
+import { addTraceNote, type Protocol, send, setStateLabel, setTimer, withDurableState } from '@quorum/sim';
 import { getHeartbeatIntervalUs } from '../params.ts';
 import {
   type BrokerContext,

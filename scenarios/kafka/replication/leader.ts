@@ -1,6 +1,5 @@
 /** The leader's side of replication: appending, tracking the followers and committing. */
 
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -9,7 +8,8 @@ import {
   scheduleUncancelableTimer,
   send,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { isIdempotent, type ReplicationParams } from './params.ts';
 import {
   CONTROLLER_ID,

@@ -1,7 +1,10 @@
-import { MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogsAtMoment } from '../../../packages/sim/src/evidence.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
-import { PendingOperationTracker } from '../../../packages/sim/src/trace-queries.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import {
+  MAX_VISIBLE_LOG_ENTRIES,
+  PendingOperationTracker,
+  type ReplicaLogsAtMoment,
+  US_PER_MS,
+} from '@quorum/sim';
 import { PartitionAudit } from './audit.ts';
 import type { ReplicationParams } from './params.ts';
 import { countEvents, type KafkaLogEntry, matchEvent } from './protocol.ts';

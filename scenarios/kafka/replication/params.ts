@@ -1,10 +1,4 @@
-import {
-  booleanParam,
-  choiceParam,
-  intParam,
-  numberParam,
-  type ParamValues,
-} from '../../../packages/sim/src/params.ts';
+import { booleanParam, choiceParam, intParam, numberParam, type ParamValues } from '@quorum/sim';
 import { sharedParams } from '../params.ts';
 
 export const replicationParams = {

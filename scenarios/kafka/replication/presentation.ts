@@ -1,10 +1,6 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../packages/util/src/format.ts';
-import type { ScenarioDisplayConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import {
-  getCompletedOperations,
-  getFaultEvents,
-  getViolationHeadline,
-} from '../../../packages/sim/src/trace-queries.ts';
+import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
+import { getCompletedOperations, getFaultEvents, getViolationHeadline } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { describeUnmodeledWipe } from '../faults.ts';
 import { isIdempotent, type ReplicationParams } from './params.ts';
 import { findEvents } from './protocol.ts';

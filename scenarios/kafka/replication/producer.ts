@@ -1,4 +1,3 @@
-import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -8,7 +7,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
+  withDurableState,
+} from '@quorum/sim';
 import type { ReplicationParams } from './params.ts';
 import {
   CONTROLLER_ID,

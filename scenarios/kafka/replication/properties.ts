@@ -1,12 +1,6 @@
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import type {
-  CorrectnessProperty,
-  Exemption,
-  PropertyMonitor,
-  ViolationMessage,
-} from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
+import type { CorrectnessProperty, Exemption, PropertyMonitor, ViolationMessage } from '@quorum/sim';
+import { FaultFreePeriodTracker, US_PER_MS } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { countCrashedBrokers } from '../faults.ts';
 import { PartitionAudit } from './audit.ts';
 import type { BrokerState } from './leader.ts';

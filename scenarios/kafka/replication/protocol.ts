@@ -16,7 +16,7 @@
  *   Metadata        controller → any       Announces the leader and the ISR.
  */
 
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 export const CONTROLLER_ID = 'controller';
 export const PRODUCER_ID = 'producer';

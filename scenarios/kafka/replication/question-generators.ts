@@ -1,5 +1,5 @@
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
-import { getFaultEvents } from '../../../packages/sim/src/trace-queries.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
+import { getFaultEvents } from '@quorum/sim';
 import type { ReplicationParams } from './params.ts';
 import { findEvents, formatRecords } from './protocol.ts';
 

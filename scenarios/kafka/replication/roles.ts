@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { createBrokerProtocol } from './broker.ts';
 import { createControllerProtocol } from './controller.ts';
 import { producerProtocol } from './producer.ts';

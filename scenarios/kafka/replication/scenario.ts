@@ -1,5 +1,4 @@
-import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { defineVariant, getNetworkConfig } from '@quorum/sim';
 import { rejectSlowDisk } from '../params.ts';
 import { createBrokerProtocol } from './broker.ts';
 import { createControllerProtocol } from './controller.ts';

@@ -1,8 +1,7 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { LatencyHistogram } from '../../../packages/sim/src/load.ts';
 import {
   addTraceNote,
   type HandlerResult,
+  LatencyHistogram,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
@@ -12,7 +11,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { createEqualRangeShards } from '../shards.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 import type { KinesisLoadMessage, ShardRecordBatch } from './stream.ts';

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 /**
  * Structured trace data for a split: the parent shard closes and two child shards take over its hash key

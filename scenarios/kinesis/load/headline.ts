@@ -1,6 +1,6 @@
-import { formatPercent, formatThousands } from '../../../packages/util/src/format.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { getEventsOfKind } from '@quorum/sim';
+import { formatPercent, formatThousands } from '@quorum/util';
 import { formatMsOrSeconds } from '../presentation.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 import { getMaxShardWritesPerSecond } from './stream.ts';

@@ -1,5 +1,5 @@
+import type { MetricsCollector } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import type { MetricsCollector } from '../../../packages/sim/src/scenario.ts';
 import { sharedKinesisMetrics } from '../presentation.ts';
 import { canDrawEveryKinesisMessage, type KinesisLoadParams } from './params.ts';
 import { getKinesisRecordStore, getProducerFleet } from './properties.ts';

@@ -1,5 +1,5 @@
-import { KINESIS_ASSUMPTIONS, KINESIS_LIMITS } from '../../../packages/sim/src/aws/kinesis.ts';
-import { distributionParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { distributionParam, intParam, numberParam, type ParamValues } from '@quorum/sim';
+import { KINESIS_ASSUMPTIONS, KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
 import {
   defineKinesisQuotaParam,
   describeKinesisQuota,

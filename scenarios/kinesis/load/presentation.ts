@@ -1,6 +1,6 @@
-import { formatThousands } from '../../../packages/util/src/format.ts';
-import { RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
-import type { MetricChartDefinition, ScenarioDisplayConfig } from '../../../packages/sim/src/scenario.ts';
+import type { MetricChartDefinition, ScenarioDisplayConfig } from '@quorum/sim';
+import { RESPONSE_STYLE } from '@quorum/sim';
+import { formatThousands } from '@quorum/util';
 import { estimateKinesisRecordCount } from '../params.ts';
 import {
   createChartSeriesPerShard,

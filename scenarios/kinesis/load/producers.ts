@@ -1,8 +1,10 @@
 // biome-ignore-all lint/style/noNonNullAssertion: These parallel arrays have a slot for every record ID and are read for every record.
-import { CompletionTimeHeap, LatencyHistogram } from '../../../packages/sim/src/load.ts';
 import {
   addTraceNote,
+  CompletionTimeHeap,
+  createRandomStream,
   type HandlerResult,
+  LatencyHistogram,
   type Protocol,
   type ProtocolEffect,
   recordSample,
@@ -10,8 +12,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+} from '@quorum/sim';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 import { getChartSampleIntervalUs } from './store.ts';
 import type { KinesisLoadMessage } from './stream.ts';

@@ -1,5 +1,5 @@
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../../packages/sim/src/scenario.ts';
 import { hashKeyCoveragePropertyBase } from '../shards.ts';
 import { canDrawEveryKinesisMessage, type KinesisLoadParams } from './params.ts';
 import type { KinesisLoadStates } from './roles.ts';

@@ -1,5 +1,5 @@
-import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import type { QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
+import type { QuestionGenerator } from '@quorum/sim';
+import { formatUsAsSeconds } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { KinesisLoadParams } from './params.ts';
 

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { KinesisShardWriteLimiter } from '../../../packages/sim/src/aws/shard-limit.ts';
+import { KinesisShardWriteLimiter } from '@quorum/sim/aws/shard-limit';
+import { getElementOrThrow } from '@quorum/util';
 import {
   createEqualRangeShards,
   createUserPartitionKey,

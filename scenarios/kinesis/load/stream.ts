@@ -1,4 +1,3 @@
-import { sumBy } from 'es-toolkit/math';
 import {
   addTraceNote,
   type HandlerResult,
@@ -11,7 +10,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { sumBy } from 'es-toolkit/math';
 import { logEvent } from './event-data.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 import {

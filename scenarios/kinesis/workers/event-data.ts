@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 /** Structured data that the stream and the workers attach to trace events. */
 type KclEventData =

@@ -1,5 +1,4 @@
-import { withDurableState } from '../../../packages/sim/src/durable.ts';
-import { type HandlerResult, type Protocol, send, setStateLabel } from '../../../packages/sim/src/protocol.ts';
+import { type HandlerResult, type Protocol, send, setStateLabel, withDurableState } from '@quorum/sim';
 import type { KclLease, KclMessage, LeaseWriteKind } from './messages.ts';
 import type { KclParams } from './params.ts';
 

@@ -1,4 +1,4 @@
-import { addTraceNote, type NodeContext, send } from '../../../packages/sim/src/protocol.ts';
+import { addTraceNote, type NodeContext, send } from '@quorum/sim';
 import type { KclLease } from './messages.ts';
 import type { KclParams } from './params.ts';
 import type { KclWorkerEffect, KclWorkerRules, KclWorkerState } from './state.ts';

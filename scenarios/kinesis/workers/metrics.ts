@@ -1,6 +1,6 @@
+import type { LiveSimulationState, MetricsCollector } from '@quorum/sim';
+import { type HeadlineEvidence, MAX_VISIBLE_LOG_ENTRIES } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import { type HeadlineEvidence, MAX_VISIBLE_LOG_ENTRIES } from '../../../packages/sim/src/evidence.ts';
-import type { LiveSimulationState, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
 import { sharedKinesisMetrics } from '../presentation.ts';
 import { getChangedLeaseTable, getNewlyProcessedRecords } from './properties.ts';
 import type { KclStates } from './roles.ts';

@@ -1,5 +1,5 @@
-import { KINESIS_LIMITS } from '../../../packages/sim/src/aws/kinesis.ts';
-import { intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { intParam, numberParam, type ParamValues } from '@quorum/sim';
+import { KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
 import {
   describeKinesisQuota,
   estimateKinesisRecordCount,

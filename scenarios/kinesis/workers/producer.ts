@@ -1,4 +1,5 @@
 import {
+  createRandomStream,
   type HandlerResult,
   type NodeContext,
   type Protocol,
@@ -7,8 +8,7 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+} from '@quorum/sim';
 import { createUserPartitionKey } from '../shards.ts';
 import type { KclMessage } from './messages.ts';
 import type { KclParams } from './params.ts';

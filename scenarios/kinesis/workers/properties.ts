@@ -1,7 +1,6 @@
-import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import { getClockRateRatio } from '../../../packages/sim/src/exemptions.ts';
-import type { CorrectnessProperty, PureMonitorReducer, StateChange } from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
+import type { CorrectnessProperty, PureMonitorReducer, StateChange } from '@quorum/sim';
+import { FaultFreePeriodTracker, getClockRateRatio } from '@quorum/sim';
+import { formatUsAsSeconds } from '@quorum/util';
 import { findShardCoverageError, hashKeyCoveragePropertyBase } from '../shards.ts';
 import type { KclParams } from './params.ts';
 import type { KclStates } from './roles.ts';

@@ -1,7 +1,6 @@
-import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import type { QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
-import { getFaultEvents } from '../../../packages/sim/src/trace-queries.ts';
+import type { QuestionGenerator } from '@quorum/sim';
+import { getFaultEvents } from '@quorum/sim';
+import { formatUsAsSeconds, getElementOrThrow } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { KclParams } from './params.ts';
 

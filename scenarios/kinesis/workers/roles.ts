@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { DEFAULT_RESHARDING_RULES } from '../shards.ts';
 import { createLeaseTableProtocol, DEFAULT_LEASE_TABLE_RULES } from './lease-table.ts';
 import { orderedProducerProtocol } from './producer.ts';

@@ -1,6 +1,4 @@
-import { REJECTION_STYLE, RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
-import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { defineVariant, getNetworkConfig, REJECTION_STYLE, RESPONSE_STYLE } from '@quorum/sim';
 import { iteratorAgeChart, kinesisPollingMessageStyles, openShardCountChart } from '../presentation.ts';
 import { DEFAULT_RESHARDING_RULES } from '../shards.ts';
 import { findKclHighlightSpan, formatKclHeadline } from './headline.ts';

@@ -1,10 +1,5 @@
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import {
-  addTraceNote,
-  type NodeContext,
-  scheduleUncancelableTimer,
-  send,
-} from '../../../packages/sim/src/protocol.ts';
+import { addTraceNote, type NodeContext, scheduleUncancelableTimer, send } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import type { KclLease, KclMessage, LeaseWriteKind } from './messages.ts';
 import type { KclParams } from './params.ts';

@@ -1,9 +1,4 @@
-import {
-  type HandlerResult,
-  type NodeContext,
-  type ProtocolEffect,
-  setStateLabel,
-} from '../../../packages/sim/src/protocol.ts';
+import { type HandlerResult, type NodeContext, type ProtocolEffect, setStateLabel } from '@quorum/sim';
 import type { KclLease, KclMessage, KinesisRecord, ShardLineage } from './messages.ts';
 import type { KclParams } from './params.ts';
 

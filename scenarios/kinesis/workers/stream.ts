@@ -1,5 +1,3 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -10,7 +8,9 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
+  withDurableState,
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import {
   createEqualRangeShards,
   findOpenShardForHashKey,

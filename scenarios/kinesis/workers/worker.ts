@@ -1,4 +1,3 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type Protocol,
@@ -6,7 +5,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { logEvent } from './event-data.ts';
 import { requestAvailableLeases, requestChildLeaseCreation, updateCachedLeaseRow } from './lease-taker.ts';
 import type { KclMessage } from './messages.ts';

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 /** Structured data that Lambda's event queue attaches to trace events. */
 type AsyncInvocationEventData =

@@ -1,9 +1,4 @@
 import {
-  DEFAULT_LAMBDA_POOL_RULES,
-  LambdaEnvironmentPool,
-  MAIN_LAMBDA_INDEX,
-} from '../../../packages/sim/src/aws/environments.ts';
-import {
   type HandlerResult,
   type NodeContext,
   type Protocol,
@@ -11,7 +6,12 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import {
+  DEFAULT_LAMBDA_POOL_RULES,
+  LambdaEnvironmentPool,
+  MAIN_LAMBDA_INDEX,
+} from '@quorum/sim/aws/environments';
 import { LambdaInvocationAuditor } from '../audit.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import { InvocationStats } from '../stats.ts';

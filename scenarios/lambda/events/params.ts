@@ -1,5 +1,5 @@
-import { LAMBDA_LIMITS } from '../../../packages/sim/src/aws/lambda.ts';
-import { intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { intParam, numberParam, type ParamValues } from '@quorum/sim';
+import { LAMBDA_LIMITS } from '@quorum/sim/aws/lambda';
 import { describeLambdaLimit, lambdaFunctionParams } from '../params.ts';
 
 export const asyncInvocationParams = {

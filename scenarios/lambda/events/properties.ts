@@ -1,5 +1,5 @@
-import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty } from '@quorum/sim';
+import { formatUsAsSeconds } from '@quorum/util';
 import { invocationProperties } from '../invocations.ts';
 import type { AsyncInvocationParams } from './params.ts';
 import type { AsyncInvocationStates } from './roles.ts';

@@ -1,6 +1,5 @@
-import { formatPercent, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
+import type { QuestionGenerator } from '@quorum/sim';
+import { formatPercent, formatUsAsSeconds, requireDefined } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { AsyncInvocationParams } from './params.ts';
 

@@ -1,4 +1,3 @@
-import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -9,7 +8,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
+  withDurableState,
+} from '@quorum/sim';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import { logEvent } from './event-data.ts';
 import type { AsyncInvocationParams } from './params.ts';

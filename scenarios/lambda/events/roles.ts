@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { deadLetterQueueProtocol } from '../dead-letters.ts';
 import { asyncInvokedLambdaProtocol } from './function.ts';
 import { createAsyncEventQueueProtocol, DEFAULT_ASYNC_EVENT_QUEUE_RULES } from './queue.ts';

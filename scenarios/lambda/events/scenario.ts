@@ -1,7 +1,6 @@
+import type { MetricDefinition, MetricsCollector, SimulationRun } from '@quorum/sim';
+import { defineVariant, getEventsOfKind } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
-import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
 import { collectInvocationMetrics, invocationMetrics } from '../invocations.ts';
 import { validateAsyncOrStreamParams } from '../params.ts';
 import { findFirstSpanInState } from '../state-span.ts';

@@ -1,5 +1,5 @@
-import { LAMBDA_ASSUMPTIONS, LAMBDA_LIMITS } from '../../../packages/sim/src/aws/lambda.ts';
-import { booleanParam, intParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { booleanParam, intParam, numberParam, type ParamValues } from '@quorum/sim';
+import { LAMBDA_ASSUMPTIONS, LAMBDA_LIMITS } from '@quorum/sim/aws/lambda';
 import { describeLambdaLimit, lambdaFunctionParams } from '../params.ts';
 
 export const eventSourceMappingParams = {

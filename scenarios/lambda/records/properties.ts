@@ -1,5 +1,5 @@
-import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty } from '@quorum/sim';
+import { formatUsAsSeconds } from '@quorum/util';
 import type { EventSourceMappingParams } from './params.ts';
 import type { EventSourceMappingStates } from './roles.ts';
 import type { StreamLambdaState } from './stream.ts';

@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { deadLetterQueueProtocol } from '../dead-letters.ts';
 import {
   createShardPollerProtocol,

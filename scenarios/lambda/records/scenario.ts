@@ -1,6 +1,6 @@
+import type { MetricDefinition, MetricsCollector, SimulationRun } from '@quorum/sim';
+import { defineVariant } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import type { MetricDefinition, MetricsCollector, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
 import { validateAsyncOrStreamParams } from '../params.ts';
 import { findFirstSpanInState } from '../state-span.ts';
 import { type EventSourceMappingParams, eventSourceMappingParams } from './params.ts';

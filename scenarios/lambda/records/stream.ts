@@ -1,6 +1,6 @@
-import { withDurableState } from '../../../packages/sim/src/durable.ts';
 import {
   addTraceNote,
+  createScenarioEventHelpers,
   type HandlerResult,
   type NodeContext,
   type Protocol,
@@ -10,8 +10,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+  withDurableState,
+} from '@quorum/sim';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';
 import type { EventSourceMappingParams } from './params.ts';
 

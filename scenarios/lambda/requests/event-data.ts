@@ -1,5 +1,5 @@
-import type { LambdaThrottleReason } from '../../../packages/sim/src/aws/environments.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
+import type { LambdaThrottleReason } from '@quorum/sim/aws/environments';
 
 /** Structured data attached to the trace events of synchronous invocation. */
 type SyncInvocationEventData =

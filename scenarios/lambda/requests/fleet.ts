@@ -1,21 +1,23 @@
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import {
-  LambdaEnvironmentPool,
-  type LambdaEnvironmentPoolRules,
-  type LambdaThrottleReason,
-  MAIN_LAMBDA_INDEX,
-  NEIGHBOR_LAMBDA_INDEX,
-} from '../../../packages/sim/src/aws/environments.ts';
-import { CompletionTimeHeap, flushPercentileSamples, LatencyHistogram } from '../../../packages/sim/src/load.ts';
 import {
   addTraceNote,
+  CompletionTimeHeap,
+  flushPercentileSamples,
+  LatencyHistogram,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
   recordSample,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import {
+  LambdaEnvironmentPool,
+  type LambdaEnvironmentPoolRules,
+  type LambdaThrottleReason,
+  MAIN_LAMBDA_INDEX,
+  NEIGHBOR_LAMBDA_INDEX,
+} from '@quorum/sim/aws/environments';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { LambdaInvocationAuditor } from '../audit.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';

@@ -1,9 +1,4 @@
 import {
-  DEFAULT_LAMBDA_POOL_RULES,
-  LambdaEnvironmentPool,
-  MAIN_LAMBDA_INDEX,
-} from '../../../packages/sim/src/aws/environments.ts';
-import {
   addTraceNote,
   type HandlerResult,
   type NodeContext,
@@ -14,7 +9,12 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import {
+  DEFAULT_LAMBDA_POOL_RULES,
+  LambdaEnvironmentPool,
+  MAIN_LAMBDA_INDEX,
+} from '@quorum/sim/aws/environments';
 import { LambdaInvocationAuditor } from '../audit.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { createInvocationRandomSamplers, type InvocationRandomSamplers } from '../samplers.ts';

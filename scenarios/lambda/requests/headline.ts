@@ -1,7 +1,6 @@
-import { formatPercent, formatThousands } from '../../../packages/util/src/format.ts';
-import { describeDurationDistribution } from '../../../packages/sim/src/params.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { describeDurationDistribution, getEventsOfKind } from '@quorum/sim';
+import { formatPercent, formatThousands } from '@quorum/util';
 import { estimateLambdaRequestCount, type LambdaFunctionParams } from '../params.ts';
 import { findFirstSpanInState } from '../state-span.ts';
 import { canDrawEveryLambdaMessage, MAX_DRAWN_LAMBDA_ENVIRONMENTS } from './lanes.ts';

@@ -1,5 +1,5 @@
-import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import type { NumericQuestionGenerator, QuestionGenerator } from '../../../packages/sim/src/scenario.ts';
+import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
+import { formatUsAsSeconds } from '@quorum/util';
 import type { LambdaFunctionParams } from '../params.ts';
 import { findEvents } from './event-data.ts';
 

@@ -1,6 +1,4 @@
-import { PERCENTILE_SERIES } from '../../../packages/sim/src/load.ts';
-import { REQUEST_STYLE, RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { defineVariant, PERCENTILE_SERIES, REQUEST_STYLE, RESPONSE_STYLE } from '@quorum/sim';
 import { createInvocationMetricsCollector, invocationMetrics, invocationProperties } from '../invocations.ts';
 import { estimateLambdaRequestCount, lambdaFunctionParams, validateLambdaFunctionParams } from '../params.ts';
 import { countDrawnLambdaEnvironments, createLambdaMutantProtocols } from './frontend.ts';

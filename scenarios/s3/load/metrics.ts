@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
 import type { BucketLoadParams } from './params.ts';
 import { getBucketLoadModel } from './properties.ts';
 import type { BucketLoadStates } from './protocol.ts';

@@ -1,12 +1,12 @@
-import { S3_ASSUMPTIONS, S3_LIMITS } from '../../../packages/sim/src/aws/s3.ts';
-import { fractionParam } from '../../../packages/sim/src/network-params.ts';
 import {
   arrivalsParam,
   choiceParam,
+  fractionParam,
   intParam,
   numberParam,
   type ParamValues,
-} from '../../../packages/sim/src/params.ts';
+} from '@quorum/sim';
+import { S3_ASSUMPTIONS, S3_LIMITS } from '@quorum/sim/aws/s3';
 import { s3ClientParams } from '../params.ts';
 
 export const bucketLoadParams = {

@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '../../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '@quorum/sim';
 import type { BucketLoadParams } from './params.ts';
 import type { BucketLoadModel, BucketLoadStates } from './protocol.ts';
 

@@ -1,17 +1,17 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { S3BucketKeySpace, type S3KeySpaceRules } from '../../../packages/sim/src/aws/keyspace.ts';
-import { CompletionTimeHeap } from '../../../packages/sim/src/load.ts';
+import type { StatesByRole } from '@quorum/sim';
 import {
   addTraceNote,
+  CompletionTimeHeap,
+  createRandomStream,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
   recordSample,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+} from '@quorum/sim';
+import { S3BucketKeySpace, type S3KeySpaceRules } from '@quorum/sim/aws/keyspace';
+import { getElementOrThrow } from '@quorum/util';
 import type { BucketLoadParams } from './params.ts';
 
 /**

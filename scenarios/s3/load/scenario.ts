@@ -1,7 +1,5 @@
-import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
-import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { defineVariant, getEventsOfKind, getNetworkConfig } from '@quorum/sim';
 import { formatRoundedDuration } from '../values.ts';
 import { bucketLoadMetrics, createBucketLoadMetricsCollector } from './metrics.ts';
 import { type BucketLoadParams, bucketLoadParams, validateBucketLoadParams } from './params.ts';

@@ -1,5 +1,3 @@
-import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   type HandlerResult,
@@ -11,7 +9,9 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
+import { sumBy } from 'es-toolkit/math';
 import { S3_GET_NOT_FOUND } from '../values.ts';
 import { logEvent } from './event-data.ts';
 import { countUploadParts, type MultipartParams } from './params.ts';

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 /** The structured data attached to the trace notes of the bucket and the uploaders. */
 type MultipartEventData =

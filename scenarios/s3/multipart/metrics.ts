@@ -1,5 +1,5 @@
-import { countMessages } from '../../../packages/sim/src/counters.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { countMessages } from '@quorum/sim';
 import { getIncompleteUploadMib, UPLOAD_OBJECT_KEYS } from './bucket.ts';
 import { countEvents } from './event-data.ts';
 import type { MultipartStates } from './roles.ts';

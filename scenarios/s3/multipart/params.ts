@@ -1,11 +1,5 @@
-import { S3_LIMITS } from '../../../packages/sim/src/aws/s3.ts';
-import {
-  booleanParam,
-  distributionParam,
-  intParam,
-  numberParam,
-  type ParamValues,
-} from '../../../packages/sim/src/params.ts';
+import { booleanParam, distributionParam, intParam, numberParam, type ParamValues } from '@quorum/sim';
+import { S3_LIMITS } from '@quorum/sim/aws/s3';
 import { s3ClientParams, validateS3ClientParams } from '../params.ts';
 
 export const multipartParams = {

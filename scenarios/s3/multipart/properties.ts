@@ -1,6 +1,5 @@
-import { getClockRateRatio } from '../../../packages/sim/src/exemptions.ts';
-import type { CorrectnessProperty } from '../../../packages/sim/src/scenario.ts';
-import type { TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
+import type { CorrectnessProperty, TraceEventOfKind } from '@quorum/sim';
+import { getClockRateRatio } from '@quorum/sim';
 import { S3_GET_NOT_FOUND } from '../values.ts';
 import { formatConfiguredObjectSize, sumPartsMib } from './bucket.ts';
 import { matchEvent } from './event-data.ts';

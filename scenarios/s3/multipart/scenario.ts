@@ -1,8 +1,6 @@
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
-import type { DistributionSampler } from '../../../packages/sim/src/protocol.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import type { DistributionSampler, SimulationRun } from '@quorum/sim';
+import { defineVariant, RESPONSE_STYLE } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { createNumberedNodes } from '../nodes.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { CORRECT_MULTIPART_RULES, createMultipartBucketProtocol } from './bucket.ts';

@@ -1,4 +1,3 @@
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   addTraceNote,
   cancelTimer,
@@ -12,7 +11,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import {
   formatConfiguredObjectSize,
   getUploaderObjectKey,

@@ -1,16 +1,17 @@
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import type { OperationValue } from '@quorum/sim';
 import {
   cancelTimer,
   type NodeContext,
   type Protocol,
+  pickRandomElement,
+  pickRoundRobin,
   recordInvocation,
   recordReturn,
   send,
   setTimer,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import { pickRandomElement, pickRoundRobin } from '../../../packages/sim/src/selection.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { S3_OBJECT_KEYS } from '../values.ts';
 import { toEventData } from './event-data.ts';
 import type { S3ReadRequest, S3RegionMessage, S3WriteRequest } from './messages.ts';

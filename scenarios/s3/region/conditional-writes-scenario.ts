@@ -1,5 +1,4 @@
-import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { defineVariant, getNetworkConfig } from '@quorum/sim';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
 import { METADATA_INDEX_NODE_ID, WITNESS_NODE_ID } from './messages.ts';

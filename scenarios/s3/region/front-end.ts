@@ -6,7 +6,7 @@ import {
   type ProtocolEffect,
   scheduleUncancelableTimer,
   send,
-} from '../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import { S3_GET_NOT_FOUND } from '../values.ts';
 import { logEvent, setStoredObjectsLabel, toEventData } from './event-data.ts';
 import {

@@ -1,4 +1,4 @@
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
 import { S3_EMPTY_LISTING, S3_GET_NOT_FOUND } from '../values.ts';
 
 /**

@@ -1,3 +1,4 @@
+import type { OperationValue } from '@quorum/sim';
 import {
   addTraceNote,
   type HandlerResult,
@@ -7,8 +8,7 @@ import {
   scheduleUncancelableTimer,
   send,
   setStateLabel,
-} from '../../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
 import { setStoredObjectsLabel } from './event-data.ts';
 import {
   ABSENT_OBJECT_METADATA,

@@ -1,8 +1,12 @@
+import type {
+  LiveSimulationState,
+  MetricDefinition,
+  MetricsCollector,
+  TraceEvent,
+  TraceEventOfKind,
+} from '@quorum/sim';
+import { computeMean, highlightLostOperations, PendingOperationTracker } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import { highlightLostOperations } from '../../../packages/sim/src/evidence.ts';
-import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
-import type { TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
-import { computeMean, PendingOperationTracker } from '../../../packages/sim/src/trace-queries.ts';
 import { classifyReadAnomaly, findWriteMissedByRead, S3KeyOperationRecorder } from '../history.ts';
 import { countEvents } from './event-data.ts';
 import type { ConditionalWriteStates } from './roles.ts';

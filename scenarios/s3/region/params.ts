@@ -1,11 +1,5 @@
-import { S3_ASSUMPTIONS } from '../../../packages/sim/src/aws/s3.ts';
-import {
-  booleanParam,
-  choiceParam,
-  distributionParam,
-  intParam,
-  type ParamValues,
-} from '../../../packages/sim/src/params.ts';
+import { booleanParam, choiceParam, distributionParam, intParam, type ParamValues } from '@quorum/sim';
+import { S3_ASSUMPTIONS } from '@quorum/sim/aws/s3';
 import { s3ClientParams } from '../params.ts';
 
 export const s3RegionParams = {

@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { getEventsOfKind } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { findWriteMissedByRead, getReturnTimeUs, S3KeyOperationRecorder } from '../history.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { findEvents } from './event-data.ts';

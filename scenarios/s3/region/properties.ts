@@ -1,11 +1,6 @@
-import { getOrThrow } from '../../../packages/util/src/invariants.ts';
-import type {
-  CorrectnessProperty,
-  Exemption,
-  LiveSimulationState,
-  PropertyMonitor,
-} from '../../../packages/sim/src/scenario.ts';
-import { FaultFreePeriodTracker } from '../../../packages/sim/src/stable-period.ts';
+import type { CorrectnessProperty, Exemption, LiveSimulationState, PropertyMonitor } from '@quorum/sim';
+import { FaultFreePeriodTracker } from '@quorum/sim';
+import { getOrThrow } from '@quorum/util';
 import {
   createS3LinearizabilityMonitor,
   getReturnTimeUs,

@@ -1,5 +1,5 @@
-import { formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import type { QuestionGenerator, SimulationRun } from '../../../packages/sim/src/scenario.ts';
+import type { QuestionGenerator, SimulationRun } from '@quorum/sim';
+import { formatUsAsSeconds } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import type { S3RegionParams } from './params.ts';
 

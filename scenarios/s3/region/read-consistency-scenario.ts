@@ -1,6 +1,4 @@
-import { getNetworkConfig } from '../../../packages/sim/src/network-params.ts';
-import { describeDurationDistribution } from '../../../packages/sim/src/params.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
+import { defineVariant, describeDurationDistribution, getNetworkConfig } from '@quorum/sim';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
 import { CORRECT_S3_FRONT_END_RULES, createS3FrontEndProtocol } from './front-end.ts';

@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { s3ClientProtocol } from './client.ts';
 import { createS3WitnessProtocol } from './metadata.ts';
 import { s3RegionProtocols } from './shared.ts';

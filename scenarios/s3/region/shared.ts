@@ -1,5 +1,5 @@
-import { RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
-import type { ScenarioDisplayConfig } from '../../../packages/sim/src/scenario.ts';
+import type { ScenarioDisplayConfig } from '@quorum/sim';
+import { RESPONSE_STYLE } from '@quorum/sim';
 import { CORRECT_S3_FRONT_END_RULES, createS3FrontEndProtocol } from './front-end.ts';
 import { createMetadataIndexProtocol } from './metadata.ts';
 

@@ -1,17 +1,17 @@
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   cancelTimer,
   type HandlerResult,
   type NodeContext,
   type Protocol,
+  pickRandomElement,
   recordInvocation,
   recordReturn,
   send,
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import { pickRandomElement } from '../../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { S3_GET_NOT_FOUND } from '../values.ts';
 import { logEvent, toEventData } from './event-data.ts';
 import { type S3RegionMessage, SHARED_LOG_OBJECT_KEY, type WritePrecondition } from './messages.ts';

@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { highlightLostOperations } from '../../../packages/sim/src/evidence.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { highlightLostOperations } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { findWriteMissedByRead, S3KeyOperationRecorder } from '../history.ts';
 import { UnreplicatedWriteTracker } from './properties.ts';
 import { REPLICA_REGION, type S3ReplicationStates, SOURCE_REGION } from './protocol.ts';

@@ -1,5 +1,5 @@
-import { S3_ASSUMPTIONS, S3_LIMITS } from '../../../packages/sim/src/aws/s3.ts';
-import { distributionParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import { distributionParam, numberParam, type ParamValues } from '@quorum/sim';
+import { S3_ASSUMPTIONS, S3_LIMITS } from '@quorum/sim/aws/s3';
 import { s3ClientParams } from '../params.ts';
 
 export const s3ReplicationParams = {

@@ -1,9 +1,4 @@
-import type {
-  CorrectnessProperty,
-  LiveSimulationState,
-  PropertyMonitor,
-  StateChange,
-} from '../../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor, StateChange } from '@quorum/sim';
 import { createS3LinearizabilityMonitor } from '../history.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { matchEvent } from './event-data.ts';

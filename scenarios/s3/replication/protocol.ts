@@ -1,4 +1,4 @@
-import { getElementOrThrow, isNonEmpty } from '../../../packages/util/src/invariants.ts';
+import type { OperationValue, StatesByRole } from '@quorum/sim';
 import {
   addTraceNote,
   cancelTimer,
@@ -14,9 +14,8 @@ import {
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
-import type { StatesByRole } from '../../../packages/sim/src/scenario.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { getElementOrThrow, isNonEmpty } from '@quorum/util';
 import { formatRoundedDuration, S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from '../values.ts';
 import { logEvent } from './event-data.ts';
 import type { S3ReplicationParams } from './params.ts';

@@ -1,9 +1,6 @@
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { RESPONSE_STYLE } from '../../../packages/sim/src/message-styles.ts';
-import { parseDistribution } from '../../../packages/sim/src/random.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../packages/sim/src/scenario-group.ts';
-import { getFaultEvents } from '../../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { defineVariant, getFaultEvents, parseDistribution, RESPONSE_STYLE } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
 import { formatRoundedDuration } from '../values.ts';

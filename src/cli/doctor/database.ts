@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { isIPv6 } from 'node:net';
 import { promisify } from 'node:util';
+import { capitalize } from '@quorum/util';
 import { sql } from 'drizzle-orm';
 import { SECOND_PROCESS_DESCRIPTION } from '../../app/installation-checks.ts';
 import {
@@ -16,7 +17,6 @@ import { listPendingMigrations } from '../../infra/db/sql/migrations.ts';
 import { isSqliteFileInUse } from '../../infra/db/sqlite/process-lock.ts';
 import { formatInstallationProblem } from '../../infra/ops/health.ts';
 import type { AppConfig } from '../../lib/config.ts';
-import { capitalize } from '../../../packages/util/src/text.ts';
 import { formatQuorumCommand } from '../shell-commands.ts';
 import type { ReferenceTimeSource } from './machine.ts';
 

@@ -3,6 +3,7 @@
  * adapters.
  */
 import { existsSync } from 'node:fs';
+import { capitalize } from '@quorum/util';
 import { createCertificateKeyCheck, createPoolerCheck } from '../../app/installation-checks.ts';
 import type { Store } from '../../app/store/index.ts';
 import { createStore } from '../../app/store/index.ts';
@@ -21,7 +22,6 @@ import type { Database } from '../../infra/db/sql/index.ts';
 import { formatInstallationProblem, type InstallationCheck } from '../../infra/ops/health.ts';
 import { listConfigSecretValues, redactSecrets } from '../../infra/ops/redact.ts';
 import { type AppConfig, getDataFolder, getEmbeddingModelFolder } from '../../lib/config.ts';
-import { capitalize } from '../../../packages/util/src/text.ts';
 import { createPostgresTimeSource, diagnoseDatabase, diagnoseSqliteLock } from './database.ts';
 import {
   createHttpTimeSource,

@@ -1,12 +1,11 @@
 /** The curriculum: all lessons in their recommended order, and the links between them. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { DESIGN_MISTAKES, type DesignMistake } from '@quorum/judge/verdict';
+import type { Scenario, ScenarioRegistry } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { z } from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
-import { DESIGN_MISTAKES, type DesignMistake } from '../../../packages/judge/src/mistakes.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
-import type { Scenario } from '../../../packages/sim/src/scenario.ts';
 import { type Frequency, frequencySchema } from '../frequency.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import type { Question, QuestionBank, QuestionTopic } from '../questions/index.ts';

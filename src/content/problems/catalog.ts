@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { findClosestMatch, splitIntoLowercaseWords } from '@quorum/util';
 import type { z } from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
-import { findClosestMatch, splitIntoLowercaseWords } from '../../../packages/util/src/text.ts';
 import { ContentFileError } from '../body.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import { parseYamlContent } from '../yaml.ts';

@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { findClosestMatch } from '../../../packages/util/src/text.ts';
+import { findClosestMatch, InvalidInputError } from '@quorum/util';
 import { ContentFileError } from '../body.ts';
 import { parseQuestion } from './parse.ts';
 import type { Question } from './question.ts';

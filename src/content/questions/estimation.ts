@@ -1,7 +1,8 @@
 /** The drills of the estimation lesson. Each one picks random figures and computes its answer from them. */
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { GeneratedQuestion } from '../../../packages/sim/src/question-generation.ts';
-import { createRandomStream, pickRandom } from '../../../packages/sim/src/random.ts';
+
+import type { GeneratedQuestion } from '@quorum/sim';
+import { createRandomStream, pickRandom } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import type { QuestionLevel } from './kind.ts';
 
 interface EstimationDrill {

@@ -4,10 +4,10 @@
  * id such as `gen/raft/next-leader#4711` adds the seed, so the same question can be regenerated after a
  * restart.
  */
+
+import type { GeneratedQuestion, ScenarioRegistry } from '@quorum/sim';
 import { LRUCache } from 'lru-cache';
 import { parseExpectedNumericAnswer } from '../../lib/units.ts';
-import type { GeneratedQuestion } from '../../../packages/sim/src/question-generation.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import { formatQuestionGeneratorId, QUESTION_GENERATOR_ID_PREFIX } from '../generator-id.ts';
 import { ESTIMATION_DRILLS, ESTIMATION_LESSON_ID, generateEstimationQuestion } from './estimation.ts';
 import type { QuestionLevel } from './kind.ts';

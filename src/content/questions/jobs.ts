@@ -1,6 +1,6 @@
+import type { GeneratedQuestion } from '@quorum/sim';
 import { recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { JobRunner, WorkerJobDescriptor } from '../../infra/workers/job.ts';
-import type { GeneratedQuestion } from '../../../packages/sim/src/question-generation.ts';
 import type { GenerateQuestionFunction } from './generated.ts';
 
 export interface QuestionGenerationInput {

@@ -2,7 +2,7 @@
  * The fields that all questions share, and the interface that each kind of question implements. Other code
  * never branches on the kind.
  */
-import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
+import type { RunConfig } from '@quorum/sim';
 import type { NonEmptyListItems } from '../body.ts';
 import type { QuestionDesignSpec, QuestionRunSpec, RunExpectation } from './run-expectations.ts';
 

@@ -1,4 +1,4 @@
-import { renameLegacyFields, renameLegacyTag } from '../../../packages/util/src/legacy-fields.ts';
+import { renameLegacyFields, renameLegacyTag } from '@quorum/util';
 
 /** Converts a learner's response that an earlier version stored. Anything that is not a response stays as it is. */
 export function upgradeStoredResponse(stored: unknown): unknown {

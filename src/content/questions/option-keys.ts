@@ -4,9 +4,8 @@
  * corrected.
  */
 import { createHash } from 'node:crypto';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { stripMarkdown } from '../../../packages/util/src/text.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { createRandomStream } from '@quorum/sim';
+import { getElementOrThrow, stripMarkdown } from '@quorum/util';
 import { isGeneratedQuestionId } from './generated.ts';
 import {
   getQuestionKindHandler,

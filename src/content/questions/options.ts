@@ -1,7 +1,6 @@
 /** Helpers that single-choice and multiple-select questions share. */
 
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { stripMarkdown } from '../../../packages/util/src/text.ts';
+import { getElementOrThrow, stripMarkdown } from '@quorum/util';
 import { assertNoDuplicateListTexts, ContentFileError, type NonEmptyListItems } from '../body.ts';
 import { type AnswerDistributionRow, OPTION_LETTERS, type QuestionPartFeedback } from './kind.ts';
 

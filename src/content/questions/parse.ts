@@ -3,8 +3,9 @@
  * `kinds/`) and a `## Explanation` section. An item may span several lines. Errors give the file, the line
  * and the expected format.
  */
+
+import { requireDefined } from '@quorum/util';
 import { z } from 'zod';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import { ContentFileBody, ContentFileError } from '../body.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import type { QuestionLevel } from './kind.ts';

@@ -1,8 +1,6 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { RunConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { TraceNarrator } from '../../../packages/sim/src/summary.ts';
+import type { RunConfig, ScenarioRegistry, SimulationRun } from '@quorum/sim';
+import { createRunConfig, TraceNarrator } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 
 /** A run such as `raft/figure-8 seed=3 nodes=5`. The scenario supplies any omitted values. */
 export interface QuestionRunSpec {

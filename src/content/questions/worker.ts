@@ -1,6 +1,6 @@
+import type { ScenarioRegistry } from '@quorum/sim';
+import { type GeneratedQuestion, generateRunQuestion } from '@quorum/sim';
 import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
-import { type GeneratedQuestion, generateRunQuestion } from '../../../packages/sim/src/question-generation.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import { DESIGN_PSEUDO_SCENARIO_ID } from './generated.ts';
 import { questionGenerationJob } from './jobs.ts';
 

@@ -1,7 +1,7 @@
 /** Chooses the recordings to offer next to a run. Chat and the browser both use it. */
 
+import type { RunConfig } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import type { RunConfig } from '../../../packages/sim/src/run-types.ts';
 import type { RecordingSummary } from './api.ts';
 
 /** Returns one recording of each experiment that matches the run's preset: the variant closest to the run's settings. */

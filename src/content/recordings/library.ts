@@ -2,10 +2,10 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import type { ScenarioRegistry } from '@quorum/sim';
+import { stringifyRunSettings } from '@quorum/sim';
 import { z } from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
-import { stringifyRunSettings } from '../../../packages/sim/src/run-config.ts';
 import { parseYamlContent } from '../yaml.ts';
 import type { RecordingSummary } from './api.ts';
 

@@ -1,8 +1,7 @@
+import { formatDesignDuration, getElementOrThrow, isNonEmpty } from '@quorum/util';
 import { formatDecimal } from '../../infra/render/text-metrics.ts';
 import type { VerdictBadgeView } from '../../infra/render/timeline/frame.ts';
 import type { MetricChartView, TimeSeriesView } from '../../infra/render/timeline/tracks.ts';
-import { getElementOrThrow, isNonEmpty } from '../../../packages/util/src/invariants.ts';
-import { formatDesignDuration } from '../../../packages/util/src/quantities.ts';
 import type { DesignComparisonView } from './comparison.ts';
 import type { ComponentRole } from './view/types.ts';
 import type {

@@ -1,8 +1,8 @@
+import { getElementOrThrow } from '@quorum/util';
 import { sanitizeLabel } from '../../infra/render/text-metrics.ts';
 import { mergeMetricCharts } from '../../infra/render/timeline/comparison.ts';
 import type { VerdictBadgeView } from '../../infra/render/timeline/frame.ts';
 import type { MetricChartView } from '../../infra/render/timeline/tracks.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { Design } from '../model/design.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { findComponentsToKeepVisible, planCollapsedBoxes } from './view/collapse.ts';

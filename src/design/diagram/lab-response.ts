@@ -1,4 +1,4 @@
-import type { NonEmptyArray } from '../../../packages/util/src/invariants.ts';
+import type { NonEmptyArray } from '@quorum/util';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { describeDesignChanges } from '../text/model-changes.ts';
 import {

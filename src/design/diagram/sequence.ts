@@ -1,7 +1,8 @@
 /** Decides what the sequence diagram of a counterexample shows. `sequence-layout.ts` positions it. */
+
+import type { SequenceEvent, Verdict } from '@quorum/judge/verdict';
+import { joinWithAnd } from '@quorum/util';
 import { uniq } from 'es-toolkit';
-import { joinWithAnd } from '../../../packages/util/src/format.ts';
-import type { SequenceEvent, Verdict } from '../../../packages/judge/src/verdict.ts';
 
 export interface SequenceView {
   readonly headline: string;

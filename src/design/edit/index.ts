@@ -3,9 +3,7 @@
  * an edit should produce, `rewrite.ts` changes the text to match, and `differences.ts` verifies the result.
  */
 
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { formatTruncatedInlineCode } from '../../../packages/util/src/text.ts';
+import { formatTruncatedInlineCode, getElementOrThrow, InvalidInputError } from '@quorum/util';
 import {
   type Design,
   type DesignComponent,

@@ -1,7 +1,6 @@
 /** Changes a design's text as little as possible so that it describes another design. */
 
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 import type { Design, DesignCall, DesignComponent } from '../model/design.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { parseCallSettingPhrase } from '../text/call.ts';

@@ -1,4 +1,4 @@
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 import type { DesignRunConfig } from '../model/run-config.ts';
 import { parseDesignComponent } from '../text/component.ts';
 import { formatDesign } from '../text/format.ts';

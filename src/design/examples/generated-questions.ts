@@ -1,8 +1,13 @@
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { GeneratedQuestion } from '../../../packages/sim/src/question-generation.ts';
-import { createRandomStream, shuffleList } from '../../../packages/sim/src/random.ts';
+import type { GeneratedQuestion } from '@quorum/sim';
+import { createRandomStream, shuffleList } from '@quorum/sim';
+import {
+  formatDesignDuration,
+  formatRequestRate,
+  formatRoundedCount,
+  getElementOrThrow,
+  requireDefined,
+} from '@quorum/util';
 import { type Design, getDesignComponent } from '../model/design.ts';
-import { formatDesignDuration, formatRequestRate, formatRoundedCount } from '../../../packages/util/src/quantities.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import type { DesignComponentMetrics } from '../simulation/metrics.ts';
 import { formatDesign } from '../text/format.ts';

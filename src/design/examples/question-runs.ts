@@ -1,7 +1,7 @@
 /** Runs a design to prove the answer to a question. */
 
+import { InvalidInputError } from '@quorum/util';
 import type { QuestionDesignSpec, RunObservations } from '../../content/questions/index.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
 import type { DesignRunConfig } from '../model/run-config.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { parseAndCheckDesign } from '../verdict/evaluate.ts';

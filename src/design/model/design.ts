@@ -1,4 +1,4 @@
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import type { DesignSettingValue } from './kind.ts';
 import type { ComponentKindId } from './kinds/index.ts';
 

@@ -1,6 +1,5 @@
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { formatCountWithNoun, formatDesignDuration, formatFractionAsPercent } from '@quorum/util';
 import type { DesignFault } from './design.ts';
-import { formatDesignDuration, formatFractionAsPercent } from '../../../packages/util/src/quantities.ts';
 import { formatZoneOrRegion } from './wording.ts';
 
 /** Returns a sentence such as `At 40 s, shop goes down for 10 s.` */

@@ -1,8 +1,5 @@
-import type { KeyDistribution } from '../../../packages/sim/src/keys.ts';
-import type { ParamDefinition } from '../../../packages/sim/src/params.ts';
-import type { DistributionSampler } from '../../../packages/sim/src/protocol.ts';
-import type { ArrivalProcess } from '../../../packages/sim/src/random.ts';
-import type { AwsPriceId } from '../../../packages/sim/src/aws/cost.ts';
+import type { ArrivalProcess, DistributionSampler, KeyDistribution, ParamDefinition } from '@quorum/sim';
+import type { AwsPriceId } from '@quorum/sim/aws/cost';
 import type { QueueingStationSpec, UsualRequestsPerSecond } from './mechanisms/station.ts';
 
 /**

@@ -5,8 +5,8 @@
  * The parameter's definition (see `packages/sim/src/params.ts`) says what the value measures.
  */
 
+import type { ParamDefinition } from '@quorum/sim';
 import { convertQuantity, parseQuantityInterpretations, type Quantity } from '../../lib/units.ts';
-import type { ParamDefinition } from '../../../packages/sim/src/params.ts';
 import type { DesignSettingValue } from './kind.ts';
 
 export interface ParsedSettingValue {

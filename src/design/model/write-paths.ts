@@ -1,5 +1,5 @@
 /** Decides which calls carry writes that must not be lost. */
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { type Design, type DesignCall, type DesignComponent, getDesignComponent } from './design.ts';
 import { componentKinds } from './kinds/index.ts';
 

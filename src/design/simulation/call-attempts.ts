@@ -1,8 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../packages/sim/src/aws/dynamodb.ts';
-import { type BackoffPolicy, computeBackoffMs } from '../../../packages/sim/src/backoff.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { type BackoffPolicy, computeBackoffMs, createRandomStream } from '@quorum/sim';
+import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
 import type { DesignCall } from '../model/design.ts';
 import {
   OUTCOME_CACHE_MISS,

@@ -3,8 +3,9 @@
  * and a CDN's fetches from its origin are free. So is traffic between zones to or from a managed service, such
  * as S3, DynamoDB, SQS or an Application Load Balancer.
  */
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { type AwsPriceId, DEFAULT_RESPONSE_KB } from '../../../packages/sim/src/aws/cost.ts';
+
+import { type AwsPriceId, DEFAULT_RESPONSE_KB } from '@quorum/sim/aws/cost';
+import { getElementOrThrow } from '@quorum/util';
 import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import type { QueueingStationSpec } from '../model/mechanisms/station.ts';

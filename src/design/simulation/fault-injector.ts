@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: The kernel's typed arrays are sized from the plan.
 
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 import type { DesignFault } from '../model/design.ts';
 import { findComponentsInRegion, listFailureDomains, listZonesPaddedWithDefaults } from '../model/regions.ts';
 import { isRegionLocation } from '../model/wording.ts';

@@ -17,8 +17,7 @@
  * 7. `sampling/` simulates only a share of the requests when there are too many.
  */
 
-import { formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { formatThousands, formatUsAsSeconds, getElementOrThrow } from '@quorum/util';
 import type { Design, DesignFault } from '../model/design.ts';
 import { VISIT_FREE } from '../model/mechanisms/visits.ts';
 import { DesignFaultInjector } from './fault-injector.ts';

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { createRandomStream } from '@quorum/sim';
 import type { LoadBalancingPolicy } from '../model/mechanisms/station.ts';
 import type { CompiledDesign } from './plan.ts';
 

@@ -1,6 +1,5 @@
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { LOAD_BALANCER_LIMITS } from '../../../packages/sim/src/aws/load-balancer.ts';
+import { LOAD_BALANCER_LIMITS } from '@quorum/sim/aws/load-balancer';
+import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 import {
   type Design,
   type DesignCall,

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import { SQS_DEFAULTS } from '../../../packages/sim/src/aws/sqs.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { createRandomStream } from '@quorum/sim';
+import { SQS_DEFAULTS } from '@quorum/sim/aws/sqs';
 import { OUTCOME_OK } from '../model/mechanisms/outcomes.ts';
 import type { QueueingStationSpec } from '../model/mechanisms/station.ts';
 import { VISIT_FOR_QUEUE_MESSAGE } from '../model/mechanisms/visits.ts';

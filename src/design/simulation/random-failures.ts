@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: The kernel's typed arrays are sized from the plan.
 
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { createRandomStream } from '@quorum/sim';
 import type { DesignComponent } from '../model/design.ts';
 import type { InstanceFleet } from './fleet.ts';
 import { INSTANCE_UP } from './instances.ts';

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { createRandomStream } from '@quorum/sim';
 import { OUTCOME_CACHE_MISS } from '../model/mechanisms/outcomes.ts';
 import { NORMAL_PRIORITY } from '../model/mechanisms/station.ts';
 import {

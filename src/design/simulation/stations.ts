@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import type { DistributionSampler } from '../../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import type { DistributionSampler } from '@quorum/sim';
+import { createRandomStream } from '@quorum/sim';
 import type { CacheModel } from '../model/mechanisms/cache-models.ts';
 import type { AdmissionGate } from '../model/mechanisms/gates.ts';
 import { findShardOfPrimary, type KeyRouter } from '../model/mechanisms/key-routers.ts';

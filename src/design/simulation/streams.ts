@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import { KINESIS_LIMITS } from '../../../packages/sim/src/aws/kinesis.ts';
-import { LAMBDA_ASSUMPTIONS } from '../../../packages/sim/src/aws/lambda.ts';
+import { KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
+import { LAMBDA_ASSUMPTIONS } from '@quorum/sim/aws/lambda';
 import { componentKinds } from '../model/kinds/index.ts';
 import { KAFKA_VISIBILITY_DELAY_US, KafkaCluster } from '../model/mechanisms/kafka-cluster.ts';
 import { OUTCOME_OK } from '../model/mechanisms/outcomes.ts';

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import type { DistributionSampler } from '../../../packages/sim/src/protocol.ts';
+import type { DistributionSampler } from '@quorum/sim';
 import { type FanOut, findShardOfPrimary } from '../model/mechanisms/key-routers.ts';
 import { KEY_COUNT } from '../model/mechanisms/key-space.ts';
 import type { QueueingStationSpec } from '../model/mechanisms/station.ts';

@@ -1,8 +1,7 @@
 /** Builds a design from its statements. It resolves names, fills in defaults and reports what it assumed. */
 
+import { computeEditDistance, findClosestMatch, formatTruncatedInlineCode, getOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { getOrThrow } from '../../../packages/util/src/invariants.ts';
-import { computeEditDistance, findClosestMatch, formatTruncatedInlineCode } from '../../../packages/util/src/text.ts';
 import type {
   Design,
   DesignCall,

@@ -1,6 +1,6 @@
 /** Parses and formats the settings on an arrow, such as `on a miss, timeout 200 ms, 2 retries`. */
 
-import { booleanParam, intParam, numberParam } from '../../../packages/sim/src/params.ts';
+import { booleanParam, intParam, numberParam } from '@quorum/sim';
 import type { DesignCall, DesignSettingValue } from '../model/design.ts';
 import type { ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
 import {

@@ -1,6 +1,6 @@
 /** Decides a component's type from what its line says, from its name or from its settings. */
 
-import { computeEditDistance, formatTruncatedInlineCode } from '../../../packages/util/src/text.ts';
+import { computeEditDistance, formatTruncatedInlineCode } from '@quorum/util';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
 import { recognizeTerm } from './import/vocabulary.ts';

@@ -1,8 +1,6 @@
 /** Parses and formats a component's line, such as `orders: database, 40 connections, 5 ms, in zone a`. */
 
-import { formatCountWithNoun, joinWithOr } from '../../../packages/util/src/format.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { formatTruncatedInlineCode } from '../../../packages/util/src/text.ts';
+import { formatCountWithNoun, formatTruncatedInlineCode, joinWithOr, requireDefined } from '@quorum/util';
 import type { DesignComponent, DesignDoubt, DesignSettingValue } from '../model/design.ts';
 import type { ComponentKind, ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
 import { type ComponentKindId, componentKinds, listKindAssumptions } from '../model/kinds/index.ts';

@@ -1,5 +1,5 @@
 /** Parses and formats `survives losing a Region`, `RTO < 2 min` and `RPO < 5 s`. */
-import { numberParam } from '../../../packages/sim/src/params.ts';
+import { numberParam } from '@quorum/sim';
 import type { FailureTarget } from '../model/design.ts';
 import { formatDesignSettingValue, parseDesignSettingValue } from '../model/values.ts';
 

@@ -1,7 +1,6 @@
 /** Serves the notation reference one topic at a time, for chat, the command line and assistants. */
 
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { findClosestMatch, formatTruncatedInlineCode } from '../../../packages/util/src/text.ts';
+import { findClosestMatch, formatTruncatedInlineCode, InvalidInputError } from '@quorum/util';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { COMPONENT_KIND_NAMES, findComponentKindByAlias, formatComponentKind } from './kind-names.ts';
 import { buildDesignNotationMarkdown } from './reference.ts';

@@ -1,5 +1,6 @@
 /** Moves what a component's line says about its calls onto those calls, and the other way around. */
 
+import { formatDesignDuration } from '@quorum/util';
 import {
   type DesignCall,
   type DesignComponent,
@@ -7,7 +8,6 @@ import {
   type DesignSettingValue,
   getMeanProcessingMs,
 } from '../model/design.ts';
-import { formatDesignDuration } from '../../../packages/util/src/quantities.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { createDesignCall, parseCallSettingPhrase } from './call.ts';
 import type { DesignDiagnostic } from './diagnostic.ts';

@@ -1,4 +1,6 @@
 /** Fills in what a design implies about its traffic without stating it. */
+
+import { formatRequestRate } from '@quorum/util';
 import {
   type Design,
   type DesignCall,
@@ -9,7 +11,6 @@ import {
   getTargetRequestClass,
   type RequestOperation,
 } from '../model/design.ts';
-import { formatRequestRate } from '../../../packages/util/src/quantities.ts';
 import client, { deriveRequestRate, getClientSettings, getReadShare } from '../model/kinds/client.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 import type { DesignDiagnostic } from './diagnostic.ts';

@@ -1,5 +1,5 @@
 /** The entry point of the parser, which recognizes the format of a text and turns it into a design. */
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { buildDesignFromStatements, type DesignParseResult } from './build.ts';
 import type { DesignDiagnostic } from './diagnostic.ts';
 import { FLOW_NOTATION_MESSAGE, findFlowNotationLine } from './flow-notation.ts';

@@ -3,8 +3,8 @@
  * definition, so the parser, the formatter and the help cannot disagree.
  */
 
+import { findClosestMatch } from '@quorum/util';
 import { containsDigitOrNumberWord } from '../../lib/numerals.ts';
-import { findClosestMatch } from '../../../packages/util/src/text.ts';
 import type { DesignSettingValue } from '../model/design.ts';
 import type { ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
 import {

@@ -2,7 +2,7 @@
  * Generates the notation reference from the settings that the parser reads. It is published as
  * `docs/reference/design-notation.md`, and each of its headings is a topic of `/design help`.
  */
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import type { DesignSettingValue } from '../model/design.ts';
 import type { ComponentSetting, ComponentSettingDefinitions, PhraseRewrite } from '../model/kind.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';

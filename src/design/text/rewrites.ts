@@ -1,5 +1,4 @@
-import { formatTruncatedInlineCode } from '../../../packages/util/src/text.ts';
-import { formatDesignDuration } from '../../../packages/util/src/quantities.ts';
+import { formatDesignDuration, formatTruncatedInlineCode } from '@quorum/util';
 import type { ComponentKind } from '../model/kind.ts';
 import { isValidSettingPhrase } from './phrases.ts';
 

@@ -1,5 +1,5 @@
 /** Parses the faults that a design states in words, such as `zone c fails at 60 s for 5 minutes`. */
-import { numberParam } from '../../../packages/sim/src/params.ts';
+import { numberParam } from '@quorum/sim';
 import type { DesignComponent, DesignFault } from '../model/design.ts';
 import { listFailureDomains } from '../model/regions.ts';
 import { parseDesignSettingValue, SettingValueParseError } from '../model/values.ts';

@@ -1,7 +1,7 @@
 /** Parses and formats targets (SLOs) such as `p99 < 300 ms`, `availability 99.9%` or `at most $2,000 per month`. */
 
-import { computeEditDistance } from '../../../packages/util/src/text.ts';
-import { numberParam } from '../../../packages/sim/src/params.ts';
+import { numberParam } from '@quorum/sim';
+import { computeEditDistance } from '@quorum/util';
 import type { DesignTarget } from '../model/design.ts';
 import {
   formatDesignSettingValue,

@@ -1,7 +1,7 @@
 /** Keeps a size or a share of writes that the author never stated from deciding whether a budget is met. */
-import { DEFAULT_RESPONSE_KB, type MonthlyCostEstimate } from '../../../packages/sim/src/aws/cost.ts';
+import { DEFAULT_RESPONSE_KB, type MonthlyCostEstimate } from '@quorum/sim/aws/cost';
+import { formatDollars } from '@quorum/util';
 import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
-import { formatDollars } from '../../../packages/util/src/quantities.ts';
 import { getClientSettings, getReadShare } from '../model/kinds/client.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';

@@ -1,5 +1,5 @@
 /** Finds the misses that a default caused, by running the design again with a more favorable value in its place. */
-import { joinWithAnd } from '../../../packages/util/src/format.ts';
+import { joinWithAnd } from '@quorum/util';
 import type { Design, DesignComponent, DesignSettingValue, DesignTarget } from '../model/design.ts';
 import external from '../model/kinds/external.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';

@@ -1,5 +1,5 @@
+import { getElementOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import { type Design, type DesignCall, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';

@@ -1,8 +1,8 @@
 /** Makes the run length, the verdicts and the cost account for traffic that changes over time. */
 
+import { formatDesignDuration, formatRequestRate } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import type { Design, DesignComponent, DesignDoubt } from '../model/design.ts';
-import { formatDesignDuration, formatRequestRate } from '../../../packages/util/src/quantities.ts';
 import client, { getClientSettings } from '../model/kinds/client.ts';
 import type { TrafficSchedule } from '../model/mechanisms/traffic-schedule.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';

@@ -1,8 +1,13 @@
 /** Reports the work that a run did more than once because of retries and redeliveries. */
+
+import {
+  formatDesignDuration,
+  formatFractionAsPercent,
+  formatRoundedCount,
+  getElementOrThrow,
+} from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import { type Design, type DesignCall, getDesignComponent } from '../model/design.ts';
-import { formatDesignDuration, formatFractionAsPercent, formatRoundedCount } from '../../../packages/util/src/quantities.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { getStorageType } from '../model/write-paths.ts';
 import type { DesignCallMetrics, DesignRunMetrics } from '../simulation/metrics.ts';

@@ -1,6 +1,5 @@
 /** Reports the acknowledged writes that a run lost. */
-import { joinWithAnd } from '../../../packages/util/src/format.ts';
-import { formatRoundedCount } from '../../../packages/util/src/quantities.ts';
+import { formatRoundedCount, joinWithAnd } from '@quorum/util';
 import type { DesignRunMetrics, WriteLoss } from '../simulation/metrics.ts';
 
 /** A loss of writes or messages, with a clause that says where it happened. */

@@ -1,10 +1,13 @@
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
-import type { MonthlyCostEstimate } from '../../../packages/sim/src/aws/cost.ts';
+import type { MonthlyCostEstimate } from '@quorum/sim/aws/cost';
+import {
+  formatCountWithNoun,
+  formatRequestRate,
+  formatRoundedCount,
+  getElementOrThrow,
+  InvalidInputError,
+  truncateAtWord,
+} from '@quorum/util';
 import { type Design, isFailureTarget } from '../model/design.ts';
-import { formatRequestRate, formatRoundedCount } from '../../../packages/util/src/quantities.ts';
 import type { DesignRunConfig } from '../model/run-config.ts';
 import type { DesignDiagnostic, DesignStaticCheckIssue } from '../text/diagnostic.ts';
 import { describeDefaultedSettings } from '../text/format.ts';

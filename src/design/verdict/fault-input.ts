@@ -1,5 +1,4 @@
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 import type { Design, DesignComponent, DesignFault } from '../model/design.ts';
 import { DESIGN_FAULT_OPTIONS } from '../model/fault-description.ts';
 import { componentKinds } from '../model/kinds/index.ts';

@@ -1,5 +1,5 @@
+import { AWS_PRICES } from '@quorum/sim/aws/prices';
 import { sumBy } from 'es-toolkit/math';
-import { AWS_PRICES } from '../../../packages/sim/src/aws/prices.ts';
 import { isFailureTarget } from '../model/design.ts';
 import { formatDesign } from '../text/format.ts';
 import { parseDesign } from '../text/parse.ts';

@@ -1,5 +1,5 @@
 /** Finds the short peaks of load that a sampled run smooths over, because it computes waits from mean rates. */
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import type { Design, DesignComponent } from '../model/design.ts';
 import { getClientSettings } from '../model/kinds/client.ts';
 import type { QueueingStationSpec } from '../model/mechanisms/station.ts';

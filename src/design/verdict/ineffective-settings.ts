@@ -1,6 +1,6 @@
 /** Finds settings that were written but have no effect, such as a failover time without a standby. */
 
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import type { Design, DesignCall, DesignComponent } from '../model/design.ts';
 import type { ComponentSettingDefinitions } from '../model/kind.ts';
 import { componentKinds, listIneffectiveSettings } from '../model/kinds/index.ts';

@@ -2,10 +2,10 @@
  * Keeps a design from meeting its SLOs on machines that do not exist. The notation accepts any concurrency and any
  * processing time, and it models CPUs only on request, so one small server can be given any throughput.
  */
+
+import { formatCountWithNoun, formatRequestRate } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
 import { type Design, type DesignComponent, type DesignDoubt, getDesignComponent } from '../model/design.ts';
-import { formatRequestRate } from '../../../packages/util/src/quantities.ts';
 import { DEFAULT_CORES } from '../model/kinds/cpu-settings.ts';
 import type { ComponentKindId } from '../model/kinds/index.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';

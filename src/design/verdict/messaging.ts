@@ -1,7 +1,7 @@
 /** Explains and measures how the consumers of queues, topics and logs behave. */
 
+import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun, joinWithAnd } from '../../../packages/util/src/format.ts';
 import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { listSubscriptions } from '../model/subscriptions.ts';

@@ -1,8 +1,7 @@
 /** Accounts for random failures that are too rare for a run to show. */
 
+import { formatFractionAsPercent, getElementOrThrow } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { formatFractionAsPercent } from '../../../packages/util/src/quantities.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import type { CompiledDesign } from '../simulation/plan.ts';
 import { areFailuresSimulated, type FailureRates, getFailureRates } from '../simulation/random-failures.ts';

@@ -1,14 +1,15 @@
 /** Puts a run's report into words. Chat, the web app and the command line only lay this text out. */
-import { maxBy, uniqBy } from 'es-toolkit/array';
-import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { formatCostLine, type MonthlyCostEstimate } from '../../../packages/sim/src/aws/cost.ts';
+
+import { formatCostLine, type MonthlyCostEstimate } from '@quorum/sim/aws/cost';
 import {
+  formatCountWithNoun,
   formatDesignDuration,
   formatDollars,
   formatFractionAsPercent,
   formatRequestRate,
-} from '../../../packages/util/src/quantities.ts';
+} from '@quorum/util';
+import { maxBy, uniqBy } from 'es-toolkit/array';
+import { sumBy } from 'es-toolkit/math';
 import type { DesignReport } from './evaluate.ts';
 import type { DesignFix } from './fixes.ts';
 import type { DesignTargetReport } from './targets.ts';

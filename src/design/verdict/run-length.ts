@@ -1,6 +1,7 @@
 /** Decides how long a run must be for failover, autoscaling and the design's own timers to act, and what a shorter run cannot show. */
+
+import { formatCountWithNoun, formatDesignDuration, formatDesignSeconds } from '@quorum/util';
 import { sum, sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
 import {
   type Design,
   type DesignDoubt,
@@ -10,7 +11,6 @@ import {
   getMeanProcessingMs,
   isFailureTarget,
 } from '../model/design.ts';
-import { formatDesignDuration, formatDesignSeconds } from '../../../packages/util/src/quantities.ts';
 import { getClientSettings } from '../model/kinds/client.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 import { AUTOSCALING } from '../simulation/autoscaler.ts';

@@ -1,6 +1,7 @@
 /** Explains how a run was simulated and withholds the verdicts that a sample of the requests cannot support. */
+
+import { formatRoundedCount } from '@quorum/util';
 import { type Design, type DesignComponent, type DesignDoubt, getDesignComponent } from '../model/design.ts';
-import { formatRoundedCount } from '../../../packages/util/src/quantities.ts';
 import type { DesignRunMetrics, SamplingMetrics } from '../simulation/metrics.ts';
 import { findHiddenPeaks } from './hidden-peaks.ts';
 

@@ -1,9 +1,8 @@
 /** Finds problems in a design without running it. */
 
+import { formatDesignDuration, getElementOrThrow, isNonEmpty } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow, isNonEmpty } from '../../../packages/util/src/invariants.ts';
 import { type Design, type DesignCall, type DesignComponent, getDesignComponent } from '../model/design.ts';
-import { formatDesignDuration } from '../../../packages/util/src/quantities.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 import { isRegionLocation } from '../model/wording.ts';

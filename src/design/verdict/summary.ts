@@ -1,13 +1,14 @@
-import { sumBy } from 'es-toolkit/math';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import {
+  formatCountWithNoun,
   formatDesignDuration,
   formatFractionAsPercent,
   formatRequestRate,
   formatRoundedCount,
-} from '../../../packages/util/src/quantities.ts';
+  getElementOrThrow,
+  requireDefined,
+} from '@quorum/util';
+import { sumBy } from 'es-toolkit/math';
+import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 import { formatComponentKind, inferComponentKindFromName } from '../text/kind-names.ts';
 import { findAssumedQuota } from './assumed-quotas.ts';

@@ -1,5 +1,5 @@
 /** Evaluates the targets that are about failures: `survives`, RTO and RPO. */
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { formatDesignDuration, formatFractionAsPercent, getElementOrThrow } from '@quorum/util';
 import {
   type Design,
   type DesignFault,
@@ -7,7 +7,6 @@ import {
   isFailureTarget,
   type LossScope,
 } from '../model/design.ts';
-import { formatDesignDuration, formatFractionAsPercent } from '../../../packages/util/src/quantities.ts';
 import { listHostingRegions, listZonesPaddedWithDefaults } from '../model/regions.ts';
 import { formatZoneOrRegion } from '../model/wording.ts';
 import { isReplicationCall } from '../model/write-paths.ts';

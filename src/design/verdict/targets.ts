@@ -1,6 +1,13 @@
+import {
+  formatDesignDuration,
+  formatDollars,
+  formatFractionAsPercent,
+  formatRequestRate,
+  formatRoundedCount,
+  formatTruncatedInlineCode,
+  getElementOrThrow,
+} from '@quorum/util';
 import { sum } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { formatTruncatedInlineCode } from '../../../packages/util/src/text.ts';
 import {
   type Design,
   type DesignDoubt,
@@ -9,13 +16,6 @@ import {
   type FailureTarget,
   isFailureTarget,
 } from '../model/design.ts';
-import {
-  formatDesignDuration,
-  formatDollars,
-  formatFractionAsPercent,
-  formatRequestRate,
-  formatRoundedCount,
-} from '../../../packages/util/src/quantities.ts';
 import { JUDGE_ADVICE } from '../model/wording.ts';
 import type { DesignClientMetrics, DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 import { isCorrectnessRule } from '../text/targets.ts';

@@ -1,7 +1,7 @@
+import { estimateMonthlyCost, HOURS_PER_MONTH, type MonthlyCostEstimate } from '@quorum/sim/aws/cost';
+import type { NonEmptyArray } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
 import { isEqual } from 'es-toolkit/predicate';
-import type { NonEmptyArray } from '../../../packages/util/src/invariants.ts';
-import { estimateMonthlyCost, HOURS_PER_MONTH, type MonthlyCostEstimate } from '../../../packages/sim/src/aws/cost.ts';
 import { type Design, type DesignComponent, type DesignFault, getDesignComponent } from '../model/design.ts';
 import type { ComponentKind, ComponentSettingDefinitions, MonthlyUsageTotals } from '../model/kind.ts';
 import { componentKinds } from '../model/kinds/index.ts';

@@ -2,9 +2,9 @@
  * Finds acknowledged writes that never reach durable storage. A run counts only the writes that are lost on their way
  * to a store, so it cannot see those that have no such way.
  */
+
+import { formatFractionAsPercent, getElementOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { formatFractionAsPercent } from '../../../packages/util/src/quantities.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { getSubscriptionKey } from '../model/subscriptions.ts';
 import { isExpendable, isOptionalWrite, isReadOnlyCall } from '../model/write-paths.ts';

@@ -1,5 +1,5 @@
+import { getElementOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { Design, DesignFault } from '../model/design.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { compileDesignForEngine } from '../simulation/plan.ts';

@@ -1,8 +1,8 @@
 /** Implements the sign-in links and guest sessions that `src/chat/guest-sessions.ts` describes. */
 import { createHmac, randomBytes } from 'node:crypto';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { type GuestSessions, isGuestId, SIGN_IN_PAGE } from '../../chat/guest-sessions.ts';
 import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../packages/util/src/durations.ts';
 import type { AccountServices } from './services.ts';
 import type { GuestSessionRow } from './store/guest-sessions.ts';
 

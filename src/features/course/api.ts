@@ -2,8 +2,9 @@
  * The course's part of the web app's JSON API. The outline, lessons and figures are the same for everyone, so the
  * static demo serves them from files. Everything personal is in separate endpoints.
  */
+
+import type { RunConfig } from '@quorum/sim';
 import type { ColorTheme } from '../../infra/render/palette.ts';
-import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
 import type { QuizItemRef } from '../practice/api.ts';
 
 export interface TitledItem {

@@ -1,4 +1,6 @@
 /** Presents a lesson as one article for the web app, in which each of chat's pages is a section. */
+
+import { getElementOrThrow, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../bot/command.ts';
 import { isExerciseForLesson, type Lesson } from '../../content/lessons/curriculum.ts';
 import type { LessonPage } from '../../content/lessons/pages.ts';
@@ -6,8 +8,6 @@ import { getProblemCatalog } from '../../content/problems/index.ts';
 import { listExerciseMetadata } from '../../grader/library.ts';
 import { encodeImage } from '../../infra/render/index.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { stripMarkdown, truncateAtWord } from '../../../packages/util/src/text.ts';
 import { buildRunImageBlock } from '../run-view/index.ts';
 import type {
   ArticleRun,

@@ -1,10 +1,10 @@
 /** Builds the curriculum, the glossary and the search index on first use, once for each question bank. */
 
+import type { ScenarioRegistry } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { type Curriculum, loadCurriculum } from '../../content/lessons/curriculum.ts';
 import { loadGlossary } from '../../content/lessons/glossary.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { LessonSearch } from './search.ts';
 
 export type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';

@@ -3,6 +3,15 @@
  * result.
  */
 
+import {
+  createComparisonBaseConfig,
+  formatFailedCheck,
+  formatVirtualTime,
+  listFailedChecks,
+  parseRunSettingPairs,
+  type RunSummary,
+} from '@quorum/sim';
+import { getElementOrThrow, InvalidInputError, requireDefined, truncateAtWord } from '@quorum/util';
 import { parseArgumentLine, tokenizeArguments } from '../../bot/argument-parser.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { type Button, footnote, type MessageBlock, text } from '../../chat/index.ts';
@@ -10,12 +19,6 @@ import type { LessonDiagram } from '../../content/lessons/pages.ts';
 import type { QuestionDesignSpec } from '../../content/questions/index.ts';
 import { buildQuestionDesignRunConfig } from '../../design/examples/question-runs.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
-import { formatFailedCheck, listFailedChecks } from '../../../packages/sim/src/outcome.ts';
-import { createComparisonBaseConfig, parseRunSettingPairs } from '../../../packages/sim/src/run-config.ts';
-import { formatVirtualTime, type RunSummary } from '../../../packages/sim/src/summary.ts';
 import { designJob, saveDesign } from '../design/index.ts';
 import {
   buildDesignImageBlock,

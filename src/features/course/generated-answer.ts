@@ -1,8 +1,9 @@
 /** Asks the optional language model to answer a question from lesson passages, and checks what it wrote. */
+
+import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
 import { z } from 'zod';
 import type { LanguageModel } from '../../infra/llm/index.ts';
-import { stripMarkdown, truncateAtWord } from '../../../packages/util/src/text.ts';
 import type { LessonPassage } from './passages.ts';
 
 interface GeneratedAnswer {

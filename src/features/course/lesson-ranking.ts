@@ -1,8 +1,8 @@
 /** Ranks the lessons for a question, and rates whether the course covers the question at all. */
 
+import { getElementOrThrow, getOrThrow } from '@quorum/util';
 import { sum, sumBy } from 'es-toolkit/math';
 import type { Lesson } from '../../content/lessons/curriculum.ts';
-import { getElementOrThrow, getOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { LessonPassage } from './passages.ts';
 import type { PassageSearchHit } from './search-answer.ts';
 import { extractSearchStems, type SearchTermVariant } from './terms.ts';

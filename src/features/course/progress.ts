@@ -1,5 +1,6 @@
 /** Works out where a learner is in the course and recommends one thing to do next. */
 
+import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { splitActionId } from '../../bot/action-id.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
@@ -9,8 +10,6 @@ import {
   type QuestionBank,
   type QuestionTopic,
 } from '../../content/questions/index.ts';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import { isCardLearningOrRelearning, type ReviewCard } from '../practice/index.ts';
 import { learnActions } from './actions.ts';
 import type { LessonPageView } from './store/page-views.ts';

@@ -1,8 +1,8 @@
 /** Chooses which paragraph to quote and which simulation to show from the lesson that answers a question. */
 
+import { getElementOrThrow } from '@quorum/util';
 import type { Lesson } from '../../content/lessons/curriculum.ts';
 import { trimCommandToScenarioAndPreset } from '../../content/lessons/pages.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import { isPresetPassage, type LessonPassage } from './passages.ts';
 
 export const MAX_QUESTION_LENGTH = 400;

@@ -7,13 +7,13 @@
  * words, and yields to the event loop after each small step.
  */
 import { setImmediate } from 'node:timers/promises';
+import { getElementOrThrow, getOrThrow } from '@quorum/util';
 import Database from 'better-sqlite3';
 import { LRUCache } from 'lru-cache';
 import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
 import type { Glossary } from '../../content/lessons/glossary.ts';
 import { getWordStem, isOneEditAway, type QuestionBank } from '../../content/questions/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
-import { getElementOrThrow, getOrThrow } from '../../../packages/util/src/invariants.ts';
 import {
   computeConceptRarity,
   computeRarity,

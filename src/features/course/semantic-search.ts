@@ -1,9 +1,8 @@
 /** Compares a question with every passage by meaning, and blends the result with the keyword search. */
 
+import { getElementOrThrow, stripMarkdown } from '@quorum/util';
 import type { Lesson } from '../../content/lessons/curriculum.ts';
 import { cosineSimilarity, type EmbeddingModel } from '../../infra/embeddings/index.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { stripMarkdown } from '../../../packages/util/src/text.ts';
 import type { Relevance } from './lesson-ranking.ts';
 import type { LessonPassage } from './passages.ts';
 import type { PassageSearchHit } from './search-answer.ts';

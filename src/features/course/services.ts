@@ -1,9 +1,9 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { DesignRepository } from '../design/index.ts';
 import type { ExerciseAttemptRepository } from '../exercises/index.ts';
 import type {

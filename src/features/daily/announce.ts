@@ -3,12 +3,13 @@
  * sent under the post's lease, which counts the attempt in advance. A retry first looks for a message from an
  * earlier attempt.
  */
+
+import { requireDefined } from '@quorum/util';
 import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { type Button, buttons, formatTimeTag, type MessageBlock, text } from '../../chat/index.ts';
 import type { Question } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { dailyActions } from './actions.ts';
 import { type DailyPostingServices, getPostedQuestion, isQuietHoursInTimezone } from './post.ts';

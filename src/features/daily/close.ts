@@ -3,6 +3,8 @@
  * announces the result.
  */
 
+import type { ScenarioRegistry } from '@quorum/sim';
+import { MINUTE_MS } from '@quorum/util';
 import {
   fromStoredResponse,
   getQuestionKindHandler,
@@ -10,8 +12,6 @@ import {
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
-import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import { getQuestionRunActionId } from '../practice/index.ts';
 import { announceDailyResult, runAllDespiteErrors } from './announce.ts';
 import { DAILY_POST_LEASE_MS, type DailyPostingServices, getPostedQuestion } from './post.ts';

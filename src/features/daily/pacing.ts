@@ -1,7 +1,8 @@
 /** Concurrency and rate limits for the scheduler. */
+
+import { getOrThrow } from '@quorum/util';
 import type { Outbox } from '../../chat/adapter.ts';
 import { createRateLimiter } from '../../chat/rate-limiter.ts';
-import { getOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 
 /** The fraction of a platform's rate limit that scheduled posts may use. */

@@ -1,6 +1,6 @@
 /** Chooses a channel's question. The choice is seeded, so the same date always gives the same result. */
 
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { createRandomStream } from '@quorum/sim';
 import type { QuestionUsage } from './store/schedules.ts';
 
 export interface QuestionCandidate {

@@ -4,6 +4,8 @@
  * searches the channel's history before sending again.
  */
 
+import { createRandomStream } from '@quorum/sim';
+import { MINUTE_MS } from '@quorum/util';
 import { getLearnerStudyDate, getLocalDate, isRestDay } from '../../bot/learner-days.ts';
 import type { AppLogger, Outbox } from '../../chat/adapter.ts';
 import { buttons, footnote, type MessageBlock, type Platform, text } from '../../chat/index.ts';
@@ -14,9 +16,7 @@ import {
   toReviewCardId,
 } from '../../content/questions/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
-import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
 import { addDays, getLocalMinuteOfDay } from '../../lib/time/index.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import { type QuestionCandidate, rankQuestionsLeastUsedFirst, shouldUseGeneratedQuestion } from './pick.ts';
 import { buildDailyPostBlocks, buildGroupMention, getPostDedupeKey, tallyDailyAnswers } from './present.ts';

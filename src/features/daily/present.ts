@@ -3,6 +3,7 @@
  * database id.
  */
 
+import { capitalize, getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { disambiguateNames, escapeDisplayName } from '../../chat/display-names.ts';
 import { type Button, buttons, footnote, formatTimeTag, type MessageBlock, text } from '../../chat/index.ts';
@@ -19,8 +20,6 @@ import {
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { capitalize, truncateAtWord } from '../../../packages/util/src/text.ts';
 import {
   buildAnswerSelectOptions,
   formatLetteredOptions,

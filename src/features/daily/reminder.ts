@@ -4,12 +4,12 @@
  * A reminder is unanswered until the learner next does anything in Quorum, on any linked account. Unanswered reminders
  * slow down and then stop. `src/bot/reminder-status.ts` clears them, after which they are daily again.
  */
+
+import { formatApproximateDuration, formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { type Button, buttons, type MessageBlock, type Platform, text } from '../../chat/index.ts';
 import type { Learner, LearnerRepository } from '../../infra/db/index.ts';
-import { formatApproximateDuration, formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import { countDaysBetween } from '../../lib/time/index.ts';
 import { formatTimeOfDay } from '../../lib/time/parse-and-format.ts';
 import type { LearningService } from '../practice/index.ts';

@@ -1,4 +1,6 @@
 /** Builds the result of a channel's question, both for the channel and for each participant. */
+
+import { truncateAtWord } from '@quorum/util';
 import { buttons, type MessageBlock, type ReplyThread, text } from '../../chat/index.ts';
 import {
   getQuestionKindHandler,
@@ -9,7 +11,6 @@ import {
 import type { ChartViews } from '../../infra/render/index.ts';
 import { chartRenderJob } from '../../infra/render/jobs.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import { joinMarkdownLines, splitMarkdownIntoBlocks } from '../practice/index.ts';
 import { dailyActions } from './actions.ts';
 import {

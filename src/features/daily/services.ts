@@ -1,10 +1,10 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { DeliveryRepository, Learner, LearnerRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { CardRepository, LearningService, QuestionReportRepository } from '../practice/index.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
 import type { DailyAnswerRepository } from './store/daily-answers.ts';

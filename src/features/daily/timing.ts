@@ -1,7 +1,7 @@
 /** Pure date arithmetic that decides when a schedule is due. */
 
+import { HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { getLocalDate } from '../../bot/learner-days.ts';
-import { HOUR_MS, MINUTE_MS } from '../../../packages/util/src/durations.ts';
 import { addDays, getIsoWeekday, getLocalMinuteOfDay, localTimeToEpochMs } from '../../lib/time/index.ts';
 import type { ScheduleSettings } from './store/schedules.ts';
 

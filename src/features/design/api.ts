@@ -1,7 +1,7 @@
 /** The JSON API of the sandbox and the judge. This file has only types, so that the browser can import it. */
-import type { Brief } from '../../../packages/judge/src/problem/brief.ts';
-import type { Specification } from '../../../packages/judge/src/problem/specification.ts';
-import type { Verdict } from '../../../packages/judge/src/verdict.ts';
+import type { Brief } from '@quorum/judge/notation';
+import type { Specification } from '@quorum/judge/problem';
+import type { Verdict } from '@quorum/judge/verdict';
 import type { DesignReportText } from '../../design/verdict/report-text.ts';
 
 export type DesignApi = SandboxApi & JudgeApi;

@@ -1,6 +1,7 @@
+import type { Verdict } from '@quorum/judge/verdict';
+import type { NonEmptyArray } from '@quorum/util';
 import type { SequenceView } from '../../design/diagram/sequence.ts';
 import type { DesignRunView } from '../../design/diagram/view/types.ts';
-import type { Verdict } from '../../../packages/judge/src/verdict.ts';
 import type { DesignFault } from '../../design/model/design.ts';
 import type { DesignRunConfig } from '../../design/model/run-config.ts';
 import type { CorrectedDesignText } from '../../design/text/corrections.ts';
@@ -14,7 +15,6 @@ import type { ImageWithAltText } from '../../infra/render/index.ts';
 import { defineRenderJob, getImageByteCount } from '../../infra/render/jobs.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
-import type { NonEmptyArray } from '../../../packages/util/src/invariants.ts';
 import type { JudgeTarget } from './api.ts';
 
 /** The design lab's reports, together with the rendered diagram. */

@@ -1,13 +1,12 @@
 /** Decides whether a chat message holds a design by parsing it. It runs in a worker. */
-import { listJudgedTitles, requireJudgedTarget } from '../../design/examples/judged-targets.ts';
-import { parseFlowDesign } from '../../../packages/judge/src/notation/parse.ts';
-import { readFlowDesign } from '../../../packages/judge/src/notation/read.ts';
-import type { FlowDesign } from '../../../packages/judge/src/notation/syntax.ts';
-import { createBrief } from '../../../packages/judge/src/problem/brief.ts';
+
+import type { FlowDesign } from '@quorum/judge/notation';
+import { createBrief, parseFlowDesign, readFlowDesign } from '@quorum/judge/notation';
+import { extractCodeBlock } from '@quorum/util';
+import { listJudgedTitles, requireJudgedTarget } from '../../content/problems/judged-targets.ts';
 import { describesComponents } from '../../design/text/import/plain-arrows.ts';
 import { parseDesign } from '../../design/text/parse.ts';
 import type { JobBudget } from '../../infra/workers/job.ts';
-import { extractCodeBlock } from '../../../packages/util/src/text.ts';
 import type { ExtractedDesign, RecognizedDesign } from './jobs.ts';
 
 /** The parser accepts any words around an arrow as names, so a sentence about `a -> b` has longer ones than this. */

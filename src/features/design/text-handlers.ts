@@ -1,10 +1,9 @@
 /** Implements the jobs that parse or judge a design. The main thread never parses a text that a user wrote. */
+
+import { judgeDesign } from '@quorum/judge';
+import { createBrief, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
+import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
 import { applyDesignSettingOverrides, replaceDesignText } from '../../design/edit/variants.ts';
-import { requireJudgedTarget } from '../../design/examples/judged-targets.ts';
-import { judgeDesign } from '../../../packages/judge/src/judge.ts';
-import { readFlowDesign } from '../../../packages/judge/src/notation/read.ts';
-import { outlineDesign } from '../../../packages/judge/src/outline.ts';
-import { createBrief } from '../../../packages/judge/src/problem/brief.ts';
 import { applySuggestedCorrections } from '../../design/text/corrections.ts';
 import { describeDefaultedSettings, formatDesign } from '../../design/text/format.ts';
 import { importDrawing } from '../../design/text/import/drawing.ts';

@@ -1,3 +1,4 @@
+import type { GeneratedQuestion } from '@quorum/sim';
 import { buildDesignViewResult, simulateAndBuildDesignView } from '../../design/diagram/lab-response.ts';
 import { layoutSequence } from '../../design/diagram/sequence-layout.ts';
 import { renderDesignSvg } from '../../design/diagram/svg.ts';
@@ -10,7 +11,6 @@ import {
 } from '../../design/verdict/evaluate.ts';
 import { convertSvgToImage, convertSvgToPng, renderLayoutSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
-import type { GeneratedQuestion } from '../../../packages/sim/src/question-generation.ts';
 import { designJob, designViewJob, sequenceRenderJob } from './jobs.ts';
 import { designTextJobHandlers } from './text-handlers.ts';
 

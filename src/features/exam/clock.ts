@@ -6,7 +6,7 @@
  * connection to the platform was down. In a cluster, another process takes over the ticks, so there is no gap.
  */
 
-import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
+import { MINUTE_MS } from '@quorum/util';
 import type { ExamAttempt } from './records.ts';
 import { computeExamResult, getExamDeadline } from './result.ts';
 import type { ExamAttemptChange } from './store/exams.ts';

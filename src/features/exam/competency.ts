@@ -3,9 +3,9 @@
  * one exam has only about three answers per topic.
  */
 
+import type { ScenarioRegistry } from '@quorum/sim';
+import { getOrThrow } from '@quorum/util';
 import { toReviewCardId } from '../../content/questions/index.ts';
-import { getOrThrow } from '../../../packages/util/src/invariants.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import { getCurriculum, type Lesson } from '../course/index.ts';
 import type { LearningService } from '../practice/index.ts';
 import { type AbilityEstimate, estimateAbility, type ScoredIrtResponse } from './ability.ts';

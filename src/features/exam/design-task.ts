@@ -4,6 +4,8 @@
  * real engineering decisions are open.
  */
 
+import { createRandomStream } from '@quorum/sim';
+import { getElementOrThrow, InvalidInputError, requireDefined } from '@quorum/util';
 import type { Design, DesignCall, DesignComponent, DesignFault } from '../../design/model/design.ts';
 import type { DesignRunConfig } from '../../design/model/run-config.ts';
 import { formatDesign } from '../../design/text/format.ts';
@@ -13,9 +15,6 @@ import {
   parseRunnableDesign,
 } from '../../design/verdict/evaluate.ts';
 import { findWrittenIneffectiveSettings } from '../../design/verdict/ineffective-settings.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import { createStarterDesign, MAX_CACHE_HIT_RATE, SLOWDOWN_FACTOR, SURGE_FACTOR } from './design-variants.ts';
 
 /** The minimum time between two graded submissions. */

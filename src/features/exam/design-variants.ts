@@ -4,9 +4,8 @@
  * the SLOs or too high for the budget. `npm run bench -- exam-variants` solves every variant.
  */
 
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { createRandomStream, shuffleList } from '../../../packages/sim/src/random.ts';
+import { createRandomStream, shuffleList } from '@quorum/sim';
+import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 
 export const MAX_CACHE_HIT_RATE = 0.8;
 /** The faults multiply the traffic and the catalog's service time by these factors. */

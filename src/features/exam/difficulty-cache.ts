@@ -3,7 +3,7 @@
  * nothing about an erased learner.
  */
 import { setImmediate } from 'node:timers/promises';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { calibrateExamItemDifficulties } from './calibration.ts';
 import { EXAM_RULES } from './item-selection.ts';
 import type { ItemDifficulties } from './items.ts';

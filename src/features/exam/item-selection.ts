@@ -4,9 +4,9 @@
  * Items over their exposure limit are excluded (the restricted method of Revuelta & Ponsoda 1998).
  */
 
+import { pickRandom } from '@quorum/sim';
+import { DAY_MS } from '@quorum/util';
 import { isGeneratedQuestionId } from '../../content/questions/index.ts';
-import { DAY_MS } from '../../../packages/util/src/durations.ts';
-import { pickRandom } from '../../../packages/sim/src/random.ts';
 import type { AbilityEstimate } from './ability.ts';
 import type { ExamItem } from './items.ts';
 import type { ExamItemKind, PresentedExamItem } from './records.ts';

@@ -1,10 +1,10 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { DeliveryRepository, LearnerRepository, RatingRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { DesignRepository } from '../design/index.ts';
 import type { BugHuntSolutionRepository, ExerciseAttemptRepository } from '../exercises/index.ts';
 import type { AnswerRepository, LearningService } from '../practice/index.ts';

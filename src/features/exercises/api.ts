@@ -1,6 +1,7 @@
 /** The JSON API of the web app's exercise workspace. This file has only types. */
+
+import type { Playback } from '@quorum/sim';
 import type { GradeReport, GradingProblem } from '../../grader/report-types.ts';
-import type { Playback } from '../../../packages/sim/src/playback.ts';
 
 export type ExerciseApi = {
   'exercise/list': { input: Record<string, never>; output: { exercises: readonly ExerciseSummary[] } };

@@ -3,13 +3,19 @@
  * in its button ids. It therefore survives a restart, and it has no run id through which `/simulate` would
  * reveal the bug. A task's run takes about a millisecond, so the game is replayed on every interaction.
  */
+
+import type { SimulationRun } from '@quorum/sim';
+import { simulate } from '@quorum/sim';
+import {
+  type FaultOption,
+  listInjectableFaults,
+  listSteppableRunMoments,
+  type RunMoment,
+  withInjectedFault,
+} from '@quorum/sim/exploration';
+import { getElementOrThrow } from '@quorum/util';
 import { UserError } from '../../bot/command.ts';
 import type { BreakItTask } from '../../grader/break-tasks.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { listSteppableRunMoments, type RunMoment } from '../../../packages/sim/src/explorer/faults.ts';
-import { type FaultOption, listInjectableFaults, withInjectedFault } from '../../../packages/sim/src/fault-options.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 
 /** This is as many moves as fit into a button's action id. */
 export const MAX_BREAK_IT_MOVES = 5;

@@ -3,13 +3,12 @@
  * review.
  */
 
+import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import type { ChannelRef } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { CodingExercise } from '../../grader/index.ts';
 import { getWorkspaceScope, type Learner } from '../../infra/db/index.ts';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { ExerciseStore } from './services.ts';
 import type { ExerciseAttempt, SubmissionReproCase } from './store/exercise-attempts.ts';
 

@@ -1,3 +1,4 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
@@ -6,7 +7,6 @@ import type { QuestionBank } from '../../content/questions/index.ts';
 import type { GradingService } from '../../grader/index.ts';
 import type { DraftRepository, LearnerRepository, RatingRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { AnswerRepository, CardRepository } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
 import type { BugHuntSolutionRepository } from './store/bug-hunt-solutions.ts';

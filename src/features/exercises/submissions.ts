@@ -1,5 +1,7 @@
 /** Grades and records submissions, and loads their failing runs, for both chat and the web app. */
 
+import { validateAndResolveRunConfig } from '@quorum/sim';
+import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 import { UserError } from '../../bot/command.ts';
 import { getCurrentRequester } from '../../chat/request-context.ts';
 import { getCurrentCheckName } from '../../grader/former-check-names.ts';
@@ -12,9 +14,6 @@ import {
 } from '../../grader/index.ts';
 import type { SubmissionLanguage, SubmittedCode } from '../../grader/language.ts';
 import { JobTimeoutError } from '../../infra/workers/errors.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { publishedSolutionJob } from './jobs.ts';
 import { type ScoredAttempt, saveAttemptAndAwardPoints } from './scoring.ts';
 import type { ExerciseContext, ExerciseServices } from './services.ts';

@@ -1,4 +1,4 @@
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
+import type { ScenarioRegistry } from '@quorum/sim';
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface HelpServices {

@@ -1,6 +1,6 @@
 /** The endpoints behind the web app's problem pages and interview room. This file contains only types. */
-import type { Brief } from '../../../packages/judge/src/problem/brief.ts';
-import type { Verdict } from '../../../packages/judge/src/verdict.ts';
+import type { Brief } from '@quorum/judge/notation';
+import type { Verdict } from '@quorum/judge/verdict';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { Whiteboard } from '../../lib/drafts.ts';
 

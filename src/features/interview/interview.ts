@@ -2,12 +2,13 @@
  * The state of an interview, which is enough to resume it after a restart. It is stored as JSON, so changing a
  * field requires an upgrade in `store/legacy-interviews.ts`. Nothing in this file reads the system clock.
  */
+
+import type { Probe } from '@quorum/judge/probes';
 import {
   INTERVIEW_STAGE_IDS,
   type InterviewLevel,
   type InterviewStageId,
 } from '../../content/problems/index.ts';
-import type { Probe } from '../../../packages/judge/src/probes.ts';
 import type { SubmissionResult } from './api.ts';
 import type { DesignFeature } from './lab/design-features.ts';
 import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES } from './stages.ts';

@@ -3,7 +3,7 @@
  * what is still missing, but it asks no questions and casts no vote.
  */
 
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { RUBRIC_DIMENSIONS, type RubricLevel } from './rubric.ts';
 
 export const INTERVIEW_FORMATS = ['solo', 'pair', 'panel'] as const;

@@ -9,7 +9,7 @@ import {
   type Problem,
   type QuantityUnit,
 } from '../../content/problems/index.ts';
-import { loadJudgedProblem } from '../../design/examples/judged-problems.ts';
+import { loadJudgedProblem } from '../../content/problems/judged.ts';
 import type { InterviewHistory, InterviewState } from './interview.ts';
 import { scaleBytes } from './reading/quantities.ts';
 

@@ -1,3 +1,4 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { TimezoneStore } from '../../bot/timezone-prompt.ts';
 import type { Outbox } from '../../chat/adapter.ts';
@@ -14,7 +15,6 @@ import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import type { InterviewerModel } from '../../infra/llm/interviewer-model.ts';
 import type { SpeechRecognizer } from '../../infra/speech/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { DesignRepository, DesignSubmissionRepository } from '../design/index.ts';
 import type { LearningService } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';

@@ -1,5 +1,6 @@
 /** The agenda of an interview: its stages, their questions, and how deep they go at each level. */
 
+import { MINUTE_MS } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import {
   INTERVIEW_STAGE_IDS,
@@ -8,7 +9,6 @@ import {
   type Problem,
   type RubricPoint,
 } from '../../content/problems/index.ts';
-import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
 
 export interface InterviewStage {
   readonly title: string;

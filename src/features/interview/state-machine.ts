@@ -3,9 +3,9 @@
  * can run in a worker or in a transaction that is retried.
  */
 
+import type { Probe } from '@quorum/judge/probes';
+import { InvalidInputError } from '@quorum/util';
 import type { InterviewStageId, Problem } from '../../content/problems/index.ts';
-import type { Probe } from '../../../packages/judge/src/probes.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
 import { giveHint } from './conversation/hints.ts';
 import { formatOpenQuestion } from './conversation/questions.ts';
 import { type CandidateMessage, recordCandidateMessage } from './conversation/record-message.ts';

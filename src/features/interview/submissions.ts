@@ -1,8 +1,8 @@
 /** The rules for the designs that a candidate submits to the judge: when they are allowed, and what they earn. */
+
+import { formatCountWithNoun, formatPercent, InvalidInputError, joinWithAnd } from '@quorum/util';
 import { INTERVIEW_STAGE_IDS, type InterviewStageId, type Problem } from '../../content/problems/index.ts';
-import { listJudgedProblemIds } from '../../design/examples/judged-problems.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { formatCountWithNoun, formatPercent, joinWithAnd } from '../../../packages/util/src/format.ts';
+import { listJudgedProblemIds } from '../../content/problems/judged.ts';
 import { type InterviewState, type InterviewSubmission, recordCheck } from './interview.ts';
 import { getDesignCredit } from './rubric.ts';
 import { INTERVIEW_STAGES } from './stages.ts';

@@ -1,15 +1,16 @@
 /** Implements the jobs that read what a candidate wrote. */
+
+import { readFlowDesign } from '@quorum/judge/notation';
+import { probeDesign } from '@quorum/judge/probes';
+import { requireDefined } from '@quorum/util';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
-import { requireJudgedTarget } from '../../design/examples/judged-targets.ts';
-import { readFlowDesign } from '../../../packages/judge/src/notation/read.ts';
-import { probeDesign } from '../../../packages/judge/src/probes.ts';
+import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
 import {
   defineJobHandler,
   defineTextJobHandler,
   type JobHandler,
   type WorkerJobDescriptor,
 } from '../../infra/workers/job.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import { applyMoveJob, checkEstimateJob } from './jobs.ts';
 import { listDesignFeatures } from './lab/design-features.ts';
 import { outlineDesignJob, probeDesignJob } from './lab/jobs.ts';

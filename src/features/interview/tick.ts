@@ -1,6 +1,5 @@
 /** Reacts to the passage of time by announcing time limits and ending abandoned interviews. */
-import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
+import { formatCountWithNoun, MINUTE_MS } from '@quorum/util';
 import {
   getInterviewTimeLeft,
   hasUnhandledBotDowntime,

@@ -1,10 +1,10 @@
 /** Runs once a minute to announce time limits in each interview's thread and to end abandoned interviews. */
 
+import { requireDefined } from '@quorum/util';
 import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { reply, text } from '../../chat/index.ts';
 import { getProblemCatalog } from '../../content/problems/index.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import { isInterviewOver } from './interview.ts';
 import { scoreInterview } from './score.ts';
 import type { InterviewServices } from './services.ts';

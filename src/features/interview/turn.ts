@@ -1,6 +1,7 @@
 /** Turns a button press, form or thread message into a move, saves it, and builds the reply. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { formatThousands, InvalidInputError, truncateAtWord } from '@quorum/util';
 import { type ThreadMessage, UserError } from '../../bot/command.ts';
 import { refreshFormDraft } from '../../bot/form-drafts.ts';
 import {
@@ -15,9 +16,6 @@ import {
 } from '../../chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import { getInterviewDraftName } from '../../lib/drafts.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { formatThousands } from '../../../packages/util/src/format.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import { formatBlockquote } from '../practice/index.ts';
 import {
   createInterviewNotFoundError,

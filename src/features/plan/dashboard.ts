@@ -1,9 +1,10 @@
 /** Describes the plan and the learner's recent results for the web app's dashboard. */
+
+import { stripMarkdown } from '@quorum/util';
 import { chunk } from 'es-toolkit/array';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
 import { listExerciseMetadata } from '../../grader/library.ts';
-import { stripMarkdown } from '../../../packages/util/src/text.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { describeReminder } from '../daily/index.ts';
 import { listExamScores } from '../exam/index.ts';

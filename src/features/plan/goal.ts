@@ -1,9 +1,10 @@
 /** A learner's goal: the interview date, the target level and the hours per week. */
+
+import { stripMarkdown } from '@quorum/util';
 import { UserError } from '../../bot/command.ts';
 import { getLearnerStudyDate, getLocalDate, getStudyDayStart } from '../../bot/learner-days.ts';
 import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
 import type { Learner, LearnerRepository, StudyGoal } from '../../infra/db/index.ts';
-import { stripMarkdown } from '../../../packages/util/src/text.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { formatLongDate, parseIsoDate } from '../../lib/time/parse-and-format.ts';
 import { LEVEL_NAMES } from '../interview/index.ts';

@@ -1,7 +1,8 @@
 /** Loads the records from which the plan works out what a learner has done. */
+
+import { DAY_MS } from '@quorum/util';
 import type { InterviewLevel } from '../../content/problems/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { DAY_MS } from '../../../packages/util/src/durations.ts';
 import type { InterviewRecord } from '../interview/index.ts';
 import type { RankedProblem } from './priorities.ts';
 import type { StudyTask } from './schedule.ts';

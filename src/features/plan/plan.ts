@@ -1,10 +1,10 @@
 /** Computes a learner's plan from their goal and their records. */
 import { setImmediate } from 'node:timers/promises';
+import { formatCountWithNoun } from '@quorum/util';
 import { partition } from 'es-toolkit/array';
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { Learner, StudyGoal } from '../../infra/db/index.ts';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
 import { addDays, getIsoWeekday } from '../../lib/time/index.ts';
 import { REVIEWS_PER_MINUTE } from '../practice/index.ts';
 import { findActiveGoal } from './goal.ts';

@@ -1,4 +1,6 @@
 /** Ranks lessons and problems by what the content says about itself, so new content needs no entry here. */
+
+import type { DesignMistake, Verdict } from '@quorum/judge/verdict';
 import { countBy } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../content/frequency.ts';
@@ -9,8 +11,6 @@ import {
   type Problem,
 } from '../../content/problems/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
-import type { Verdict } from '../../../packages/judge/src/verdict.ts';
-import type { DesignMistake } from '../../../packages/judge/src/mistakes.ts';
 import type { Curriculum, Lesson } from '../course/index.ts';
 
 export interface RankedProblem {

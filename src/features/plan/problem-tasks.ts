@@ -1,9 +1,10 @@
 /** The tasks that belong to a problem: its design, its follow-up, its repeats from memory and its mock interviews. */
+
+import { getElementOrThrow } from '@quorum/util';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { FREQUENCY_SCORES } from '../../content/frequency.ts';
-import { loadJudgedProblem } from '../../design/examples/judged-problems.ts';
-import { listJudgedTitles } from '../../design/examples/judged-targets.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { loadJudgedProblem } from '../../content/problems/judged.ts';
+import { listJudgedTitles } from '../../content/problems/judged-targets.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { normalizeDesign } from '../design/index.ts';
 import { INTERVIEW_DURATION_MS } from '../interview/index.ts';

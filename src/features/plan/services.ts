@@ -1,6 +1,6 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { DesignLibrary } from '../../design/examples/library.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { CourseServices } from '../course/index.ts';
 import type { DailyServices } from '../daily/index.ts';
 import type { DesignRepository, DesignSubmissionRepository } from '../design/index.ts';

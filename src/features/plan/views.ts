@@ -1,5 +1,6 @@
 /** Presents the plan: today's tasks, one week at a time, and the next task on the course's home screen. */
 
+import { formatCountWithNoun, joinWithAnd, truncateAtWord } from '@quorum/util';
 import { SET_UP_PLAN_BUTTON } from '../../bot/links.ts';
 import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
 import {
@@ -12,8 +13,6 @@ import {
   text,
 } from '../../chat/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { formatCountWithNoun, joinWithAnd } from '../../../packages/util/src/format.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import { formatLongDate } from '../../lib/time/parse-and-format.ts';
 import type { StudyPlanAdvisor } from '../course/index.ts';
 import type { ReminderPlanSource } from '../daily/index.ts';

@@ -5,9 +5,9 @@
  * for use with Anki's `Set Due Date`.
  */
 
+import { stripMarkdown } from '@quorum/util';
 import { getLocalDate } from '../../bot/learner-days.ts';
 import { getQuestionKindHandler, type Question } from '../../content/questions/index.ts';
-import { stripMarkdown } from '../../../packages/util/src/text.ts';
 import type { ReviewCard } from './store/cards.ts';
 
 /**

@@ -1,3 +1,5 @@
+import { createRandomStream } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import {
   getShuffledOptionOrder,
@@ -8,8 +10,6 @@ import {
   toReviewCardId,
 } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import type { LearnerMemoryModels } from './fsrs/learner-models.ts';
 import type { LearningStore } from './learning-store.ts';
 import { computeReviewWorkload, isFinalReviewDue, type ReviewWorkload } from './load.ts';

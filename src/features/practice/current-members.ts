@@ -3,12 +3,12 @@
  * lookup of one member without it. Nothing is deleted, so a member who rejoins has all of their points.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { MINUTE_MS } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
 import { getWorkspaceScope, type LearnerRepository, type WorkspaceIdentity } from '../../infra/db/index.ts';
-import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
 
 interface MembershipServices {
   readonly store: { readonly learners: Pick<LearnerRepository, 'listIdentities'> };

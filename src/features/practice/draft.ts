@@ -2,6 +2,8 @@
  * Shows a free-text answer next to the points that it should make. The bot quotes likely matches, and the
  * author or a peer decides.
  */
+
+import { truncateAtWord } from '@quorum/util';
 import {
   type Button,
   buttons,
@@ -11,7 +13,6 @@ import {
   text,
 } from '../../chat/index.ts';
 import { getQuestionKindHandler } from '../../content/questions/index.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import { quizActions } from './actions.ts';
 import type { QuizItem } from './learning.ts';
 import {

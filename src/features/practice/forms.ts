@@ -3,6 +3,7 @@
  * its button's arguments: the question's id, and the session and position that seed the order of options.
  */
 
+import { getElementOrThrow, stripMarkdown, truncateAtWord } from '@quorum/util';
 import type { ActionArgs } from '../../bot/action-id.ts';
 import type { Form, FormField, SelectOption } from '../../chat/index.ts';
 import {
@@ -18,8 +19,6 @@ import {
   type QuestionAnswer,
   type QuestionBank,
 } from '../../content/questions/index.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { stripMarkdown, truncateAtWord } from '../../../packages/util/src/text.ts';
 import type { QuizFormArgs } from './actions.ts';
 import { quizActions } from './actions.ts';
 import type { QuizItem } from './learning.ts';

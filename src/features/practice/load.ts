@@ -3,9 +3,9 @@
  * so the memory model still knows how late each review is, and each day takes the cards most at risk.
  */
 
+import { formatCountWithNoun } from '@quorum/util';
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
 import { addDays, countDaysBetween, getIsoWeekday } from '../../lib/time/index.ts';
 import type { ReviewCard } from './store/cards.ts';
 

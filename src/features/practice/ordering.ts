@@ -3,6 +3,8 @@
  * `<list>:<letters>`, so nothing is stored until it is complete and a double click cannot place an item
  * twice.
  */
+
+import { getElementOrThrow, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { type Button, buttons, type MessageBlock, text } from '../../chat/index.ts';
 import {
   computeOptionListHash,
@@ -11,8 +13,6 @@ import {
   type Question,
   type QuestionAnswer,
 } from '../../content/questions/index.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { stripMarkdown, truncateAtWord } from '../../../packages/util/src/text.ts';
 import type { OrderingQuestionArgs } from './actions.ts';
 
 interface ShuffledQuestion {

@@ -3,6 +3,8 @@
  * they work after a restart. One message is edited in place throughout a session and must stay within every
  * platform's size limit.
  */
+
+import { formatApproximateDuration, formatTimeUntil, getElementOrThrow, truncateAtWord } from '@quorum/util';
 import {
   type Button,
   buttons,
@@ -20,9 +22,6 @@ import {
   type Question,
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
-import { formatApproximateDuration, formatTimeUntil } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import type { QuizItemArgs } from './actions.ts';
 import { quizActions } from './actions.ts';
 import type { AnsweredQuizItem, QuizItem } from './learning.ts';

@@ -1,11 +1,10 @@
 /** Presents a learner's progress as a chart and as equivalent text. */
 
+import { formatCountWithNoun, formatPercent, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { createStartInterviewButton } from '../../bot/links.ts';
 import { buttons, type ChannelRef, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
 import type { ChartViews } from '../../infra/render/index.ts';
-import { formatCountWithNoun, formatPercent } from '../../../packages/util/src/format.ts';
-import { stripMarkdown, truncateAtWord } from '../../../packages/util/src/text.ts';
 import { addDays } from '../../lib/time/index.ts';
 import type { Readiness } from './api.ts';
 import { MIN_PREDICTIONS_FOR_ACCURACY, type RecallForecastAccuracy } from './fsrs/accuracy.ts';

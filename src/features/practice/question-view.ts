@@ -1,5 +1,7 @@
 /** Describes a quiz item for the web app. This is the only place that decides when the browser learns a solution. */
 
+import { formatRunPath } from '@quorum/sim';
+import { formatApproximateDuration, getElementOrThrow } from '@quorum/util';
 import {
   getOptionKeys,
   getOutcomeForScore,
@@ -8,9 +10,6 @@ import {
   type QuestionAnswer,
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
-import { formatApproximateDuration } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { formatRunPath } from '../../../packages/sim/src/run-path.ts';
 import type { QuestionInput, QuestionSolution, QuestionView, QuizOption } from './api.ts';
 import type { QuizItem } from './learning.ts';
 import { GRADE_LABELS, isFlashcard, linkifySource } from './present.ts';

@@ -1,12 +1,12 @@
 /** Derives an answer's spaced-repetition grade and its leaderboard points. */
 
+import { MINUTE_MS } from '@quorum/util';
 import {
   type AnswerOutcome,
   getQuestionKindHandler,
   type LearnerResponse,
   type Question,
 } from '../../content/questions/index.ts';
-import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
 import type { FsrsCardState, FsrsGrade } from './store/cards.ts';
 import type { PriorAnswerState } from './store/recording.ts';
 

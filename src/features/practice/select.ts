@@ -1,5 +1,5 @@
+import { getElementOrThrow, getOrThrow } from '@quorum/util';
 import type { Question, QuestionGeneratorInfo } from '../../content/questions/index.ts';
-import { getElementOrThrow, getOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { FsrsMemoryModel } from './fsrs/index.ts';
 import type { ReviewCard } from './store/cards.ts';
 import type { QuizFilter } from './store/sessions.ts';

@@ -1,12 +1,12 @@
 /** Summarizes a finished session: the score, the streak and the upcoming reviews. */
 
+import { getElementOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { SET_UP_PLAN_BUTTON } from '../../bot/links.ts';
 import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
 import { buttons, type MessageBlock, text } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { Learner, LearnerRepository } from '../../infra/db/index.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { LearningService } from './learning.ts';
 import { formatReviewBacklog, type ReviewWorkload } from './load.ts';
 import type { AnswerRepository } from './store/answers.ts';

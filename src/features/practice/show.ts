@@ -1,14 +1,13 @@
 /** Renders a question together with the timeline of the run that it was generated from, if any. */
 
+import type { RunConfig, ScenarioRegistry } from '@quorum/sim';
+import { formatTitledHeadline, formatVirtualTime, type RunSummary } from '@quorum/sim';
+import { InvalidInputError } from '@quorum/util';
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { MessageBlock } from '../../chat/index.ts';
 import { type Question, resolveQuestionRunConfig } from '../../content/questions/index.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
-import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
-import { formatTitledHeadline, formatVirtualTime, type RunSummary } from '../../../packages/sim/src/summary.ts';
 import { type RunConfigRepository, runTimelineImageJob } from '../run-view/index.ts';
 import type { QuizItem } from './learning.ts';
 import { buildQuestionBlocks } from './present.ts';

@@ -1,8 +1,8 @@
 /** Streaks: how many days in a row a learner has practiced. */
 
+import { DAY_MS, HOUR_MS } from '@quorum/util';
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Learner, StudyDaysOffSchedule } from '../../infra/db/index.ts';
-import { DAY_MS, HOUR_MS } from '../../../packages/util/src/durations.ts';
 import { formatIsoDate } from '../../lib/time/index.ts';
 import type { DailyActivity } from './store/activity.ts';
 import type { AnswerRepository } from './store/answers.ts';

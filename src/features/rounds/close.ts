@@ -3,13 +3,12 @@
  * punctuality, and the once-a-minute job recovers work left by a restart or failure.
  */
 
+import { getElementOrThrow, MINUTE_MS, requireDefined } from '@quorum/util';
 import type { RemovedChannelPredicate } from '../../bot/command.ts';
 import { runIfLeaseAvailable } from '../../bot/exclusive-attempt.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { postOnce } from '../../chat/post-once.ts';
 import { type Requester, runAsRequester } from '../../chat/request-context.ts';
-import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
 import { endAndScoreRound, getWinningOptionIfKnownBeforeVoting } from './game-rules.ts';
 import type { RoundServices } from './services.ts';
 import type { GroupRoundRecord } from './store/rounds.ts';

@@ -1,11 +1,14 @@
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import { type FaultOption, listInjectableFaults, withInjectedFault } from '../../../packages/sim/src/fault-options.ts';
-import { shuffleList } from '../../../packages/sim/src/random.ts';
-import { type SimulationOptions, simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { Scenario, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
-import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
+import type { Scenario, SimulationRun } from '@quorum/sim';
+import {
+  createRunConfig,
+  formatVirtualTime,
+  getEventsOfKind,
+  type SimulationOptions,
+  shuffleList,
+  simulate,
+} from '@quorum/sim';
+import { type FaultOption, listInjectableFaults, withInjectedFault } from '@quorum/sim/exploration';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { type PuzzleOption, pickShortSeed, type RoundPuzzle } from './puzzle.ts';
 
 /** The step limit is low because the run is repeated for every fault. */

@@ -3,9 +3,8 @@
  * change in one transaction.
  */
 
+import { getElementOrThrow, MINUTE_MS } from '@quorum/util';
 import { UserError } from '../../bot/command.ts';
-import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { GroupRoundChange, GroupRoundRecord } from './store/rounds.ts';
 
 export const ROUND_PLAYER_LIMITS = { min: 2, max: 50 };

@@ -1,5 +1,5 @@
-import { shuffleList } from '../../../packages/sim/src/random.ts';
-import type { ScenarioRegistry, SimulationOptions } from '../../../packages/sim/src/run.ts';
+import type { ScenarioRegistry, SimulationOptions } from '@quorum/sim';
+import { shuffleList } from '@quorum/sim';
 import type { IncidentDefinition } from './library.ts';
 import { simulateIncident } from './observe.ts';
 import { ensureTrailingPeriod, type RoundPuzzle } from './puzzle.ts';

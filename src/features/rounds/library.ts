@@ -1,12 +1,12 @@
 /** Loads incidents from `content/incidents/<id>.md`. `docs/contributing/content.md` describes the format. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { InvalidInputError } from '@quorum/util';
 import { z } from 'zod';
 import { ContentFileError } from '../../content/body.ts';
 import { parseFrontMatter } from '../../content/front-matter.ts';
 import { designRunConfigSchema } from '../../design/model/run-config.ts';
 import { projectRoot } from '../../infra/content-loader.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
 
 const changeSchema = z.strictObject({
   label: z.string().max(100),

@@ -1,11 +1,8 @@
 /** Generates the puzzle for a round from simulation runs. It runs in a worker thread. */
 
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { createRandomStream, shuffleList } from '../../../packages/sim/src/random.ts';
-import type { ScenarioRegistry, SimulationOptions } from '../../../packages/sim/src/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { Scenario } from '../../../packages/sim/src/scenario.ts';
+import type { Scenario, ScenarioRegistry, SimulationOptions } from '@quorum/sim';
+import { createRandomStream, createRunConfig, shuffleList, validateAndResolveRunConfig } from '@quorum/sim';
+import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 import { createWorstFaultPuzzle } from './duel.ts';
 import { createIncidentPuzzle } from './incident.ts';
 import { getIncident, getIncidents } from './library.ts';

@@ -1,11 +1,15 @@
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { findRunPairExposingMutant, findVerdict } from '../../../packages/sim/src/compare.ts';
-import { shuffleList } from '../../../packages/sim/src/random.ts';
-import { type SimulationOptions, simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig, getMutant } from '../../../packages/sim/src/run-config.ts';
-import type { RunConfig, Scenario, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
+import type { RunConfig, Scenario, SimulationRun } from '@quorum/sim';
+import {
+  createRunConfig,
+  findRunPairExposingMutant,
+  findVerdict,
+  formatVirtualTime,
+  getMutant,
+  type SimulationOptions,
+  shuffleList,
+  simulate,
+} from '@quorum/sim';
+import { formatCountWithNoun, requireDefined } from '@quorum/util';
 import { ensureTrailingPeriod, pickShortSeed, type RoundPuzzle } from './puzzle.ts';
 
 /**

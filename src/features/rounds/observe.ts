@@ -3,9 +3,18 @@
  * from the run rather than being written in advance.
  */
 
+import type { ScenarioRegistry, SimulationOptions, StateStyle } from '@quorum/sim';
+import { createRunConfig, getEventsOfKind } from '@quorum/sim';
+import {
+  formatDesignDuration,
+  formatPercent,
+  formatThousands,
+  formatUsAsSeconds,
+  getElementOrThrow,
+  requireDefined,
+} from '@quorum/util';
 import { buildQuestionDesignRunConfig } from '../../design/examples/question-runs.ts';
 import { describeDesignFault } from '../../design/model/fault-description.ts';
-import { formatDesignDuration } from '../../../packages/util/src/quantities.ts';
 import type {
   DesignCallMetrics,
   DesignComponentMetrics,
@@ -14,12 +23,6 @@ import type {
 import { formatComponentKind } from '../../design/text/kind-names.ts';
 import { parseAndCheckDesign } from '../../design/verdict/evaluate.ts';
 import { runMultiSeedDesignTrial } from '../../design/verdict/trial.ts';
-import { formatPercent, formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { ScenarioRegistry, SimulationOptions } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { StateStyle } from '../../../packages/sim/src/scenario.ts';
-import { getEventsOfKind } from '../../../packages/sim/src/trace-queries.ts';
 import { getIncident, type IncidentDefinition } from './library.ts';
 import type { IncidentImageSpec } from './puzzle.ts';
 

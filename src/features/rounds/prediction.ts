@@ -1,8 +1,6 @@
+import type { Scenario, SimulationOptions } from '@quorum/sim';
+import { generateRunQuestion, shuffleList } from '@quorum/sim';
 import { formatQuestionGeneratorId } from '../../content/generator-id.ts';
-import { generateRunQuestion } from '../../../packages/sim/src/question-generation.ts';
-import { shuffleList } from '../../../packages/sim/src/random.ts';
-import type { SimulationOptions } from '../../../packages/sim/src/run.ts';
-import type { Scenario } from '../../../packages/sim/src/scenario.ts';
 import { pickShortSeed, type RoundPuzzle } from './puzzle.ts';
 
 /** Not every run contains the situation that a generator asks about. */

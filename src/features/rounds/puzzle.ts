@@ -2,8 +2,9 @@
  * The puzzle of a round, stored as JSON. Every kind has a scene, a question, and options whose outcomes are
  * simulated before anyone votes.
  */
-import type { FaultOption } from '../../../packages/sim/src/fault-options.ts';
-import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
+
+import type { RunConfig } from '@quorum/sim';
+import type { FaultOption } from '@quorum/sim/exploration';
 
 /** The title of each kind of round, and the time that players have to vote. */
 export const ROUND_KINDS = {

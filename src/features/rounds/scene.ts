@@ -1,12 +1,10 @@
 /** Builds a round's images: a run's timeline that does not reveal the answer, or an incident's graphs. */
 
+import type { ScenarioRegistry, SimulationOptions, SimulationRun } from '@quorum/sim';
+import { summarizeRun } from '@quorum/sim';
+import { formatThousands, formatUsAsSeconds, getElementOrThrow } from '@quorum/util';
 import { buildTimelineView, type TimelineView } from '../../infra/render/timeline/view.ts';
 import { getTimelineWindowUs } from '../../infra/render/timeline/window.ts';
-import { formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import type { ScenarioRegistry, SimulationOptions } from '../../../packages/sim/src/run.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { summarizeRun } from '../../../packages/sim/src/summary.ts';
 import { getIncident } from './library.ts';
 import { type IncidentMetricChart, simulateIncident } from './observe.ts';
 import type { IncidentImageSpec, RoundImageSpec, RunImageSpec } from './puzzle.ts';

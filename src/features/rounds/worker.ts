@@ -1,6 +1,6 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import { renderTimelineView } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import { roundImageJob, roundPuzzleJob } from './jobs.ts';
 import { generateRoundPuzzle } from './make-puzzle.ts';
 import { buildRoundImageView } from './scene.ts';

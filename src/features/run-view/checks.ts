@@ -1,11 +1,9 @@
 /** Reports a run's checks in chat: briefly under the diagram, and in full on request. */
 
+import type { PropertyVerdict, RunConfig, RunSummary } from '@quorum/sim';
+import { formatAllChecksPassed, formatFailedCheck, listFailedChecks } from '@quorum/sim';
+import { capitalize, formatCountWithNoun } from '@quorum/util';
 import { heading, privateReply, type Reply, text } from '../../chat/index.ts';
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { capitalize } from '../../../packages/util/src/text.ts';
-import { formatAllChecksPassed, formatFailedCheck, listFailedChecks } from '../../../packages/sim/src/outcome.ts';
-import type { PropertyVerdict, RunConfig } from '../../../packages/sim/src/scenario.ts';
-import type { RunSummary } from '../../../packages/sim/src/summary.ts';
 import { simulationSummaryJob } from './jobs.ts';
 import type { RunViewContext } from './services.ts';
 

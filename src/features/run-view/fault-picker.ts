@@ -1,11 +1,10 @@
 /** A select menu of the faults that can be injected at a given moment of a run. */
 
+import { formatVirtualTime } from '@quorum/sim';
+import type { FaultOption } from '@quorum/sim/exploration';
+import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../bot/command.ts';
 import type { MessageBlock } from '../../chat/index.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
-import type { FaultOption } from '../../../packages/sim/src/fault-options.ts';
-import { formatVirtualTime } from '../../../packages/sim/src/summary.ts';
 
 /** Discord limits the number of options, and Slack limits the length of a label. */
 export const SELECT_MENU_LIMITS = { options: 25, label: 75 };

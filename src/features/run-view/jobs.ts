@@ -1,12 +1,11 @@
 /** Jobs that simulate a run. Each rejects with a InvalidInputError if the run's configuration is invalid. */
+
+import type { ComparedRunConfigs, RunConfig, RunSummary } from '@quorum/sim';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { RenderedImage } from '../../infra/render/index.ts';
 import { getImageByteCount } from '../../infra/render/jobs.ts';
 import type { TimelineOptions } from '../../infra/render/timeline/frame.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
-import type { ComparedRunConfigs } from '../../../packages/sim/src/compare.ts';
-import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
-import type { RunSummary } from '../../../packages/sim/src/summary.ts';
 
 export interface TimelineJobInput extends TimelineOptions {
   readonly runConfig: RunConfig;

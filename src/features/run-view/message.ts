@@ -2,6 +2,16 @@
  * Builds the chat message for a simulation run. Any command can use it, and `/simulate` handles its buttons.
  */
 
+import type { ComparedRunConfigs, RunConfig } from '@quorum/sim';
+import {
+  formatSimulateCommandArgs,
+  formatTitledHeadline,
+  formatVirtualTime,
+  type MetricValue,
+  parseRunSettingPairs,
+  type RunSummary,
+} from '@quorum/sim';
+import { capitalize } from '@quorum/util';
 import { crossFeatureActions } from '../../bot/links.ts';
 import {
   type Button,
@@ -20,16 +30,6 @@ import {
 } from '../../content/recordings/index.ts';
 import type { ImageWithAltText, RenderedImage } from '../../infra/render/index.ts';
 import { JobTimeoutError } from '../../infra/workers/errors.ts';
-import { capitalize } from '../../../packages/util/src/text.ts';
-import type { ComparedRunConfigs } from '../../../packages/sim/src/compare.ts';
-import { formatSimulateCommandArgs, parseRunSettingPairs } from '../../../packages/sim/src/run-config.ts';
-import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
-import {
-  formatTitledHeadline,
-  formatVirtualTime,
-  type MetricValue,
-  type RunSummary,
-} from '../../../packages/sim/src/summary.ts';
 import { simulateActions } from './actions.ts';
 import { formatCheckResults, formatMutantCheckResults } from './checks.ts';
 import { runTimelineImageJob, simulationSummaryJob, timelineAnimationJob } from './jobs.ts';

@@ -1,12 +1,9 @@
+import type { RunConfig, ScenarioRegistry, SimulationRun } from '@quorum/sim';
+import { chooseRunsToCompare, extendRunPastReaction, summarizeRun } from '@quorum/sim';
 import { LRUCache } from 'lru-cache';
 import { renderTimelineGif } from '../../infra/render/gif.ts';
 import { convertSvgToImage, renderTimelineSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
-import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
-import { extendRunPastReaction } from '../../../packages/sim/src/run-extension.ts';
-import type { RunConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { summarizeRun } from '../../../packages/sim/src/summary.ts';
 import {
   chooseRunsToCompareJob,
   extendRunJob,

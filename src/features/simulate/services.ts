@@ -1,6 +1,6 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { ScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import type { LearningService } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
 

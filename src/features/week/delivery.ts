@@ -3,13 +3,13 @@
  * message is sent, and then its id is recorded. A later attempt searches the channel's history before it sends again.
  */
 import { hash } from 'node:crypto';
+import { HOUR_MS, MINUTE_MS, WEEK_MS } from '@quorum/util';
 import { groupBy, memoize } from 'es-toolkit';
 import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { footnote, formatChannelTag, type Platform, type Reply, text } from '../../chat/index.ts';
 import { createKeyedQueue } from '../../chat/ordering.ts';
 import { postOnce } from '../../chat/post-once.ts';
-import { HOUR_MS, MINUTE_MS, WEEK_MS } from '../../../packages/util/src/durations.ts';
 import { createRateLimitedOutbox, runAllDespiteErrors } from '../daily/index.ts';
 import { buildProblemPost, buildResultsPost } from './posts.ts';
 import type { WeekServices } from './services.ts';

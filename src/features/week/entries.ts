@@ -1,10 +1,11 @@
 /** Turns ordinary submissions to the judge into entries for the weeks during which they were made. */
+
+import { isCopyOf } from '@quorum/judge/notation';
 import { uniqBy } from 'es-toolkit';
 import { isGuest } from '../../chat/guest-sessions.ts';
 import { buttons, text } from '../../chat/index.ts';
-import { loadJudgedProblem } from '../../design/examples/judged-problems.ts';
-import { requireJudgedTarget } from '../../design/examples/judged-targets.ts';
-import { isCopyOf } from '../../../packages/judge/src/outline.ts';
+import { loadJudgedProblem } from '../../content/problems/judged.ts';
+import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
 import { type DesignSubmission, outlineJob, type SubmissionListener } from '../design/index.ts';
 import { weekActions } from './actions.ts';
 import { describeEntry } from './posts.ts';

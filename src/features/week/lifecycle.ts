@@ -1,8 +1,8 @@
 /** Opens and closes weeks. It keeps nothing in memory, so a restart loses nothing. */
+
+import { DAY_MS, MINUTE_MS, requireDefined } from '@quorum/util';
 import { minBy } from 'es-toolkit';
-import { listJudgedTitles, requireJudgedTarget } from '../../design/examples/judged-targets.ts';
-import { DAY_MS, MINUTE_MS } from '../../../packages/util/src/durations.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { listJudgedTitles, requireJudgedTarget } from '../../content/problems/judged-targets.ts';
 import { findNextUnclaimedOccurrence, runAllDespiteErrors } from '../daily/index.ts';
 import { deliverDuePosts } from './delivery.ts';
 import type { WeekServices } from './services.ts';

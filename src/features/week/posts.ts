@@ -1,11 +1,10 @@
 /** The public posts of a week, and the wording that they share with the private replies. */
+
+import { formatCountWithNoun, formatDollars, joinWithAnd, truncateAtWord } from '@quorum/util';
 import { sortBy } from 'es-toolkit';
 import { disambiguateNames, escapeDisplayName, shortenDisplayName } from '../../chat/display-names.ts';
 import { buttons, footnote, formatTimeTag, heading, type Reply, reply, text } from '../../chat/index.ts';
-import { requireJudgedTarget } from '../../design/examples/judged-targets.ts';
-import { formatDollars } from '../../../packages/util/src/quantities.ts';
-import { formatCountWithNoun, joinWithAnd } from '../../../packages/util/src/format.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
+import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
 import { dropFormerMembers } from '../practice/index.ts';
 import { weekActions } from './actions.ts';
 import { findMostCommonFailure, rankEntries, type SolvedEntry } from './ranking.ts';

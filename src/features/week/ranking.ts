@@ -1,7 +1,8 @@
 /** The rules for a week's results. They are pure. */
+
+import type { Specification } from '@quorum/judge/problem';
+import type { Verdict } from '@quorum/judge/verdict';
 import { countBy, maxBy, sortBy } from 'es-toolkit';
-import type { Specification } from '../../../packages/judge/src/problem/specification.ts';
-import type { Verdict } from '../../../packages/judge/src/verdict.ts';
 import type { WeekEntry } from './store/entries.ts';
 import type { EnteredDesign, Failure } from './store/tables.ts';
 

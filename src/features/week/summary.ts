@@ -1,10 +1,10 @@
 /** The weekly summary: the leaderboard, the longest streaks and the coming week's sessions. */
+
+import { formatCountWithNoun, formatThousands, joinWithAnd, WEEK_MS } from '@quorum/util';
 import { orderBy } from 'es-toolkit';
 import { disambiguateNames, escapeDisplayName, shortenDisplayName } from '../../chat/display-names.ts';
 import { footnote, formatTimeTag, heading, type Reply, reply, text } from '../../chat/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
-import { WEEK_MS } from '../../../packages/util/src/durations.ts';
-import { formatCountWithNoun, formatThousands, joinWithAnd } from '../../../packages/util/src/format.ts';
 import { getLeaderboardPeriodKey, loadCurrentStreak, takeCurrentMembers } from '../practice/index.ts';
 import type { WeekServices } from './services.ts';
 import type { Week } from './store/weeks.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 
 /**
  * The limits set by prlimit apply per process and miss memory that is not mapped anywhere. A submission may

@@ -4,7 +4,7 @@
  * the user's own. Both wrap each node in the same code (`environment.ts` and `glue.ts`), so a run has the same
  * result on either.
  */
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
 import {
   type AppliedEntry,
   createRunLimitError,

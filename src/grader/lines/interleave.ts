@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import type { ExerciseGraderDefinition } from '../exercise.ts';
 import { type SeedGradingResult, SubmissionJudge } from '../judge.ts';
 import { SubmittedProgramError } from '../program.ts';

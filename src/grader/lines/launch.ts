@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Writable } from 'node:stream';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { SubmittedProgramError } from '../program.ts';
 import { sanitizeProgramOutput } from './response.ts';
 

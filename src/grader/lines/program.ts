@@ -1,4 +1,4 @@
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
 import { SANDBOX_MESSAGE_CODE_TABLE } from '../javascript/codes.ts';
 import { formatSubmissionMessageLabel, getSubmissionMessageType } from '../message.ts';
 import {

@@ -1,6 +1,5 @@
+import { getElementOrThrow, tryParseJson } from '@quorum/util';
 import { z } from 'zod';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { tryParseJson } from '../../../packages/util/src/text.ts';
 import { MAX_ACTIONS_AND_NOTES, SANDBOX_MESSAGE_CODE_TABLE } from '../javascript/codes.ts';
 import { MAX_STACK_FRAMES, SubmittedProgramError } from '../program.ts';
 

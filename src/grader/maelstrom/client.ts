@@ -1,5 +1,5 @@
-import { getElementOrThrow, getOrThrow } from '../../../packages/util/src/invariants.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
+import { createRandomStream } from '@quorum/sim';
+import { getElementOrThrow, getOrThrow } from '@quorum/util';
 import { SubmittedProgramError } from '../program.ts';
 import type { MaelstromNetwork } from './network.ts';
 import type { MaelstromSettings } from './settings.ts';

@@ -1,11 +1,15 @@
+import type { TraceEvent } from '@quorum/sim';
+import { defineScenario, MetricCounters, type ScenarioDisplayConfig, type SimulationRun } from '@quorum/sim';
+import {
+  formatCountWithNoun,
+  formatThousands,
+  getElementOrThrow,
+  joinWithAnd,
+  requireDefined,
+} from '@quorum/util';
 import { layoutTransactionAnomaly } from '../../infra/render/anomaly.ts';
 import { convertSvgToPng, renderLayoutSvg, renderTimelineView } from '../../infra/render/render.ts';
 import { buildTimelineView, type TimelineView } from '../../infra/render/timeline/view.ts';
-import { formatCountWithNoun, formatThousands, joinWithAnd } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import { defineScenario, type ScenarioDisplayConfig, type SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
-import { MetricCounters } from '../../../packages/sim/src/trace-queries.ts';
 import { withSubmissionPresentation } from '../presentation.ts';
 import type { MaelstromRecording } from './run.ts';
 import type { MaelstromResult } from './verdicts.ts';

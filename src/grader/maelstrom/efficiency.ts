@@ -1,5 +1,5 @@
 /** The efficiency targets of the Gossip Glomers broadcast challenges (fly.io/dist-sys/3d and /3e). */
-import { formatThousands } from '../../../packages/util/src/format.ts';
+import { formatThousands } from '@quorum/util';
 import { createMaelstromNodeIds, type MaelstromSettings } from './settings.ts';
 
 export const EFFICIENCY_CHALLENGES = ['3d', '3e'] as const;

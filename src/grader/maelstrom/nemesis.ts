@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
-import type { ResolvedFault } from '../../../packages/sim/src/trace.ts';
+import type { ResolvedFault } from '@quorum/sim';
+import { createRandomStream } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import type { MaelstromSettings } from './settings.ts';
 
 /**

@@ -1,7 +1,6 @@
-import { getOrThrow } from '../../../packages/util/src/invariants.ts';
-import { NetworkLinkSimulator } from '../../../packages/sim/src/network.ts';
-import { parseDistribution } from '../../../packages/sim/src/random.ts';
-import type { ResolvedFault, TraceEvent } from '../../../packages/sim/src/trace.ts';
+import type { ResolvedFault, TraceEvent } from '@quorum/sim';
+import { NetworkLinkSimulator, parseDistribution } from '@quorum/sim';
+import { getOrThrow } from '@quorum/util';
 import { SubmittedProgramError } from '../program.ts';
 import { RealTimeClock } from './clock.ts';
 import type { MaelstromNodeProcess, NodeProcessLauncher } from './processes.ts';

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { truncateForTerminal } from './wire.ts';
 
 export interface MaelstromNodeProcess {

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
+import type { TraceEvent } from '@quorum/sim';
 import { MaelstromNetworkClient } from './client.ts';
 import type { RealTimeClock } from './clock.ts';
 import { planNemesisFaults } from './nemesis.ts';

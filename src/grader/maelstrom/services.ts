@@ -1,7 +1,7 @@
 /** The services that nodes can call like other nodes, following Maelstrom's doc/services.md. */
 
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { createRandomStream, pickRandom } from '../../../packages/sim/src/random.ts';
+import { createRandomStream, pickRandom } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import {
   createMaelstromErrorBody,
   formatJsonExcerpt,

@@ -1,4 +1,4 @@
-import type { IsolationLevel } from '../../../packages/sim/src/history.ts';
+import type { IsolationLevel } from '@quorum/sim/checkers';
 
 export const MAELSTROM_FAULT_KINDS = ['partition', 'loss', 'duplicate', 'reorder', 'pause'] as const;
 export const BROADCAST_TOPOLOGIES = ['grid', 'line', 'total', 'tree', 'tree2', 'tree3', 'tree4'] as const;

@@ -1,7 +1,12 @@
-import { formatCountWithNoun, formatThousands, formatUsAsSeconds } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { PropertyVerdict } from '../../../packages/sim/src/run-types.ts';
-import { computeMean, MetricCounters, OUTCOME_METRIC_NAMES } from '../../../packages/sim/src/trace-queries.ts';
+import type { PropertyVerdict } from '@quorum/sim';
+import { computeMean, MetricCounters, OUTCOME_METRIC_NAMES } from '@quorum/sim';
+import {
+  formatCountWithNoun,
+  formatThousands,
+  formatUsAsSeconds,
+  getElementOrThrow,
+  requireDefined,
+} from '@quorum/util';
 import { SubmittedProgramError } from '../program.ts';
 import { checkEfficiencyTargets, type EfficiencyTargetResult } from './efficiency.ts';
 import type { MaelstromRecording } from './run.ts';

@@ -1,6 +1,6 @@
+import type { OperationValue } from '@quorum/sim';
+import type { HistoryOperation, IsolationLevel, TransactionAnomaly } from '@quorum/sim/checkers';
 import type { z } from 'zod';
-import type { HistoryOperation, IsolationLevel, TransactionAnomaly } from '../../../packages/sim/src/history.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 import type { MaelstromSettings } from './settings.ts';
 import { formatJsonExcerpt, type MaelstromBody } from './wire.ts';
 

@@ -9,7 +9,6 @@
  * 4. `request-tracker.ts` follows each request to that service and back.
  */
 
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import type {
   AnyParamDefinitions,
   CorrectnessProperty,
@@ -20,8 +19,9 @@ import type {
   Scenario,
   ScenarioDisplayConfig,
   StatesByRole,
-} from '../../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../../packages/sim/src/trace.ts';
+  TraceEvent,
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { defineScenarioWithSubmission, type ExerciseGraderDefinition } from '../exercise.ts';
 import { createViolationHeadlineGetter } from '../scenario-helpers.ts';
 import type { SubmissionStates } from '../submission-adapter.ts';

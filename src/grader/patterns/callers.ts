@@ -1,17 +1,23 @@
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
-import type { ClientMessage, ClientOperationCall } from '../../../packages/sim/src/client.ts';
-import { distributionParam, intParam, type ParamValues } from '../../../packages/sim/src/params.ts';
+import type {
+  ClientMessage,
+  ClientOperationCall,
+  LiveSimulationState,
+  OperationOutcome,
+  OperationValue,
+} from '@quorum/sim';
 import {
+  distributionParam,
+  intParam,
   type NodeContext,
+  type ParamValues,
   type Protocol,
   recordInvocation,
   recordReturn,
   scheduleUncancelableTimer,
   send,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import type { LiveSimulationState } from '../../../packages/sim/src/scenario.ts';
-import type { OperationOutcome, OperationValue } from '../../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { createFixedClientLatencyNetwork } from '../scenario-helpers.ts';
 import type { SubmissionStates } from '../submission-adapter.ts';
 

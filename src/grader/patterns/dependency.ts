@@ -1,16 +1,18 @@
-import { z } from 'zod';
-import { fractionParam } from '../../../packages/sim/src/network-params.ts';
-import { distributionParam, numberParam, type ParamValues } from '../../../packages/sim/src/params.ts';
 import {
   addTraceNote,
+  createScenarioEventHelpers,
+  distributionParam,
+  fractionParam,
   type NodeContext,
+  numberParam,
+  type ParamValues,
   type Protocol,
   scheduleUncancelableTimer,
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../packages/sim/src/protocol.ts';
-import { createScenarioEventHelpers } from '../../../packages/sim/src/trace-queries.ts';
+} from '@quorum/sim';
+import { z } from 'zod';
 import type { ChurnModel } from '../churn.ts';
 import { withMessageValidation } from '../service.ts';
 

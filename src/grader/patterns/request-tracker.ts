@@ -1,8 +1,6 @@
-import { formatUsAsMs } from '../../../packages/util/src/format.ts';
-import { getOrThrow } from '../../../packages/util/src/invariants.ts';
-import { US_PER_MS } from '../../../packages/sim/src/protocol.ts';
-import { parseDistribution } from '../../../packages/sim/src/random.ts';
-import type { OperationValue, TraceEvent, TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
+import type { OperationValue, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import { parseDistribution, US_PER_MS } from '@quorum/sim';
+import { formatUsAsMs, getOrThrow } from '@quorum/util';
 import { formatSubmissionValue } from '../scenario-helpers.ts';
 import type { ViolationReporter } from './audit.ts';
 import { type DownstreamCallStatus, matchDependencyEvent } from './dependency.ts';

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import release from '@jitl/quickjs-wasmfile-release-sync';
+import { requireDefined } from '@quorum/util';
 import {
   newQuickJSWASMModuleFromVariant,
   newVariant,
@@ -9,7 +10,6 @@ import {
   type QuickJSSyncVariant,
   type QuickJSWASMModule,
 } from 'quickjs-emscripten-core';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import {
   type ExhaustedResource,
   MAX_MESSAGE_BYTES,

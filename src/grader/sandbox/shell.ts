@@ -1,4 +1,4 @@
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import { SANDBOX_MESSAGE_CODE_TABLE, SHARED_ARRAY_LENGTH } from '../javascript/codes.ts';
 import { formatGlueScript } from '../javascript/glue.ts';
 import { type QuickJsBinaryJson, QuickJsInstance, type SandboxSnapshot } from './instance.ts';

@@ -2,9 +2,10 @@
  * Splits an EDN or JSON file into its top-level maps and parses them. Neither parser reports positions, and edn-data
  * accepts unbalanced brackets, so the boundaries are found here first.
  */
+
+import type { OperationValue } from '@quorum/sim';
+import { formatJsonValue } from '@quorum/sim/checkers';
 import { parseEDNString } from 'edn-data';
-import { formatJsonValue } from '../../../packages/sim/src/histories/operation.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 import { MAX_DEPTH, rejectLine, type SourceLine } from './lines.ts';
 import { canonicalize, parseJsonKeepingLongNumbers } from './numbers.ts';
 

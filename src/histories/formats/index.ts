@@ -1,5 +1,5 @@
 /** Reads a history in any supported format, which is detected from the content. */
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 import { iterateEntries } from './entries.ts';
 import { buildJepsenHistory, type JepsenHistory } from './jepsen.ts';
 import { isJepsenLogLine, iterateLogEntries } from './jepsen-log.ts';

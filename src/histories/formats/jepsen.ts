@@ -1,10 +1,7 @@
 /** Builds a recording from Jepsen's entries, in which an operation is an invocation and usually a later completion. */
-import {
-  formatJsonValue,
-  type HistoryOperation,
-  READ_OPERATION_NAMES,
-} from '../../../packages/sim/src/histories/operation.ts';
-import type { OperationOutcome, OperationValue } from '../../../packages/sim/src/trace.ts';
+
+import type { OperationOutcome, OperationValue } from '@quorum/sim';
+import { formatJsonValue, type HistoryOperation, READ_OPERATION_NAMES } from '@quorum/sim/checkers';
 import type { RecordedFault, Recording } from '../recording.ts';
 import type { HistoryEntry } from './entries.ts';
 import { assertRoomForOperation, rejectLine } from './lines.ts';

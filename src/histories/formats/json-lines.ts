@@ -1,15 +1,14 @@
 /** Quorum's own file format for a recording: one JSON object per line. */
-import { z } from 'zod';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { getElementOrThrow, getOrThrow } from '../../../packages/util/src/invariants.ts';
-import { findClosestMatch } from '../../../packages/util/src/text.ts';
+
+import type { OperationValue } from '@quorum/sim';
 import {
+  compareByInvocation,
   formatHistoryOperation,
   formatJsonValue,
   type HistoryOperation,
-} from '../../../packages/sim/src/histories/operation.ts';
-import { compareByInvocation } from '../../../packages/sim/src/histories/order.ts';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
+} from '@quorum/sim/checkers';
+import { findClosestMatch, getElementOrThrow, getOrThrow, InvalidInputError } from '@quorum/util';
+import { z } from 'zod';
 import type { RecordedFault, RecordedRole, Recording, RecordingMetadata } from '../recording.ts';
 import { assertRoomForOperation, iterateLines, MAX_DEPTH, rejectLine, type SourceLine } from './lines.ts';
 import { canonicalize, compareDecimalStrings, ExactNumber, parseJsonKeepingLongNumbers } from './numbers.ts';

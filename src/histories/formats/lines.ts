@@ -1,5 +1,5 @@
 /** Line numbers, errors and limits that all file formats share. */
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 
 const MAX_OPERATIONS = 2_000_000;
 /** Values are converted and compared recursively, so their depth needs a limit. */

@@ -1,5 +1,5 @@
+import type { OperationValue } from '@quorum/sim';
 import { clamp } from 'es-toolkit/math';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 
 /**
  * A JSON number with more digits than a double can hold, such as a nanosecond timestamp

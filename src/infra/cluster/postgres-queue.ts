@@ -1,8 +1,8 @@
 /** The job queue for Postgres, built on pg-boss (https://pgboss.io), which uses a schema of its own. */
 import { createHash } from 'node:crypto';
+import { getOrThrow } from '@quorum/util';
 import { type JobResult, PgBoss } from 'pg-boss';
 import type { AppLogger } from '../../chat/adapter.ts';
-import { getOrThrow } from '../../../packages/util/src/invariants.ts';
 import { type JobQueue, type JobQueueDepth, MAX_JOB_RETRIES } from './queue.ts';
 
 export interface DeadLetterJob {

@@ -1,10 +1,10 @@
 /** Earlier versions stored the web app's data outside the main database, in `page.db` and `page-secret`. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { getElementOrThrow } from '@quorum/util';
 import type { Database } from 'better-sqlite3';
 import { getDatabaseUnwritableReason } from '../../chat/index.ts';
 import type { StoredWebFile, WebChatStore } from '../../chat/web-store.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import { DatabaseOpenError, isPostgresUrl } from './index.ts';
 import { toSqlitePath } from './open.ts';
 import { type WebMessageRow, webMessageFromRow } from './repositories/web-chat/reading.ts';

@@ -2,9 +2,9 @@
  * Lets a language model take one turn of a conversation, calling tools as it goes. A turn is limited in time, requests
  * and tokens, so the caller always gets either text or a reason to continue without the model.
  */
+
+import { InvalidInputError, truncateAtWord } from '@quorum/util';
 import { z } from 'zod';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { truncateAtWord } from '../../../packages/util/src/text.ts';
 import {
   type ChatCompletionRequest,
   type ChatMessage,

@@ -1,8 +1,9 @@
 /**
  * Asks a language model for feedback on a learner's answer. It is presented as an opinion, never as a score.
  */
+
+import { getElementOrThrow } from '@quorum/util';
 import { z } from 'zod';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { LanguageModel } from './index.ts';
 
 /** The input is limited because small models lose track of the beginning anyway. */

@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { SourceMap, type SourceOrigin } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { MINUTE_MS } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
-import { MINUTE_MS } from '../../../packages/util/src/durations.ts';
 
 const BUNDLE_POSITION = /(file:\/\/\S+\.js):(\d+):(\d+)/;
 

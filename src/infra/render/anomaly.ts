@@ -1,7 +1,5 @@
 /** Lays out a transaction anomaly: a card for each transaction, and the dependencies between them as a ring. */
 
-import { formatCountWithNoun } from '../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import {
   formatAnomalyTitle,
   formatKey,
@@ -11,7 +9,8 @@ import {
   type Transaction,
   type TransactionAnomaly,
   type TransactionDependency,
-} from '../../../packages/sim/src/history.ts';
+} from '@quorum/sim/checkers';
+import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import {
   DiagramBuilder,
   type DiagramLayout,

@@ -1,8 +1,8 @@
 // biome-ignore-all lint/style/noNonNullAssertion: The pixel loops index typed arrays within their bounds.
 import { createRequire } from 'node:module';
+import type { SimulationRun } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import type Gifenc from 'gifenc';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import type { AnimationRevealRegion, DiagramLayout, PixelRect } from './diagram-layout.ts';
 import type { RenderedImage } from './index.ts';
 import { THEME_PALETTES } from './palette.ts';

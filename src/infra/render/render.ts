@@ -4,8 +4,8 @@
  */
 
 import { getEnvironmentData, isMainThread } from 'node:worker_threads';
+import type { SimulationRun } from '@quorum/sim';
 import sharp from 'sharp';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import type { DiagramLayout } from './diagram-layout.ts';
 import { configureFonts } from './fonts.ts';
 import { type RenderedImage, SVG_IMAGES_KEY } from './index.ts';

@@ -1,6 +1,5 @@
+import { requireDefined, splitNameAndLearnerId } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { splitNameAndLearnerId } from '../../../packages/util/src/text.ts';
 import advances from './advances.json' with { type: 'json' };
 import type { FontWeight } from './font-family.ts';
 

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { requireDefined } from '@quorum/util';
 import { SAMPLE_RATE_HZ } from '../../lib/audio.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
 import { getRuntimeFolder, getSpeechFolder, type ModelFile } from '../local-models/installation.ts';
 import { SPEECH_FILES } from './files.ts';
 import { computeSpectrogram, MEL_BANDS, SPECTROGRAM_FRAMES } from './spectrogram.ts';

@@ -2,7 +2,7 @@
  * The child process that runs the speech model. Its argument is the models' folder. It answers each clip with its
  * transcript, and exits when its parent does.
  */
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import { getSpeechFolder, verifyInstallation } from '../local-models/installation.ts';
 import { SPEECH_SOURCE } from './files.ts';
 import { loadWhisper } from './whisper.ts';

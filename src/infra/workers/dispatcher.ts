@@ -1,6 +1,6 @@
 /** The worker thread's side of the pool. */
 
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 import { CpuStopwatch } from '../../lib/stopwatch.ts';
 import { TextTooComplexError } from './errors.ts';
 import type { JobBudget, JobHandler } from './job.ts';

@@ -1,4 +1,4 @@
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 
 /** How far a job got before its budget ran out. */
 export interface JobProgressAtTimeout {

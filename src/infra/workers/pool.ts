@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
+import { InvalidInputError } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import { trackQueueDepth } from '../../chat/metrics.ts';
 import { getCurrentChatEvent, getCurrentRequester, type Requester } from '../../chat/request-context.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
 import { JobTimeoutError, UserQueueFullError, WorkerQueueFullError } from './errors.ts';
 import { createFairSemaphore } from './fair-sharing.ts';
 import type { JobOutcome, JobRunner, WorkerJobDescriptor } from './job.ts';

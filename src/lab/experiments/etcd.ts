@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
+import { getElementOrThrow } from '@quorum/util';
 import { z } from 'zod';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { Experiment } from '../experiment.ts';
 import type { Lab } from '../lab.ts';
 import { LOOPBACK } from '../ports.ts';

@@ -2,8 +2,9 @@
  * Runs the classic write skew on PostgreSQL at each isolation level. Two doctors are on call, and at least one must
  * stay. Each checks that the other is on call and then leaves (Cahill, Röhm and Fekete 2008).
  */
+
+import type { OperationValue } from '@quorum/sim';
 import pg from 'pg';
-import type { OperationValue } from '../../../packages/sim/src/trace.ts';
 import type { Experiment } from '../experiment.ts';
 import type { Lab } from '../lab.ts';
 import { LabError } from '../lab-error.ts';

@@ -3,9 +3,9 @@
  * promotes the replica, and the old primary discards those writes when it rejoins.
  */
 import { randomUUID } from 'node:crypto';
+import { getElementOrThrow } from '@quorum/util';
 import { Redis as Valkey } from 'iovalkey';
 import { z } from 'zod';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
 import type { Experiment } from '../experiment.ts';
 import type { Lab } from '../lab.ts';
 import { LOOPBACK } from '../ports.ts';

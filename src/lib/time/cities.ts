@@ -1,7 +1,7 @@
 /** Looks up cities and their time zones in the city-timezones package. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { getElementOrThrow } from '../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 
 export interface City {
   readonly name: string;

@@ -6,9 +6,9 @@
  * `parse-and-format.ts` handles times and dates as people write them, `cities.ts` maps cities to zones, and
  * `outdated-zones.ts` detects old time zone data.
  */
+
+import { DAY_MS, findClosestMatch, HOUR_MS, MINUTE_MS, WEEK_MS } from '@quorum/util';
 import { Temporal } from 'temporal-polyfill';
-import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from '../../../packages/util/src/durations.ts';
-import { findClosestMatch } from '../../../packages/util/src/text.ts';
 import { type City, findCitiesByName, findCitiesByPrefix, listLargeCityNames } from './cities.ts';
 
 /**

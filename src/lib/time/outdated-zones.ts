@@ -1,5 +1,5 @@
 /** Checks whether the time zone data that ships with this Node.js version is current. */
-import { HOUR_MS } from '../../../packages/util/src/durations.ts';
+import { HOUR_MS } from '@quorum/util';
 import { toLocalTimeMs } from './index.ts';
 
 /** A winter day after the rule changes of 2026. */

@@ -1,4 +1,13 @@
 import { spawnSync } from 'node:child_process';
+import type { RunConfig } from '@quorum/sim';
+import {
+  chooseRunsToCompare,
+  createComparisonBaseConfig,
+  createRunConfig,
+  formatSimulateCommandArgs,
+  summarizeRun,
+} from '@quorum/sim';
+import { generateRandomFaults } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import type { AppServices } from '../../../src/app/services.ts';
 import { parseArgumentLine, validateCommandOptions } from '../../../src/bot/argument-parser.ts';
@@ -9,15 +18,6 @@ import { showRunComparison, simulateAndShowRun } from '../../../src/features/run
 import simulateCommand from '../../../src/features/simulate/commands/index.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { toCanonicalJson } from '../../../src/infra/db/content-id.ts';
-import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
-import { generateRandomFaults } from '../../../packages/sim/src/fuzz.ts';
-import {
-  createComparisonBaseConfig,
-  createRunConfig,
-  formatSimulateCommandArgs,
-} from '../../../packages/sim/src/run-config.ts';
-import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
-import { summarizeRun } from '../../../packages/sim/src/summary.ts';
 import { QUORUM_MAIN } from '../../support/process.ts';
 import { createFakeWorkers, PIXEL_PICTURE } from '../../support/workers.ts';
 

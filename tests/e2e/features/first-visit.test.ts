@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type AppCore, createAppCore } from '../../../src/app/create-core.ts';
-import { listJudgedTitles } from '../../../src/design/examples/judged-targets.ts';
+import { listJudgedTitles } from '../../../src/content/problems/judged-targets.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { getListedDesign } from '../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../support/log.ts';

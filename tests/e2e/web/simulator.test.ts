@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
+import { createRunConfig } from '@quorum/sim';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import type { RunRequest } from '../../../web/simulator/worker-messages.ts';
 import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
 import { auditView, auditViewState, startWorkspace, type Workspace } from '../../support/workspace.ts';

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createRandomStream } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { createQuestionBank, loadQuestionBank } from '../../../src/content/questions/bank.ts';
 import { OPTION_LETTERS } from '../../../src/content/questions/kind.ts';
 import { QUESTION_KIND_HANDLERS, type Question } from '../../../src/content/questions/question.ts';
 import { parseRunExpectation } from '../../../src/content/questions/run-expectations.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import {
   compareBlindAnswers,
   formatBlindReviewSheet,

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
+import { createScenarioRegistry } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import exampleScenario from '../../../docs/example-scenario/scenario.ts';
 import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
 import { projectRoot } from '../../../src/infra/content-loader.ts';
-import { createScenarioRegistry } from '../../../packages/sim/src/run.ts';
 import { findUnknownTopics } from '../../../tools/content/lessons.ts';
 
 it('the content check rejects an unknown topic and lists the valid ones', async () => {

@@ -1,8 +1,8 @@
+import { createRandomStream } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import type { DesignCall, DesignComponent, DesignFault } from '../../../src/design/model/design.ts';
 import { type ComponentKindId, componentKinds } from '../../../src/design/model/kinds/index.ts';
 import { startDesignSimulation } from '../../../src/design/simulation/index.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 

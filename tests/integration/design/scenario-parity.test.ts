@@ -1,3 +1,5 @@
+import type { Scenario } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import breaker from '../../../scenarios/circuit-breaker/scenario.ts';
 import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
@@ -9,9 +11,6 @@ import sqs from '../../../scenarios/sqs/scenario.ts';
 import timeoutRetry from '../../../scenarios/timeout-retry/scenario.ts';
 import type { DesignCall, DesignComponent, DesignFault } from '../../../src/design/model/design.ts';
 import { simulateDesign } from '../../../src/design/simulation/index.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { Scenario } from '../../../packages/sim/src/scenario.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
 
 /** Returns a scenario's metrics, averaged over `runs` seeds. */

@@ -1,3 +1,4 @@
+import type { LiveSimulationState } from '@quorum/sim';
 import { range } from 'es-toolkit/math';
 import { describe, expect, it } from 'vitest';
 import { getMaxSubmissionNodeCount } from '../../../src/grader/exercise.ts';
@@ -7,7 +8,6 @@ import { SubmissionJudge } from '../../../src/grader/judge.ts';
 import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import { formatRunTrace } from '../../../src/grader/run-trace.ts';
 import { buildFailureStory } from '../../../src/grader/story.ts';
-import type { LiveSimulationState } from '../../../packages/sim/src/scenario.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 /** Returns everything that a learner is shown about a mutant's first failing run, starting with its known one. */

@@ -1,3 +1,4 @@
+import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { formatRecording } from '../../../src/histories/index.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
@@ -6,8 +7,6 @@ import { etcdExperiment } from '../../../src/lab/experiments/etcd.ts';
 import { EXPERIMENTS } from '../../../src/lab/experiments/index.ts';
 import { Recorder, RejectedOperationError } from '../../../src/lab/recorder.ts';
 import { checkLabRecording, renderLabDiagram } from '../../../src/lab/report.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 const staleReadVariant = etcdExperiment.variants[0]!;
 

@@ -1,10 +1,8 @@
+import type { Scenario } from '@quorum/sim';
+import { createRunConfig, simulate, simulateSeeds, validateAndResolveRunConfig } from '@quorum/sim';
+import { generateRandomFaults, minimizeInjectedFaults } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { generateRandomFaults, minimizeInjectedFaults } from '../../../packages/sim/src/fuzz.ts';
-import { simulateSeeds } from '../../../packages/sim/src/multi-seed.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { Scenario } from '../../../packages/sim/src/scenario.ts';
 import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 
 /**

@@ -1,3 +1,4 @@
+import { chooseRunsToCompare, createRandomStream, createRunConfig } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/bot/command.ts';
 import { loadCurriculum } from '../../../src/content/lessons/curriculum.ts';
@@ -8,9 +9,6 @@ import type { DiagramLayout } from '../../../src/infra/render/diagram-layout.ts'
 import { buildComparisonView, layoutComparison } from '../../../src/infra/render/timeline/comparison.ts';
 import { layoutTimeline } from '../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
-import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
 import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 

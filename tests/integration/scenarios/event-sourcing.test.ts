@@ -1,3 +1,6 @@
+import type { InjectedFault, RunConfig } from '@quorum/sim';
+import { createRandomStream, createRunConfig, simulate, validateAndResolveRunConfig } from '@quorum/sim';
+import { exploreStateSpace, generateRandomFaults } from '@quorum/sim/exploration';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -10,12 +13,6 @@ import {
 } from '../../../scenarios/event-sourcing/domain.ts';
 import type { EventSourcingParams } from '../../../scenarios/event-sourcing/params.ts';
 import eventSourcing from '../../../scenarios/event-sourcing/scenario.ts';
-import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
-import { generateRandomFaults } from '../../../packages/sim/src/fuzz.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { InjectedFault, RunConfig } from '../../../packages/sim/src/scenario.ts';
 import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 

@@ -1,10 +1,14 @@
+import type { Scenario } from '@quorum/sim';
+import {
+  createRandomStream,
+  createRunConfig,
+  parseFaults,
+  pickRandom,
+  simulate,
+  validateAndResolveRunConfig,
+} from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { parseFaults } from '../../../packages/sim/src/faults.ts';
-import { createRandomStream, pickRandom } from '../../../packages/sim/src/random.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { Scenario } from '../../../packages/sim/src/scenario.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 

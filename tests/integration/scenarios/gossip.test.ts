@@ -1,9 +1,7 @@
+import { createRunConfig, simulate, simulateSeeds } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { estimatePushGossipRounds } from '../../../scenarios/gossip/rumor/params.ts';
 import gossip from '../../../scenarios/gossip/scenario.ts';
-import { simulateSeeds } from '../../../packages/sim/src/multi-seed.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 
 const RUNS = chooseSweepSize({ quick: 40, full: 150 });

@@ -1,3 +1,5 @@
+import { createRunConfig, simulate, simulateSeeds } from '@quorum/sim';
+import { generateRandomFaults } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/pbft/event-data.ts';
 import pbft from '../../../scenarios/pbft/scenario.ts';
@@ -7,10 +9,6 @@ import {
   type PbftMessage,
   serializeViewChange,
 } from '../../../scenarios/pbft/state.ts';
-import { generateRandomFaults } from '../../../packages/sim/src/fuzz.ts';
-import { simulateSeeds } from '../../../packages/sim/src/multi-seed.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 

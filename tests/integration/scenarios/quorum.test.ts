@@ -1,9 +1,7 @@
+import { createRunConfig, simulate, simulateSeeds } from '@quorum/sim';
+import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import quorum from '../../../scenarios/quorum/scenario.ts';
-import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
-import { simulateSeeds } from '../../../packages/sim/src/multi-seed.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 /**

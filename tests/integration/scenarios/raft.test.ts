@@ -1,11 +1,9 @@
+import type { RunConfig, SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate, simulateSeeds, validateAndResolveRunConfig } from '@quorum/sim';
+import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/raft/event-data.ts';
 import scenario from '../../../scenarios/raft/scenario.ts';
-import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
-import { simulateSeeds } from '../../../packages/sim/src/multi-seed.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { RunConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 
 /** Tests specific to Raft. The checks that apply to every scenario are in all-scenarios.test.ts. */

@@ -1,9 +1,7 @@
+import type { AnyProtocol, ProtocolEffect, Scenario } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import type { ProtocolEffect } from '../../../packages/sim/src/protocol.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { AnyProtocol, Scenario } from '../../../packages/sim/src/scenario.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 /**

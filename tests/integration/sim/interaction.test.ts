@@ -1,10 +1,13 @@
+import type { RunConfig } from '@quorum/sim';
+import {
+  createRunConfig,
+  extendRunPastReaction,
+  recordPlayback,
+  validateAndResolveRunConfig,
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { requireDefined } from '../../../packages/util/src/invariants.ts';
-import { recordPlayback } from '../../../packages/sim/src/playback-recorder.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
-import { extendRunPastReaction } from '../../../packages/sim/src/run-extension.ts';
-import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const scenarios = await loadScenarios();

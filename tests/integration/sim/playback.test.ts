@@ -1,12 +1,17 @@
+import type { InjectedFault, RunConfig } from '@quorum/sim';
+import {
+  createPlaybackNarrator,
+  createRunConfig,
+  formatRunPath,
+  getNodeStateAt,
+  type Playback,
+  PlaybackRecorder,
+  recordPlayback,
+  simulate,
+} from '@quorum/sim';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
-import { createPlaybackNarrator, getNodeStateAt, type Playback } from '../../../packages/sim/src/playback.ts';
-import { PlaybackRecorder, recordPlayback } from '../../../packages/sim/src/playback-recorder.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import { formatRunPath } from '../../../packages/sim/src/run-path.ts';
-import type { InjectedFault, RunConfig } from '../../../packages/sim/src/scenario.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const scenarios = await loadScenarios();

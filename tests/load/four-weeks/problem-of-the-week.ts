@@ -3,8 +3,8 @@
  * of the third, after which the bot is killed with a full queue. The bot is down when the fourth is due to close.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { chunk, countBy } from 'es-toolkit';
-import { HOUR_MS, MINUTE_MS } from '../../../packages/util/src/durations.ts';
 import { getLocalMinuteOfDay } from '../../../src/lib/time/index.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';

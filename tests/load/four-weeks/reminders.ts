@@ -1,5 +1,5 @@
 /** Daily reminders for a few learners with a study plan, half of whom ignore them. The bot is down when one is due. */
-import { HOUR_MS } from '../../../packages/util/src/durations.ts';
+import { HOUR_MS } from '@quorum/util';
 import {
   countDaysBetween,
   formatIsoDate,

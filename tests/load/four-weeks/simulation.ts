@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { HOUR_MS } from '../../../packages/util/src/durations.ts';
+import { HOUR_MS } from '@quorum/util';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { toVisibleDiscordMessage } from '../../support/discord/client.ts';
 import { BotProcess } from '../../support/process.ts';

@@ -1,9 +1,7 @@
+import { generateRunQuestion, simulate, summarizeRun } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
-import { generateRunQuestion } from '../../../packages/sim/src/question-generation.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { summarizeRun } from '../../../packages/sim/src/summary.ts';
 
 it('does not leave the correct choice where the generator wrote it', async () => {
   const scenario = (await loadScenarios()).get('crdt');

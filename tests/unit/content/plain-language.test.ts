@@ -1,3 +1,4 @@
+import { chooseRunsToCompare, createRunConfig } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import type { AppServices } from '../../../src/app/services.ts';
 import { parseArgumentLine, validateCommandOptions } from '../../../src/bot/argument-parser.ts';
@@ -6,8 +7,6 @@ import { runTimelineImageJob } from '../../../src/features/run-view/jobs.ts';
 import { buildComparisonPicker } from '../../../src/features/simulate/commands/comparison-options.ts';
 import simulate from '../../../src/features/simulate/commands/index.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { FakeWorkers } from '../../support/workers.ts';
 
 /** Users who know no commands or IDs should still get the run that they meant. */

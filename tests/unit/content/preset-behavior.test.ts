@@ -1,15 +1,16 @@
+import type { TraceEventOfKind } from '@quorum/sim';
+import {
+  chooseRunsToCompare,
+  createRunConfig,
+  parseRunSettingPairs,
+  simulate,
+  summarizeRun,
+  TraceNarrator,
+  validateAndResolveRunConfig,
+} from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { tokenizeArguments } from '../../../src/bot/argument-parser.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import {
-  createRunConfig,
-  parseRunSettingPairs,
-  validateAndResolveRunConfig,
-} from '../../../packages/sim/src/run-config.ts';
-import { summarizeRun, TraceNarrator } from '../../../packages/sim/src/summary.ts';
-import type { TraceEventOfKind } from '../../../packages/sim/src/trace.ts';
 
 const scenarios = await loadScenarios();
 

@@ -1,12 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { createRunConfig, validateAndResolveRunConfig } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import { findMatchingRecordings, listRecordingSummaries } from '../../../src/content/recordings/index.ts';
 import { loadRecordingLibrary, readRecordingText } from '../../../src/content/recordings/library.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { EXPERIMENTS } from '../../../src/lab/experiments/index.ts';
 import { checkLabRecording } from '../../../src/lab/report.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 const { recordings, loadErrors: problems } = loadRecordingLibrary();
 const scenarios = await loadScenarios();

@@ -1,12 +1,12 @@
-import { describe, expect, it } from 'vitest';
 import {
   countBillableSqsRequests,
   estimateMonthlyCost,
   type MonthlyResourceUsage,
   toMonthlyInstanceHours,
-} from '../../../packages/sim/src/aws/cost.ts';
-import { INSTANCE_PRICES } from '../../../packages/sim/src/aws/instance-prices.ts';
-import { AWS_PRICES, type AwsPrice } from '../../../packages/sim/src/aws/prices.ts';
+} from '@quorum/sim/aws/cost';
+import { INSTANCE_PRICES } from '@quorum/sim/aws/instance-prices';
+import { AWS_PRICES, type AwsPrice } from '@quorum/sim/aws/prices';
+import { describe, expect, it } from 'vitest';
 
 const estimateDollars = (...usages: Omit<MonthlyResourceUsage, 'component'>[]) =>
   estimateMonthlyCost(usages.map((usage) => ({ component: 'shop', ...usage }))).dollars;

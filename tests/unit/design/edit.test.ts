@@ -1,3 +1,4 @@
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyDesignEdit, applyDesignFix, type DesignEdit } from '../../../src/design/edit/index.ts';
@@ -6,7 +7,6 @@ import type { Design } from '../../../src/design/model/design.ts';
 import { type ComponentKindId, componentKinds } from '../../../src/design/model/kinds/index.ts';
 import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { getElementOrThrow, requireDefined } from '../../../packages/util/src/invariants.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const parse = (text: string): Design => requireDefined(parseDesign(text).design, text);

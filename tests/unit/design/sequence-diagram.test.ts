@@ -1,7 +1,7 @@
+import type { SequenceEvent, Verdict } from '@quorum/judge/verdict';
 import { expect, it } from 'vitest';
 import { buildSequenceView } from '../../../src/design/diagram/sequence.ts';
 import { layoutSequence } from '../../../src/design/diagram/sequence-layout.ts';
-import type { SequenceEvent, Verdict } from '../../../packages/judge/src/verdict.ts';
 import { measureTextWidth } from '../../../src/infra/render/text-metrics.ts';
 
 const buildView = (events: readonly (SequenceEvent | undefined)[]) =>

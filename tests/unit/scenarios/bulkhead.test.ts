@@ -1,9 +1,8 @@
+import type { SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { computeErlangB } from '../../../bench/queueing-formulas.ts';
 import bulkhead from '../../../scenarios/bulkhead/scenario.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>
   simulate(bulkhead, createRunConfig(bulkhead, preset, { settings, seed }));

@@ -1,10 +1,8 @@
+import { createRandomStream, createRunConfig, simulate } from '@quorum/sim';
 import { LRUCache } from 'lru-cache';
 import { describe, expect, it } from 'vitest';
 import { LfuCache, LruCache } from '../../../scenarios/cache/eviction/policies.ts';
 import cache from '../../../scenarios/cache/scenario.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number) =>
   simulate(cache, createRunConfig(cache, preset, { settings, ...(seed && { seed }) }));

@@ -1,9 +1,12 @@
+import {
+  createRunConfig,
+  simulate,
+  simulateSeeds as simulateMany,
+  validateAndResolveRunConfig,
+} from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/cap/event-data.ts';
 import scenario from '../../../scenarios/cap/scenario.ts';
-import { simulateSeeds as simulateMany } from '../../../packages/sim/src/multi-seed.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 
 /**

@@ -1,8 +1,7 @@
+import type { SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import circuitBreaker from '../../../scenarios/circuit-breaker/scenario.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 
 const SEEDS = [1, 2, 3, 4, 5];
 const SPIKE_END_US = 2e6;

@@ -1,3 +1,5 @@
+import type { InjectedFault, NodeContext, SimulationRun } from '@quorum/sim';
+import { createRandomStream, createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import {
   applyNtpOffset,
@@ -19,11 +21,6 @@ import {
   isTimestampBefore,
   parseClockTimestamp,
 } from '../../../scenarios/clocks/timestamps.ts';
-import type { NodeContext } from '../../../packages/sim/src/protocol.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { InjectedFault, SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 type Settings = Record<string, string>;

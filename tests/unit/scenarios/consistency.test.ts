@@ -1,3 +1,6 @@
+import type { RunConfig, SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
+import { generateRandomFaults } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import {
   CONSISTENCY_LEVELS,
@@ -5,10 +8,6 @@ import {
   GUARANTEES_BY_LEVEL,
 } from '../../../scenarios/consistency/params.ts';
 import consistency from '../../../scenarios/consistency/scenario.ts';
-import { generateRandomFaults } from '../../../packages/sim/src/fuzz.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { RunConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 
 const runPreset = (preset: string, overrides: Partial<RunConfig> = {}) =>

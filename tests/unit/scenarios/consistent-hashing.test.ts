@@ -1,11 +1,9 @@
+import { computeMean, createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { assignSlots, computeJumpHash } from '../../../scenarios/consistent-hashing/placement/algorithms.ts';
 import scenario from '../../../scenarios/consistent-hashing/scenario.ts';
 import { layoutTimeline } from '../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import { computeMean } from '../../../packages/sim/src/trace-queries.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 

@@ -1,3 +1,4 @@
+import { createRunConfig, simulate } from '@quorum/sim';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -15,8 +16,6 @@ import {
   computeExpectedCrdtValue,
   type RegisteredCrdtUpdate,
 } from '../../../scenarios/crdt/spec.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 type Settings = Record<string, string>;

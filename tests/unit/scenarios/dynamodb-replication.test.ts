@@ -1,11 +1,10 @@
+import type { SimulationRun, StateChange } from '@quorum/sim';
+import { createRunConfig, simulate, validateAndResolveRunConfig } from '@quorum/sim';
+import { extractOperationHistory } from '@quorum/sim/checkers';
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/dynamodb/copies/replicas/event-data.ts';
 import type { DynamoDbTransactionStates } from '../../../scenarios/dynamodb/copies/transactions/roles.ts';
 import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
-import { extractOperationHistory } from '../../../packages/sim/src/history.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { SimulationRun, StateChange } from '../../../packages/sim/src/scenario.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 const runPreset = (

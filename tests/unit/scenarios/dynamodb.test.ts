@@ -1,12 +1,9 @@
+import type { SimulationRun } from '@quorum/sim';
+import { createRandomStream, createRunConfig, parseKeyDistribution, simulate } from '@quorum/sim';
+import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '@quorum/sim/aws/units';
 import { describe, expect, it } from 'vitest';
 import { computeTokenBucketBurstSeconds } from '../../../bench/queueing-formulas.ts';
 import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
-import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../packages/sim/src/aws/units.ts';
-import { parseKeyDistribution } from '../../../packages/sim/src/keys.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>
   simulate(dynamodb, createRunConfig(dynamodb, preset, { settings, seed }));

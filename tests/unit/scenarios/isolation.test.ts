@@ -1,12 +1,10 @@
+import type { SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate, summarizeRun } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { ISOLATION_LEVELS } from '../../../scenarios/isolation/database.ts';
 import { ANOMALY_METRICS } from '../../../scenarios/isolation/metrics.ts';
 import scenario from '../../../scenarios/isolation/scenario.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
-import { summarizeRun } from '../../../packages/sim/src/summary.ts';
 import { generateInterleaving, observeSimulation } from '../../support/isolation.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}) =>

@@ -1,8 +1,7 @@
+import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { choosePartition } from '../../../scenarios/kafka/consumers/partitioner.ts';
 import kafka from '../../../scenarios/kafka/scenario.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>

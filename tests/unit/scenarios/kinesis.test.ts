@@ -1,4 +1,7 @@
 import { createHash } from 'node:crypto';
+import type { SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
+import { KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import scenario from '../../../scenarios/kinesis/scenario.ts';
@@ -12,10 +15,6 @@ import {
   mergeShardWithUpperNeighbor,
   splitShard,
 } from '../../../scenarios/kinesis/shards.ts';
-import { KINESIS_LIMITS } from '../../../packages/sim/src/aws/kinesis.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>

@@ -1,11 +1,10 @@
+import type { Scenario, SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
+import { LAMBDA_LIMITS } from '@quorum/sim/aws/lambda';
 import { describe, expect, it } from 'vitest';
 import { findEvents as findStreamEvents } from '../../../scenarios/lambda/records/stream.ts';
 import { findEvents } from '../../../scenarios/lambda/requests/event-data.ts';
 import lambda from '../../../scenarios/lambda/scenario.ts';
-import { LAMBDA_LIMITS } from '../../../packages/sim/src/aws/lambda.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { Scenario, SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number): SimulationRun =>

@@ -1,11 +1,10 @@
+import type { SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate, validateAndResolveRunConfig } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/lock/event-data.ts';
 import { getLeaseDriftMarginFraction } from '../../../scenarios/lock/params.ts';
 import { findLongestHoldOverlap } from '../../../scenarios/lock/presentation.ts';
 import lock from '../../../scenarios/lock/scenario.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const listViolations = (run: SimulationRun, isGuaranteed: boolean) =>

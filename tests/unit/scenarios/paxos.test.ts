@@ -1,8 +1,7 @@
+import { createRunConfig, simulate } from '@quorum/sim';
+import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import paxos from '../../../scenarios/paxos/scenario.ts';
-import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 /** Tests specific to Paxos. The checks that apply to every scenario are in all-scenarios.test.ts. */
 describe('paxos', () => {

@@ -1,18 +1,19 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import {
+  chooseRunsToCompare,
+  createComparisonBaseConfig,
+  createRunConfig,
+  createScenarioRegistry,
+  simulate,
+  summarizeRun,
+  validateAndResolveRunConfig,
+} from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import exampleScenario from '../../../docs/example-scenario/scenario.ts';
 import { loadCurriculum } from '../../../src/content/lessons/curriculum.ts';
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
-import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
-import { createScenarioRegistry, simulate } from '../../../packages/sim/src/run.ts';
-import {
-  createComparisonBaseConfig,
-  createRunConfig,
-  validateAndResolveRunConfig,
-} from '../../../packages/sim/src/run-config.ts';
-import { summarizeRun } from '../../../packages/sim/src/summary.ts';
 import { replayGoldenFile } from '../../support/golden.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 

@@ -1,3 +1,4 @@
+import type { ProtocolEffect } from '@quorum/sim';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EMPTY_RAFT_STATE_MACHINE, RaftLog, type RaftLogEntry } from '../../../scenarios/raft/log.ts';
@@ -10,7 +11,6 @@ import type {
   RaftMessage,
   RaftServerState,
 } from '../../../scenarios/raft/server.ts';
-import type { ProtocolEffect } from '../../../packages/sim/src/protocol.ts';
 
 /** Calls the handlers directly to check the rules in figure 3.1 of Ongaro's dissertation. */
 describe('Raft handlers', () => {

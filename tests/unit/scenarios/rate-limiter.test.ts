@@ -1,9 +1,8 @@
+import type { SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/rate-limiter/protocol.ts';
 import rateLimiter from '../../../scenarios/rate-limiter/scenario.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../../packages/sim/src/scenario.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, mutant?: string): SimulationRun =>
   simulate(rateLimiter, createRunConfig(rateLimiter, preset, { settings, ...(mutant && { mutant }) }));

@@ -1,9 +1,7 @@
+import { createRunConfig, simulate, simulateSeeds, validateAndResolveRunConfig } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/rds/event-data.ts';
 import scenario from '../../../scenarios/rds/scenario.ts';
-import { simulateSeeds } from '../../../packages/sim/src/multi-seed.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../packages/sim/src/run-config.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 
 /** These tests are specific to RDS. The checks shared by all scenarios are in all-scenarios.test.ts. */

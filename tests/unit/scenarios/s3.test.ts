@@ -1,10 +1,9 @@
+import type { PlannedFault, SimulationRun } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
+import { S3BucketKeySpace } from '@quorum/sim/aws/keyspace';
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/s3/region/event-data.ts';
 import s3 from '../../../scenarios/s3/scenario.ts';
-import { S3BucketKeySpace } from '../../../packages/sim/src/aws/keyspace.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { PlannedFault, SimulationRun } from '../../../packages/sim/src/scenario.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number): SimulationRun =>
   simulate(s3, createRunConfig(s3, preset, { settings, ...(seed !== undefined && { seed }) }));

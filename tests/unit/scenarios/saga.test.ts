@@ -1,10 +1,8 @@
+import type { InjectedFault, RunConfig, SimulationRun } from '@quorum/sim';
+import { createRandomStream, createRunConfig, simulate } from '@quorum/sim';
+import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import saga from '../../../scenarios/saga/scenario.ts';
-import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
-import { createRandomStream } from '../../../packages/sim/src/random.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { InjectedFault, RunConfig, SimulationRun } from '../../../packages/sim/src/scenario.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 

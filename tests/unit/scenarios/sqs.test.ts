@@ -1,8 +1,7 @@
+import { createRunConfig, simulate } from '@quorum/sim';
+import { SQS_DEFAULTS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '@quorum/sim/aws/sqs';
 import { describe, expect, it } from 'vitest';
 import sqs from '../../../scenarios/sqs/scenario.ts';
-import { SQS_DEFAULTS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '../../../packages/sim/src/aws/sqs.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number) =>
   simulate(sqs, createRunConfig(sqs, preset, { settings, ...(seed !== undefined && { seed }) }));

@@ -1,7 +1,6 @@
+import { createRunConfig, simulateSeeds } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { simulateSeeds } from '../../../packages/sim/src/multi-seed.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 /**
  * These tests reproduce the results of the AWS Architecture Blog's simulator, in which many clients write one

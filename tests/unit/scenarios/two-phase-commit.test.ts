@@ -1,9 +1,8 @@
+import type { RunConfig } from '@quorum/sim';
+import { createRunConfig, simulate } from '@quorum/sim';
+import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import twoPhaseCommit from '../../../scenarios/two-phase-commit/scenario.ts';
-import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import type { RunConfig } from '../../../packages/sim/src/scenario.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 import { listViolatedGuarantees } from '../../support/verdicts.ts';
 

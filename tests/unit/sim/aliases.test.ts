@@ -1,8 +1,6 @@
+import { chooseRunsToCompare, createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { chooseRunsToCompare } from '../../../packages/sim/src/compare.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 const scenarios = await loadScenarios();
 

@@ -1,19 +1,19 @@
-import { describe, expect, it } from 'vitest';
-import { exploreStateSpace } from '../../../packages/sim/src/explore.ts';
-import { minimizeInjectedFaults } from '../../../packages/sim/src/fuzz.ts';
-import { intParam } from '../../../packages/sim/src/params.ts';
 import {
   broadcast,
+  createRunConfig,
+  defineScenario,
+  type InjectedFault,
+  intParam,
   type Protocol,
+  parseDistribution,
   saveToDisk,
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
-import { parseDistribution } from '../../../packages/sim/src/random.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import { defineScenario, type InjectedFault } from '../../../packages/sim/src/scenario.ts';
+  simulate,
+} from '@quorum/sim';
+import { exploreStateSpace, minimizeInjectedFaults } from '@quorum/sim/exploration';
+import { describe, expect, it } from 'vitest';
 
 /**
  * Raft leader election without a log (Ongaro & Ousterhout 2014, §5.2), which is small enough to explore

@@ -1,20 +1,24 @@
-import { describe, expect, it } from 'vitest';
-import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { RunAbortedError } from '../../../packages/sim/src/budget.ts';
-import { intParam } from '../../../packages/sim/src/params.ts';
 import {
   broadcast,
+  createRandomStream,
+  createRunConfig,
+  defineScenario,
+  intParam,
   type Protocol,
+  parseArrivals,
+  parseDistribution,
+  RunAbortedError,
+  type Scenario,
+  type ScenarioPreset,
   saveToDisk,
   send,
   setStateLabel,
   setTimer,
-} from '../../../packages/sim/src/protocol.ts';
-import { createRandomStream, parseArrivals, parseDistribution } from '../../../packages/sim/src/random.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import { defineScenario, type Scenario, type ScenarioPreset } from '../../../packages/sim/src/scenario.ts';
+  simulate,
+} from '@quorum/sim';
+import { InvalidInputError } from '@quorum/util';
+import { describe, expect, it } from 'vitest';
+import { loadScenarios } from '../../../src/infra/content-loader.ts';
 
 type TestMessage = { type: 'Ping'; n: number } | { type: 'Pong'; n: number };
 interface State {

@@ -1,11 +1,6 @@
+import { createRunConfig, toLegacyRunConfig, upgradeFaultOption, upgradeRunConfigField } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import pbft from '../../../scenarios/pbft/scenario.ts';
-import {
-  toLegacyRunConfig,
-  upgradeFaultOption,
-  upgradeRunConfigField,
-} from '../../../packages/sim/src/legacy-run-config.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
 
 const STORED_FAULT = '{"atUs":5000,"fault":"byzantine","nodes":["r0"],"behaviour":"silent"}';
 const STORED_CONFIG = `{"scenario":"pbft","preset":"lying-successor","seed":3,"set":{"clients":"1"},"twin":"trusts-new-views","interventions":[${STORED_FAULT}]}`;

@@ -1,10 +1,14 @@
+import {
+  choiceParam,
+  createRunConfig,
+  defineVariant,
+  mergeVariantsIntoScenario,
+  type Protocol,
+  parseDistribution,
+  setStateLabel,
+  simulate,
+} from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
-import { choiceParam } from '../../../packages/sim/src/params.ts';
-import { type Protocol, setStateLabel } from '../../../packages/sim/src/protocol.ts';
-import { parseDistribution } from '../../../packages/sim/src/random.ts';
-import { simulate } from '../../../packages/sim/src/run.ts';
-import { createRunConfig } from '../../../packages/sim/src/run-config.ts';
-import { defineVariant, mergeVariantsIntoScenario } from '../../../packages/sim/src/scenario-group.ts';
 
 const variantParam = choiceParam({
   description: 'which of them runs',

@@ -1,12 +1,7 @@
+import type { AnyProtocol, LiveSimulationState, StateChange, StatesByRole } from '@quorum/sim';
 import { describe, expectTypeOf, it } from 'vitest';
 import type { LockClientState } from '../../../scenarios/lock/client.ts';
 import type { LockStates } from '../../../scenarios/lock/roles.ts';
-import type {
-  AnyProtocol,
-  LiveSimulationState,
-  StateChange,
-  StatesByRole,
-} from '../../../packages/sim/src/scenario.ts';
 
 // The compiler checks these assertions, so they fail in `npm run check`.
 describe('the states that monitors see', () => {

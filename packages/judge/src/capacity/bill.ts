@@ -1,11 +1,12 @@
 /** Prices a component at AWS list prices. Data transfer is left out, because it is about the same for every design. */
-import { sumBy } from 'es-toolkit';
+
 import {
   type AwsPriceId,
   estimateMonthlyCost,
   HOURS_PER_MONTH,
   type MonthlyCostEstimate,
-} from '../../../sim/src/aws/cost.ts';
+} from '@quorum/sim/aws/cost';
+import { sumBy } from 'es-toolkit';
 import { type Catalog, getSize, VCPUS } from '../catalog.ts';
 import type { Component, ComponentType, FlowDesign } from '../notation/syntax.ts';
 import { type Demand, GB } from './demand.ts';

@@ -1,6 +1,7 @@
 /** Multiplies the sampled visits by the problem's rates and row counts, which gives the work of every statement. */
+
+import { requireDefined } from '@quorum/util';
 import { sum, sumBy, uniqBy } from 'es-toolkit';
-import { requireDefined } from '../../../util/src/invariants.ts';
 import { type Catalog, getSize } from '../catalog.ts';
 import type { Lineage } from '../lineage.ts';
 import { listLookupColumns } from '../notation/access.ts';

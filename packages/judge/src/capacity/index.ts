@@ -1,8 +1,7 @@
 /** The Capacity test: do the CPU time, the bytes, the hottest keys and the deadlines fit, and is the bill within budget? */
+
+import { capitalize, formatCountWithNoun, formatDesignSeconds, formatDollars } from '@quorum/util';
 import { maxBy, orderBy, sumBy } from 'es-toolkit';
-import { formatCountWithNoun } from '../../../util/src/format.ts';
-import { capitalize } from '../../../util/src/text.ts';
-import { formatDesignSeconds, formatDollars } from '../../../util/src/quantities.ts';
 import { type Catalog, describeComponent, VCPUS } from '../catalog.ts';
 import { findStore, getComponent, getTable } from '../notation/names.ts';
 import { flattenStatements, type Statement } from '../notation/syntax.ts';

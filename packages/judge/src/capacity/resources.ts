@@ -1,7 +1,7 @@
 /** Lists everything that can fill up, with how much of it a design needs at the peak and how much it has. */
+
+import { formatCountWithNoun, formatDesignDuration, formatRequestRate } from '@quorum/util';
 import { groupBy, maxBy, sumBy } from 'es-toolkit';
-import { formatCountWithNoun } from '../../../util/src/format.ts';
-import { formatDesignDuration, formatRequestRate } from '../../../util/src/quantities.ts';
 import { type Catalog, getSize, VCPUS } from '../catalog.ts';
 import { type Component, type FlowDesign, STORE_TYPES, type Statement } from '../notation/syntax.ts';
 import { type Demand, type FlowDemand, GB, getRunDurationMs, type StepDemand } from './demand.ts';

@@ -1,5 +1,5 @@
 /** Checks that the records that a problem must keep are somewhere durable, so that dropping them can't shrink the bill. */
-import { DAY_MS } from '../../../util/src/durations.ts';
+import { DAY_MS } from '@quorum/util';
 import type { Lineage } from '../lineage.ts';
 import { findStore, listStatements } from '../notation/names.ts';
 import {

@@ -1,6 +1,7 @@
 /** Runs one visit of each kind of traffic, to see which statements it causes. Nothing is guessed from the text. */
+
+import { getElementOrThrow } from '@quorum/util';
 import { uniqBy } from 'es-toolkit';
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
 import type { Flow, Statement } from '../notation/syntax.ts';
 import type { Traffic } from '../problem/specification.ts';
 import { Machine, type Move } from '../races/machine.ts';

@@ -2,8 +2,9 @@
  * The Faults test: does the design recover from the failures that the problem lists? Each failure leaves a design that
  * either can or cannot carry the peak, however long one waits, so the outcome is computed and has no noise.
  */
+
+import { formatDesignSeconds } from '@quorum/util';
 import { maxBy } from 'es-toolkit';
-import { formatDesignSeconds } from '../../../util/src/quantities.ts';
 import { type Demand, estimateDemand } from '../capacity/demand.ts';
 import { describeOverload } from '../capacity/index.ts';
 import { getUtilization, listResources } from '../capacity/resources.ts';

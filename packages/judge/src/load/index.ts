@@ -5,10 +5,15 @@
  *   bottlenecks.ts  Where a route queues.
  *   simulate.ts     Runs a route and its bottleneck in the load simulator.
  */
+
+import {
+  capitalize,
+  formatDesignDuration,
+  formatDesignSeconds,
+  formatFractionAsPercent,
+  getElementOrThrow,
+} from '@quorum/util';
 import { median, orderBy } from 'es-toolkit';
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
-import { capitalize } from '../../../util/src/text.ts';
-import { formatDesignDuration, formatDesignSeconds, formatFractionAsPercent } from '../../../util/src/quantities.ts';
 import { estimateDemand } from '../capacity/demand.ts';
 import { describeOverload } from '../capacity/index.ts';
 import { getUtilization, listResources } from '../capacity/resources.ts';

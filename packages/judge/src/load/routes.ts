@@ -1,7 +1,7 @@
 /** Follows each request, and each piece of its background work, through the statements that it waits for. */
-import type { DistributionSampler } from '../../../sim/src/protocol.ts';
-import { parseDistribution } from '../../../sim/src/random.ts';
-import { formatDesignDuration, formatDesignSeconds } from '../../../util/src/quantities.ts';
+import type { DistributionSampler } from '@quorum/sim';
+import { parseDistribution } from '@quorum/sim';
+import { formatDesignDuration, formatDesignSeconds } from '@quorum/util';
 import { canTrigger, type Demand, type FlowDemand, type StepDemand } from '../capacity/demand.ts';
 import { describeStatement } from '../capacity/resources.ts';
 import { getAccessCost } from '../capacity/stores.ts';

@@ -1,8 +1,8 @@
 /** Compiles a route into a design for the load simulator, and runs it. */
+
+import type { ArrivalProcess, DistributionSampler } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { partition, sumBy } from 'es-toolkit';
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
-import type { DistributionSampler } from '../../../sim/src/protocol.ts';
-import type { ArrivalProcess } from '../../../sim/src/random.ts';
 import type { Design, DesignCall, DesignComponent } from '../../../../src/design/model/design.ts';
 import type { ComponentSetting } from '../../../../src/design/model/kind.ts';
 import { componentKinds } from '../../../../src/design/model/kinds/index.ts';

@@ -1,6 +1,5 @@
 /** Checks that everything a design refers to exists, and that each statement is complete and allowed where it is. */
-import { joinWithAnd, joinWithOr } from '../../../util/src/format.ts';
-import { findClosestMatch } from '../../../util/src/text.ts';
+import { findClosestMatch, joinWithAnd, joinWithOr } from '@quorum/util';
 import type { Brief } from '../problem/brief.ts';
 import {
   COPY_NUMBER_COLUMN,

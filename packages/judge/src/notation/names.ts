@@ -1,5 +1,5 @@
 /** Looks up the parts of a design, and works out which columns and `:names` exist where. */
-import { requireDefined } from '../../../util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import type { Brief } from '../problem/brief.ts';
 import {
   type Component,

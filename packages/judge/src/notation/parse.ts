@@ -1,5 +1,5 @@
 /** Parses the lines at the top level of a design: components, tables, caches and the triggers of flows. */
-import { formatThousands, joinWithOr } from '../../../util/src/format.ts';
+import { formatThousands, joinWithOr } from '@quorum/util';
 import { COMPONENT_SIZES, SIZE_UNITS } from '../catalog.ts';
 import { readAssignment, readCount, readDuration, readExpression, readWhere } from './expressions.ts';
 import { readStatements, VERBS } from './statements.ts';

@@ -1,6 +1,7 @@
 /** Turns text into a design that the tests can run, or says what is wrong with it. */
+
+import { formatThousands } from '@quorum/util';
 import { sortBy, uniqBy } from 'es-toolkit';
-import { formatThousands } from '../../../util/src/format.ts';
 import type { Brief } from '../problem/brief.ts';
 import { checkReferences } from './check.ts';
 import { listStatements } from './names.ts';

@@ -1,6 +1,5 @@
 /** Splits a design into nested lines of tokens, and reads the tokens of one line. */
-import { joinWithOr } from '../../../util/src/format.ts';
-import { findClosestMatch, formatTruncatedInlineCode } from '../../../util/src/text.ts';
+import { findClosestMatch, formatTruncatedInlineCode, joinWithOr } from '@quorum/util';
 
 export interface Token {
   /** A `name` starts with a colon, which `value` leaves out. */

@@ -1,13 +1,17 @@
 /** The part of a specification that a learner may see. It is plain data, so it can be sent to a browser. */
-import { mapValues, omit, uniqBy } from 'es-toolkit';
-import { formatCountWithNoun, formatPercent, joinWithAnd, joinWithOr } from '../../../util/src/format.ts';
-import { capitalize } from '../../../util/src/text.ts';
+
 import {
+  capitalize,
+  formatCountWithNoun,
   formatDesignDuration,
   formatDesignSeconds,
   formatDollars,
+  formatPercent,
   formatRequestRate,
-} from '../../../util/src/quantities.ts';
+  joinWithAnd,
+  joinWithOr,
+} from '@quorum/util';
+import { mapValues, omit, uniqBy } from 'es-toolkit';
 import {
   type CallSpecification,
   type DataSpecification,

@@ -1,14 +1,16 @@
 /** Tells a violation as numbered steps, in terms of the learner's own components and lines. */
 
-import type { DesignMistake } from '../mistakes.ts';
-import { formatCountWithNoun, joinWithAnd } from '../../../util/src/format.ts';
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
-import { truncateAtWord } from '../../../util/src/text.ts';
-import { formatDesignSeconds } from '../../../util/src/quantities.ts';
+import {
+  formatCountWithNoun,
+  formatDesignSeconds,
+  getElementOrThrow,
+  joinWithAnd,
+  truncateAtWord,
+} from '@quorum/util';
 import { findCache, findStore } from '../notation/names.ts';
 import { type Flow, isTableStatement, LEASES_TABLE } from '../notation/syntax.ts';
 import type { Fields, Rule } from '../problem/specification.ts';
-import type { CounterexampleStep, SequenceEvent, TestFailure } from '../verdict.ts';
+import type { CounterexampleStep, DesignMistake, SequenceEvent, TestFailure } from '../verdict.ts';
 import type { Machine, Move } from './machine.ts';
 import type { Violation } from './search.ts';
 import type { Run, World } from './state.ts';

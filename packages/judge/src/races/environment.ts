@@ -1,5 +1,5 @@
 /** The problem's side of a run: what each client sends, what data exists and how third parties answer. */
-import { getOrThrow, requireDefined } from '../../../util/src/invariants.ts';
+import { getOrThrow, requireDefined } from '@quorum/util';
 import { CLIENTS, History, type Observations, type ThirdPartyCall } from '../problem/history.ts';
 import type {
   Client,

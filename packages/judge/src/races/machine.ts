@@ -1,6 +1,7 @@
 /** Lists what can happen next in a state: a step of a run, a timer's tick, the passing of time or a fault. */
+
+import { getElementOrThrow } from '@quorum/util';
 import { pickBy, range, uniq } from 'es-toolkit';
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
 import { COPY_NUMBER_COLUMN, findStore, getTable } from '../notation/names.ts';
 import { listReferences } from '../notation/syntax.ts';
 import type { Observations } from '../problem/history.ts';

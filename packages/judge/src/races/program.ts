@@ -1,5 +1,5 @@
 /** Compiles flows to flat instructions, each of which is one atomic step for the search. */
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { findStatementPath } from '../notation/access.ts';
 import {
   findCache,

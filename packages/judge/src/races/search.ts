@@ -7,8 +7,9 @@
  * - Partial order: a step that commutes with all others, such as a reply, is taken at once.
  * - Subsumption: a state is skipped if it was already searched with more faults or pauses to spare.
  */
+
+import { getElementOrThrow } from '@quorum/util';
 import { isEqual, sumBy } from 'es-toolkit';
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
 import { listStatements } from '../notation/names.ts';
 import type { Observations } from '../problem/history.ts';
 import type { Rule, Scenario, Script } from '../problem/specification.ts';

@@ -1,5 +1,5 @@
 /** Runs a design in one fixed order, without faults. This sets a scenario up, observes its result and measures traffic. */
-import { DAY_MS } from '../../../util/src/durations.ts';
+import { DAY_MS } from '@quorum/util';
 import { START_TIME } from '../problem/specification.ts';
 import type { Machine, Move } from './machine.ts';
 import { SearchLimitError, type State } from './state.ts';

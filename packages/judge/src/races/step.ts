@@ -1,6 +1,7 @@
 /** Executes one atomic step of one run, and describes it for a counterexample. */
+
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { omit, pick, pickBy } from 'es-toolkit';
-import { getElementOrThrow, requireDefined } from '../../../util/src/invariants.ts';
 import { findStatementPath } from '../notation/access.ts';
 import { findCache, findStore, getComponent, getTable, isOrdered } from '../notation/names.ts';
 import {

@@ -1,6 +1,7 @@
 /** Shows what the stores hold during a counterexample. Each step has only what changed, so verdicts stay small. */
+
+import { formatDesignSeconds } from '@quorum/util';
 import { isEqual } from 'es-toolkit';
-import { formatDesignSeconds } from '../../../util/src/quantities.ts';
 import { type Fields, START_TIME, type Value } from '../problem/specification.ts';
 import type { CounterexampleStep, RowChange } from '../verdict.ts';
 import { EXPIRES, type World } from './state.ts';

@@ -1,7 +1,7 @@
+import { formatDollars } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { INSTANCE_PRICES } from './instance-prices.ts';
 import { AWS_PRICES, type AwsPrice } from './prices.ts';
-import { formatDollars } from '../../../util/src/quantities.ts';
 
 const ALL_PRICES = { ...AWS_PRICES, ...INSTANCE_PRICES };
 

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 
 /**
  * Rules for an S3 bucket's key space, which is partitioned by key range. Each partition serves a limited rate

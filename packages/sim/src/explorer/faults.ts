@@ -4,7 +4,7 @@
  * its answer.
  */
 
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import {
   type FaultOption,
   type FaultOptionKind,

@@ -1,4 +1,4 @@
-import { InvalidInputError } from '../../../util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 import { findExemptionReason } from '../exemptions.ts';
 import type { Actor, AnyParamDefinitions, ParamValues, PureMonitorReducer, Scenario } from '../scenario.ts';
 import { ValueInterner } from './interner.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow, getOrThrow, requireDefined } from '../../../util/src/invariants.ts';
+import { getElementOrThrow, getOrThrow, requireDefined } from '@quorum/util';
 import {
   createUnhandledMessageError,
   type HandlerResult,

@@ -1,5 +1,4 @@
-import { joinWithAnd } from '../../../util/src/format.ts';
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow, joinWithAnd } from '@quorum/util';
 import { isSameOperationValue, type SequentialSpec, toOperationValueMapKey } from './models.ts';
 import {
   type ConsistencyResult,

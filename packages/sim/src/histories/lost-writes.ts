@@ -3,8 +3,7 @@
  * A history can't show what the servers stored, so writes count as lost only on strong evidence that the
  * system went on without them.
  */
-import { joinWithAnd } from '../../../util/src/format.ts';
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow, joinWithAnd } from '@quorum/util';
 import { isNullOrEmptyString, type SequentialSpec, toOperationValueMapKey } from './models.ts';
 import { describeHistoryOperation, formatJsonValue, type HistoryOperation } from './operation.ts';
 import { selectOperationsToCheck } from './order.ts';

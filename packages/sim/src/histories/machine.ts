@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import type { OperationValue } from '../trace.ts';
 import { type SequentialSpec, toOperationValueMapKey } from './models.ts';
 import type { HistoryOperation } from './operation.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow, getOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow, getOrThrow } from '@quorum/util';
 import { AppendSearchModel } from './append-machine.ts';
 import { buildReadOperationMask, type HistorySearchModel, ModelTransitionCache } from './machine.ts';
 import type { SequentialSpec } from './models.ts';

@@ -1,4 +1,4 @@
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { createMultiKeySearchModel, createSingleKeySearchModel } from './machines.ts';
 import type { SequentialSpec } from './models.ts';
 import type { HistoryOperation } from './operation.ts';

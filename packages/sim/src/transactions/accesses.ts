@@ -1,5 +1,5 @@
 /** Groups a history's reads and writes by key, which is how dependencies are inferred. */
-import { InvalidInputError } from '../../../util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 import { describeMicroOperation, formatMicroOperation, formatTransactionName } from './format.ts';
 import type { MicroOperation, Transaction, TransactionCheckOptions, TransactionValue } from './types.ts';
 

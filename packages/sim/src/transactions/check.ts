@@ -4,7 +4,7 @@
  * must have, `cycles.ts` finds cycles among them, and `explain.ts` names those. For a small history,
  * `decide.ts` then settles the remaining levels by searching commit orders. See docs/reference/transaction-checker.md.
  */
-import { formatCountWithNoun } from '../../../util/src/format.ts';
+import { formatCountWithNoun } from '@quorum/util';
 import { AccessIndex, getVersion, type KeyAccesses } from './accesses.ts';
 import { IsolationAnalysis } from './analysis.ts';
 import { findCycles } from './cycles.ts';

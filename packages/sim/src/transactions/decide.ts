@@ -1,5 +1,5 @@
 /** Decides the isolation levels of a small history by searching its commit orders, and explains a violation. */
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { findCycles } from './cycles.ts';
 import { explainCycle, listNames } from './explain.ts';
 import { DependencyGraph, type GraphEndpoint, RW, WR, WW } from './graph.ts';

@@ -1,5 +1,5 @@
 /** Classifies a dependency cycle, names it, and explains it in plain English. */
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { describeAccess, type KeyAccess } from './accesses.ts';
 import type { DependencyCycleEdge } from './cycles.ts';
 import { describeMicroOperation, formatKey, formatTransactionName, formatValue } from './format.ts';

@@ -1,4 +1,4 @@
-import { capitalize, truncate } from '../../../util/src/text.ts';
+import { capitalize, truncate } from '@quorum/util';
 import type { MicroOperation, Transaction, TransactionAnomaly } from './types.ts';
 
 const MAX_LIST_ELEMENTS = 6;

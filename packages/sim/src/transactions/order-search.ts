@@ -4,7 +4,7 @@
  * earlier states a transaction may read (Crooks, Pu, Alvisi and Clement 2017). The problem is NP-complete
  * (Papadimitriou 1979), so every search has a budget.
  */
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { getInitialValue } from './accesses.ts';
 import { getCommitDeadline } from './graph.ts';
 import type { MicroOperation, Transaction, TransactionCheckOptions } from './types.ts';

@@ -3,7 +3,7 @@
  * knows the version order, only two rules apply: the initial value comes first, and a transaction's write
  * follows the versions that it had read (Kingsbury and Alvaro 2020).
  */
-import { getElementOrThrow } from '../../../util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { describeAccess, getVersion, type KeyAccess, type KeyAccesses } from './accesses.ts';
 import { createAntiDependency, type IsolationAnalysis } from './analysis.ts';
 import { countBelow, getCommitDeadline, REALTIME, WW } from './graph.ts';

@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector } from '../../../../packages/sim/src/scenario.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
 import {
   AppOperationStats,
   appLatencyMetrics,

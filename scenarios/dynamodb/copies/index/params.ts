@@ -1,4 +1,4 @@
-import { distributionParam, type ParamValues } from '../../../../packages/sim/src/params.ts';
+import { distributionParam, type ParamValues } from '@quorum/sim';
 import { sharedDynamoDbReplicationParams } from '../params.ts';
 
 export const gsiParams = {

@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, PropertyMonitor } from '../../../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, PropertyMonitor } from '@quorum/sim';
 import { createSettledEndOfRunMonitor } from '../properties.ts';
 import type { GsiParams } from './params.ts';
 import type { GsiStates } from './roles.ts';

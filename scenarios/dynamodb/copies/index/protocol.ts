@@ -1,4 +1,4 @@
-import { sumBy } from 'es-toolkit/math';
+import type { OperationValue } from '@quorum/sim';
 import {
   addTraceNote,
   type Protocol,
@@ -9,8 +9,8 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
+import { sumBy } from 'es-toolkit/math';
 import {
   type DynamoDbApiMessage,
   type DynamoDbRequest,

@@ -1,5 +1,5 @@
-import type { StatesByRole } from '../../../../packages/sim/src/scenario.ts';
-import { pickRandomElement } from '../../../../packages/sim/src/selection.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { pickRandomElement } from '@quorum/sim';
 import { createDynamoDbAppProtocol, createPlannedDynamoDbOperation } from '../app.ts';
 import type { GsiParams } from './params.ts';
 import { createBaseTableProtocol, createGsiProtocol } from './protocol.ts';

@@ -1,7 +1,6 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../../packages/util/src/format.ts';
-import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../../packages/sim/src/scenario-group.ts';
-import { getEventsOfKind, getViolationHeadline } from '../../../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { defineVariant, getEventsOfKind, getViolationHeadline } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { createDynamoDbAppNodes } from '../app.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles, getTimeWindowWithoutIdleEnd } from '../presentation.ts';

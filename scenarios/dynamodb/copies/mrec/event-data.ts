@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 /**
  * The structured data attached to a Region's trace notes. Of two concurrent writes, `kept` has the later

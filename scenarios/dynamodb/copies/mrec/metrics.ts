@@ -1,6 +1,5 @@
-import { highlightLostOperations } from '../../../../packages/sim/src/evidence.ts';
-import type { MetricsCollector } from '../../../../packages/sim/src/scenario.ts';
-import { getFaultEvents } from '../../../../packages/sim/src/trace-queries.ts';
+import type { MetricsCollector } from '@quorum/sim';
+import { getFaultEvents, highlightLostOperations } from '@quorum/sim';
 import { findLostWrites, RegionsByWriteTracker, ZEROED_GLOBAL_TABLE_METRICS } from '../global-tables.ts';
 import { AppOperationStats, ReplicationLagTracker, StaleReadTracker } from '../metrics.ts';
 import { AcknowledgedPutTracker } from '../properties.ts';

@@ -1,4 +1,4 @@
-import { distributionParam, type ParamValues } from '../../../../packages/sim/src/params.ts';
+import { distributionParam, type ParamValues } from '@quorum/sim';
 import { globalTableParams } from '../global-tables.ts';
 
 export const mrecParams = {

@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, LiveSimulationState } from '../../../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, LiveSimulationState } from '@quorum/sim';
 import { createNoLostWriteProperty, strongReadsSeeRegionWritesProperty } from '../global-tables.ts';
 import { createSettledEndOfRunMonitor, linearizableStrongReadsProperty } from '../properties.ts';
 import type { MrecParams } from './params.ts';

@@ -1,3 +1,4 @@
+import type { OperationValue } from '@quorum/sim';
 import {
   type NodeContext,
   type Protocol,
@@ -9,8 +10,7 @@ import {
   setStateLabel,
   setTimer,
   US_PER_MS,
-} from '../../../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
 import {
   type DynamoDbApiMessage,
   type LatestAttemptBySender,

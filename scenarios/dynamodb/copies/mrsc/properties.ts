@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, LiveSimulationState } from '../../../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, LiveSimulationState } from '@quorum/sim';
 import {
   createNoLostWriteProperty,
   type GlobalTableParams,

@@ -1,4 +1,4 @@
-import { addTraceNote, type Protocol, saveToDisk, send } from '../../../../packages/sim/src/protocol.ts';
+import { addTraceNote, type Protocol, saveToDisk, send } from '@quorum/sim';
 import type { GlobalTableParams } from '../global-tables.ts';
 import {
   type DynamoDbRequest,

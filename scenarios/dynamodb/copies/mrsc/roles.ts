@@ -1,4 +1,4 @@
-import type { StatesByRole } from '../../../../packages/sim/src/scenario.ts';
+import type { StatesByRole } from '@quorum/sim';
 import { regionalAppProtocol } from '../global-tables.ts';
 import { createMrscRegionProtocol } from './protocol.ts';
 

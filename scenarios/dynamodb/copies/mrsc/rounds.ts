@@ -1,10 +1,4 @@
-import {
-  addTraceNote,
-  broadcast,
-  saveToDisk,
-  scheduleUncancelableTimer,
-  US_PER_MS,
-} from '../../../../packages/sim/src/protocol.ts';
+import { addTraceNote, broadcast, saveToDisk, scheduleUncancelableTimer, US_PER_MS } from '@quorum/sim';
 import { type DynamoDbRequest, sendDynamoDbRejection, sendDynamoDbResponse } from '../messages.ts';
 import { logEvent } from './event-data.ts';
 import {

@@ -1,11 +1,6 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../../packages/util/src/format.ts';
-import type { MetricsCollector, SimulationRun } from '../../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../../packages/sim/src/scenario-group.ts';
-import {
-  getCompletedOperations,
-  getFaultEvents,
-  getViolationHeadline,
-} from '../../../../packages/sim/src/trace-queries.ts';
+import type { MetricsCollector, SimulationRun } from '@quorum/sim';
+import { defineVariant, getCompletedOperations, getFaultEvents, getViolationHeadline } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import {
   CROSS_REGION_TIMINGS,

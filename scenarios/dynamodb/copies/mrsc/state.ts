@@ -1,11 +1,11 @@
+import type { OperationValue } from '@quorum/sim';
 import {
   type HandlerResult,
   type NodeContext,
   type ProtocolEffect,
   setStateLabel,
   US_PER_MS,
-} from '../../../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../../../packages/sim/src/trace.ts';
+} from '@quorum/sim';
 import type { GlobalTableParams } from '../global-tables.ts';
 import type { DynamoDbApiMessage, DynamoDbRequest, LatestAttemptBySender } from '../messages.ts';
 

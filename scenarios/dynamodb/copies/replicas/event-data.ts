@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 
 /** The structured data attached to a replica's trace notes. */
 type ReplicaEventData =

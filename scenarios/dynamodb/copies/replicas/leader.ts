@@ -1,4 +1,4 @@
-import { cancelTimer, send, setTimer, US_PER_MS } from '../../../../packages/sim/src/protocol.ts';
+import { cancelTimer, send, setTimer, US_PER_MS } from '@quorum/sim';
 import { sendDynamoDbResponse } from '../messages.ts';
 import { logEvent } from './event-data.ts';
 import type { ReplicationGroupParams } from './params.ts';

@@ -1,4 +1,4 @@
-import { choiceParam, distributionParam, numberParam, type ParamValues } from '../../../../packages/sim/src/params.ts';
+import { choiceParam, distributionParam, numberParam, type ParamValues } from '@quorum/sim';
 import { sharedDynamoDbReplicationParams } from '../params.ts';
 
 export const replicationGroupParams = {

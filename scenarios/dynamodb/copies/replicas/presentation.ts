@@ -1,6 +1,6 @@
-import { formatCountWithNoun, formatUsAsMs } from '../../../../packages/util/src/format.ts';
-import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
-import { getFaultEvents, getViolationHeadline } from '../../../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { getFaultEvents, getViolationHeadline } from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { findStalestReadSpan } from '../presentation.ts';
 import { findEvents } from './event-data.ts';
 import type { ReplicationGroupParams } from './params.ts';

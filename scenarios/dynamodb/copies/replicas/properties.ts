@@ -1,6 +1,6 @@
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { getClockRateRatio } from '../../../../packages/sim/src/exemptions.ts';
-import type { CorrectnessProperty } from '../../../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty } from '@quorum/sim';
+import { getClockRateRatio } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import {
   AcknowledgedPutTracker,
   createReadConsistencyMonitor,

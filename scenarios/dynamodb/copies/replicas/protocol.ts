@@ -2,13 +2,13 @@ import {
   addTraceNote,
   broadcast,
   cancelTimer,
+  getFirstNodeIdWithRole,
   type Protocol,
   saveToDisk,
   send,
   setTimer,
   US_PER_MS,
-} from '../../../../packages/sim/src/protocol.ts';
-import { getFirstNodeIdWithRole } from '../../../../packages/sim/src/selection.ts';
+} from '@quorum/sim';
 import { sendDynamoDbRejection, sendDynamoDbResponse, withAttemptIfNew } from '../messages.ts';
 import {
   becomeDynamoDbPartitionLeader,

@@ -1,7 +1,6 @@
-import { formatUsAsMs } from '../../../../packages/util/src/format.ts';
-import { pickRandom } from '../../../../packages/sim/src/random.ts';
-import type { QuestionGenerator } from '../../../../packages/sim/src/scenario.ts';
-import { getCompletedOperations, getFaultEvents } from '../../../../packages/sim/src/trace-queries.ts';
+import type { QuestionGenerator } from '@quorum/sim';
+import { getCompletedOperations, getFaultEvents, pickRandom } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { ReplicationGroupParams } from './params.ts';
 import { findLeaderFailoverPeriod } from './presentation.ts';

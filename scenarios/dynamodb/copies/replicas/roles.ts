@@ -1,5 +1,5 @@
-import type { StatesByRole } from '../../../../packages/sim/src/scenario.ts';
-import { pickRandomElement, pickRoundRobin } from '../../../../packages/sim/src/selection.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { pickRandomElement, pickRoundRobin } from '@quorum/sim';
 import { createDynamoDbAppProtocol, createPlannedDynamoDbOperation } from '../app.ts';
 import type { ReplicationGroupParams } from './params.ts';
 import { createPartitionReplicaProtocol } from './protocol.ts';

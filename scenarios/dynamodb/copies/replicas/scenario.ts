@@ -1,9 +1,5 @@
-import type {
-  LiveSimulationState,
-  MetricDefinition,
-  MetricsCollector,
-} from '../../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../../packages/sim/src/scenario-group.ts';
+import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { defineVariant } from '@quorum/sim';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import {
   AppOperationStats,

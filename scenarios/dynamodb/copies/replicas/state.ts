@@ -1,10 +1,5 @@
-import {
-  type HandlerResult,
-  type NodeContext,
-  type ProtocolEffect,
-  setStateLabel,
-} from '../../../../packages/sim/src/protocol.ts';
-import type { OperationValue } from '../../../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
+import { type HandlerResult, type NodeContext, type ProtocolEffect, setStateLabel } from '@quorum/sim';
 import type { DynamoDbApiMessage, DynamoDbRequest, LatestAttemptBySender } from '../messages.ts';
 import type { ReplicationGroupParams } from './params.ts';
 

@@ -5,7 +5,7 @@ import {
   saveToDisk,
   send,
   setStateLabel,
-} from '../../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
 import {
   type LatestAttemptBySender,
   sendDynamoDbRejection,

@@ -1,5 +1,3 @@
-import { sumBy } from 'es-toolkit/math';
-import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import {
   type HandlerResult,
   type NodeContext,
@@ -10,7 +8,9 @@ import {
   send,
   setStateLabel,
   US_PER_MS,
-} from '../../../../packages/sim/src/protocol.ts';
+} from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
+import { sumBy } from 'es-toolkit/math';
 import {
   type DynamoDbRejectionReason,
   type DynamoDbRequest,

@@ -1,4 +1,4 @@
-import { createScenarioEventHelpers } from '../../../../packages/sim/src/trace-queries.ts';
+import { createScenarioEventHelpers } from '@quorum/sim';
 import type { DynamoDbRejectionReason } from '../messages.ts';
 import type { DynamoDbTransactionMessage } from './messages.ts';
 

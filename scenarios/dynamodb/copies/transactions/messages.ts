@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import type { OperationValue } from '../../../../packages/sim/src/trace.ts';
+import type { OperationValue } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { type DynamoDbApiMessage, splitMultiItemKey } from '../messages.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { DYNAMODB_REPLICATION_LIMITS } from '../../../../packages/sim/src/aws/dynamodb.ts';
-import { choiceParam, intParam, numberParam, type ParamValues } from '../../../../packages/sim/src/params.ts';
+import { choiceParam, intParam, numberParam, type ParamValues } from '@quorum/sim';
+import { DYNAMODB_REPLICATION_LIMITS } from '@quorum/sim/aws/dynamodb';
 import { sharedDynamoDbReplicationParams } from '../params.ts';
 
 export const dynamoDbTransactionParams = {

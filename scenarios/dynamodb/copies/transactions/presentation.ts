@@ -1,10 +1,6 @@
-import { formatUsAsMs } from '../../../../packages/util/src/format.ts';
-import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
-import {
-  getCompletedOperations,
-  getEventsOfKind,
-  getViolationHeadline,
-} from '../../../../packages/sim/src/trace-queries.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { getCompletedOperations, getEventsOfKind, getViolationHeadline } from '@quorum/sim';
+import { formatUsAsMs } from '@quorum/util';
 import { getTimeWindowWithoutIdleEnd } from '../presentation.ts';
 import { findEvents } from './event-data.ts';
 import { ACCOUNT_IDS, type DynamoDbTransactionParams } from './params.ts';

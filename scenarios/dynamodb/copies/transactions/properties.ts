@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import type { CorrectnessProperty, Exemption } from '../../../../packages/sim/src/scenario.ts';
+import type { CorrectnessProperty, Exemption } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { createSettledEndOfRunMonitor } from '../properties.ts';
 import { matchEvent } from './event-data.ts';
 import { ACCOUNT_IDS, type DynamoDbTransactionParams } from './params.ts';

@@ -1,5 +1,5 @@
-import { pickRandom } from '../../../../packages/sim/src/random.ts';
-import type { QuestionGenerator } from '../../../../packages/sim/src/scenario.ts';
+import type { QuestionGenerator } from '@quorum/sim';
+import { pickRandom } from '@quorum/sim';
 import { findEvents } from './event-data.ts';
 import type { DynamoDbTransactionParams } from './params.ts';
 

@@ -1,5 +1,5 @@
-import type { StatesByRole } from '../../../../packages/sim/src/scenario.ts';
-import { pickRoundRobin } from '../../../../packages/sim/src/selection.ts';
+import type { StatesByRole } from '@quorum/sim';
+import { pickRoundRobin } from '@quorum/sim';
 import { createDynamoDbAppProtocol, createPlannedDynamoDbOperation } from '../app.ts';
 import { splitMultiItemKey } from '../messages.ts';
 import { createAccountItemProtocol } from './account.ts';

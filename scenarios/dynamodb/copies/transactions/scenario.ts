@@ -1,6 +1,5 @@
-import { REJECTION_STYLE } from '../../../../packages/sim/src/message-styles.ts';
-import type { MetricDefinition, MetricsCollector } from '../../../../packages/sim/src/scenario.ts';
-import { defineVariant } from '../../../../packages/sim/src/scenario-group.ts';
+import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import { defineVariant, REJECTION_STYLE } from '@quorum/sim';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import {
   AppOperationStats,

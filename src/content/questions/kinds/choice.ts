@@ -5,7 +5,7 @@
  *     - [ ] wrong :: the misconception behind it
  */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import {
   CORRECT_SCORE,
   INCORRECT_SCORE,

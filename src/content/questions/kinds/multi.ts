@@ -3,7 +3,7 @@
  * `[x]`.
  */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import {
   CORRECT_SCORE,
   INCORRECT_SCORE,

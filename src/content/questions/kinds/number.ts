@@ -3,8 +3,7 @@
  * in the same unit.
  */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { capitalize, stripMarkdown } from '../../../../packages/util/src/text.ts';
+import { capitalize, getElementOrThrow, stripMarkdown } from '@quorum/util';
 import {
   convertQuantity,
   type ExpectedNumericAnswer,

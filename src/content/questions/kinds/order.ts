@@ -1,7 +1,6 @@
 /** An ordering question lists its items in the correct order, as `1. first`, `2. second` and so on. */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { stripMarkdown } from '../../../../packages/util/src/text.ts';
+import { getElementOrThrow, stripMarkdown } from '@quorum/util';
 import { assertNoDuplicateListTexts, ContentFileError } from '../../body.ts';
 import {
   CORRECT_SCORE,

@@ -6,8 +6,7 @@
  *     - follow-up: a question about that point
  */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { capitalize, stripMarkdown, truncateAtWord } from '../../../../packages/util/src/text.ts';
+import { capitalize, getElementOrThrow, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { ContentFileError, type NonEmptyListItems } from '../../body.ts';
 import { extractKeywordsNotInPrompt } from '../concepts.ts';
 import { CORRECT_SCORE, type QuestionBase, type WrittenQuestionHandler } from '../kind.ts';

@@ -1,6 +1,6 @@
 /** Which words of a text stand under a "not": "we do not need a fencing token" says the opposite of "we need" one. */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import type { WordToken } from './text.ts';
 
 export const NEGATION_WORDS: ReadonlySet<string> = new Set(

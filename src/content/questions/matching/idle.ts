@@ -1,6 +1,6 @@
 /** Words that claim nothing: lists of terms, the question given back, questions, what others are said to think. */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import type { WordToken } from './text.ts';
 
 /** words that hold a statement together; a list of terms has none of them, and no figures */

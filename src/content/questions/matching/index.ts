@@ -6,7 +6,7 @@
  * ("we do not need …") · idle.ts (what claims nothing) · glossary.ts.
  */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { classifyWordNegation } from './denial.ts';
 import { findSentenceRanges, flagWordsThatMakeNoClaim, toStemBigrams } from './idle.ts';
 import { createTypoCorrector, type TypoCorrector } from './mend.ts';

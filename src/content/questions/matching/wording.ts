@@ -5,7 +5,7 @@
  * `!a/b` must not stand among them, and "not" wants the denial that any other wording must not have.
  */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import { NEGATION_WORDS, WordNegationKind } from './denial.ts';
 import { findGlossaryTermsAt, type WordIndexRange } from './terms.ts';
 import { getWordStem, normalizeWord, type WordToken } from './text.ts';

@@ -1,7 +1,7 @@
+import { getElementOrThrow } from '@quorum/util';
 import { type DiagramBuilder, roundPx } from '../../../infra/render/diagram-layout.ts';
 import type { ColorRole } from '../../../infra/render/palette.ts';
 import { measureTextWidth } from '../../../infra/render/text-metrics.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { DiagramPoint } from '../place/index.ts';
 import type { CallArrowView } from '../view.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE } from './font-size.ts';

@@ -1,7 +1,7 @@
+import { getElementOrThrow } from '@quorum/util';
 import { type DiagramBuilder, roundPx } from '../../../infra/render/diagram-layout.ts';
 import type { ColorRole } from '../../../infra/render/palette.ts';
 import { measureTextWidth, truncateToWidth } from '../../../infra/render/text-metrics.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { DiagramRect } from '../place/index.ts';
 import type { ComponentRole } from '../view/types.ts';
 import type { ComponentBoxView } from '../view.ts';

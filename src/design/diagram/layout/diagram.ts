@@ -1,10 +1,10 @@
+import { getElementOrThrow, requireDefined } from '@quorum/util';
 import type { DiagramBuilder } from '../../../infra/render/diagram-layout.ts';
 import { roundPx } from '../../../infra/render/diagram-layout.ts';
 import type { ColorRole } from '../../../infra/render/palette.ts';
 import { measureTextWidth, truncateToWidth } from '../../../infra/render/text-metrics.ts';
 import { DIAGRAM_MARGIN_PX } from '../../../infra/render/timeline/captions.ts';
 import { DIAGRAM_WIDTH_PX } from '../../../infra/render/timeline/frame.ts';
-import { getElementOrThrow, requireDefined } from '../../../../packages/util/src/invariants.ts';
 import type { DiagramRect } from '../place/index.ts';
 import { type DiagramPlacement, type DiagramPoint, placeDiagram } from '../place/index.ts';
 import type { ArchitectureView, ComponentBoxView, GroupFrameView } from '../view.ts';

@@ -1,8 +1,7 @@
+import { formatFractionAsPercent, getElementOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { Design, DesignCall } from '../../model/design.ts';
-import { formatFractionAsPercent } from '../../../../packages/util/src/quantities.ts';
 import type { DesignCallMetrics, DesignRunMetrics } from '../../simulation/metrics.ts';
 import { hasNotableFailureRate } from './boxes.ts';
 import type { DiagramCollapsePlan } from './collapse.ts';

@@ -1,11 +1,11 @@
-import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import {
+  formatCountWithNoun,
   formatDesignDuration,
   formatFractionAsPercent,
   formatRequestRate,
   formatRoundedCount,
-} from '../../../../packages/util/src/quantities.ts';
+} from '@quorum/util';
+import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
 import type {
   DesignClientMetrics,

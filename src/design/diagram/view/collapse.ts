@@ -1,7 +1,6 @@
+import { formatCountWithNoun, getOrThrow, type NonEmptyArray } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { getOrThrow, type NonEmptyArray } from '../../../../packages/util/src/invariants.ts';
 import type { Design, DesignComponent } from '../../model/design.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../../simulation/metrics.ts';
 import { formatZoneLabel } from './faults.ts';

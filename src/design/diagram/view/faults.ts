@@ -1,8 +1,7 @@
+import { formatCountWithNoun, formatFractionAsPercent } from '@quorum/util';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
 import type { FaultIntervalView } from '../../../infra/render/timeline/faults.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import type { DesignFault } from '../../model/design.ts';
-import { formatFractionAsPercent } from '../../../../packages/util/src/quantities.ts';
 
 /** Returns the injected faults, clipped to the time window. */
 export function buildDesignFaultViews(

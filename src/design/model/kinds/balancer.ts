@@ -1,6 +1,6 @@
-import { LOAD_BALANCER_LIMITS } from '../../../../packages/sim/src/aws/load-balancer.ts';
-import { choiceParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+import { choiceParam, numberParam } from '@quorum/sim';
+import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
+import { LOAD_BALANCER_LIMITS } from '@quorum/sim/aws/load-balancer';
 import { defineComponentKind } from '../kind.ts';
 import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';
 import { defineServiceTimeSetting } from './shared.ts';

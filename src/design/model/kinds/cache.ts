@@ -1,5 +1,5 @@
-import { intParam, keyDistributionParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+import { intParam, keyDistributionParam, numberParam } from '@quorum/sim';
+import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { defineComponentKind } from '../kind.ts';
 import { FixedHitRateCache, LruCacheModel } from '../mechanisms/cache-models.ts';
 import { FAILURE_SETTINGS } from './failure-settings.ts';

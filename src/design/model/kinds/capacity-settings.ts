@@ -1,6 +1,6 @@
 /** The settings and rules for sizing a component by the rate that it handles instead of by its threads or cores. */
 
-import { numberParam } from '../../../../packages/sim/src/params.ts';
+import { numberParam } from '@quorum/sim';
 import type { ComponentSetting } from '../kind.ts';
 import { RateLimitGate } from '../mechanisms/gates.ts';
 import type { QueueingStationSpec } from '../mechanisms/station.ts';

@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { choiceParam, intParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+import { choiceParam, intParam, numberParam } from '@quorum/sim';
+import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
+import { formatCountWithNoun } from '@quorum/util';
 import { type ComponentSetting, defineComponentKind, type PhraseRewrite } from '../kind.ts';
 import { QuorumRouter } from '../mechanisms/cluster-routers.ts';
 import { KEY_COUNT, PartitionedKeySpace } from '../mechanisms/key-space.ts';

@@ -1,6 +1,5 @@
-import { CLOUDFRONT_LIMITS } from '../../../../packages/sim/src/aws/cloudfront.ts';
-import { parseKeyDistribution } from '../../../../packages/sim/src/keys.ts';
-import { numberParam } from '../../../../packages/sim/src/params.ts';
+import { numberParam, parseKeyDistribution } from '@quorum/sim';
+import { CLOUDFRONT_LIMITS } from '@quorum/sim/aws/cloudfront';
 import { defineComponentKind } from '../kind.ts';
 import { FixedHitRateCache } from '../mechanisms/cache-models.ts';
 import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';

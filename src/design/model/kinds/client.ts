@@ -1,4 +1,4 @@
-import { arrivalsParam, booleanParam, intParam, numberParam } from '../../../../packages/sim/src/params.ts';
+import { arrivalsParam, booleanParam, intParam, numberParam } from '@quorum/sim';
 import { type ComponentSettingValues, defineComponentKind } from '../kind.ts';
 import { NORMAL_PRIORITY } from '../mechanisms/station.ts';
 import { TrafficSchedule } from '../mechanisms/traffic-schedule.ts';

@@ -1,6 +1,6 @@
-import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import type { DistributionSampler } from '../../../../packages/sim/src/protocol.ts';
-import { formatDesignDuration } from '../../../../packages/util/src/quantities.ts';
+import type { DistributionSampler } from '@quorum/sim';
+import { intParam, numberParam } from '@quorum/sim';
+import { formatDesignDuration } from '@quorum/util';
 import type { ComponentSetting, DerivedSetting } from '../kind.ts';
 import type { QueueingStationSpec } from '../mechanisms/station.ts';
 import { toCapacityCpuSpec } from './capacity-settings.ts';

@@ -1,6 +1,6 @@
-import { RDS_LIMITS } from '../../../../packages/sim/src/aws/rds.ts';
-import { choiceParam, intParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+import { choiceParam, intParam, numberParam } from '@quorum/sim';
+import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
+import { RDS_LIMITS } from '@quorum/sim/aws/rds';
 import { defineComponentKind } from '../kind.ts';
 import { ShardRouter } from '../mechanisms/key-routers.ts';
 import { PartitionedKeySpace } from '../mechanisms/key-space.ts';

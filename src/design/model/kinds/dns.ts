@@ -1,4 +1,4 @@
-import { choiceParam, numberParam } from '../../../../packages/sim/src/params.ts';
+import { choiceParam, numberParam } from '@quorum/sim';
 import { defineComponentKind } from '../kind.ts';
 import { defineServiceTimeSetting } from './shared.ts';
 

@@ -1,16 +1,16 @@
 // biome-ignore-all lint/style/noNonNullAssertion: The gate indexes preallocated arrays on every request.
 
+import type { KeyDistribution } from '@quorum/sim';
+import { booleanParam, choiceParam, keyDistributionParam, numberParam } from '@quorum/sim';
 import {
   DYNAMODB_ADMISSION_RULES,
   DYNAMODB_READ,
   DYNAMODB_WRITE,
   DynamoDbAdmissionController,
-} from '../../../../packages/sim/src/aws/admission.ts';
-import { DYNAMODB_CAPACITY_LIMITS } from '../../../../packages/sim/src/aws/dynamodb.ts';
-import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '../../../../packages/sim/src/aws/units.ts';
-import type { KeyDistribution } from '../../../../packages/sim/src/keys.ts';
-import { booleanParam, choiceParam, keyDistributionParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+} from '@quorum/sim/aws/admission';
+import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
+import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
+import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '@quorum/sim/aws/units';
 import { defineComponentKind } from '../kind.ts';
 import type { AdmissionGate, GateLimits } from '../mechanisms/gates.ts';
 import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-space.ts';

@@ -1,4 +1,4 @@
-import { intParam } from '../../../../packages/sim/src/params.ts';
+import { intParam } from '@quorum/sim';
 import { defineComponentKind } from '../kind.ts';
 import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';
 import { defineErrorRateSetting, defineServiceTimeSetting } from './shared.ts';

@@ -1,4 +1,4 @@
-import { numberParam } from '../../../../packages/sim/src/params.ts';
+import { numberParam } from '@quorum/sim';
 import type { ComponentSettingDefinitions } from '../kind.ts';
 
 const YEAR_MS = 31_536_000_000;

@@ -1,4 +1,4 @@
-import { API_GATEWAY_LIMITS } from '../../../../packages/sim/src/aws/api-gateway.ts';
+import { API_GATEWAY_LIMITS } from '@quorum/sim/aws/api-gateway';
 import { defineComponentKind } from '../kind.ts';
 import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';
 import {

@@ -1,6 +1,6 @@
-import { DAY_MS, HOUR_MS } from '../../../../packages/util/src/durations.ts';
-import { choiceParam, intParam, keyDistributionParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { HOURS_PER_MONTH, toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+import { choiceParam, intParam, keyDistributionParam, numberParam } from '@quorum/sim';
+import { HOURS_PER_MONTH, toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
+import { DAY_MS, HOUR_MS } from '@quorum/util';
 import { defineComponentKind } from '../kind.ts';
 import { KafkaCluster } from '../mechanisms/kafka-cluster.ts';
 import { defineCapacitySetting } from './capacity-settings.ts';

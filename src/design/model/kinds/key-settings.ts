@@ -1,5 +1,4 @@
-import { type KeyDistribution, parseKeyDistribution } from '../../../../packages/sim/src/keys.ts';
-import { numberParam } from '../../../../packages/sim/src/params.ts';
+import { type KeyDistribution, numberParam, parseKeyDistribution } from '@quorum/sim';
 import type { ComponentSetting, PhraseRewrite } from '../kind.ts';
 
 /**

@@ -1,10 +1,10 @@
+import { intParam, numberParam } from '@quorum/sim';
 import {
   DEFAULT_LAMBDA_POOL_RULES,
   LambdaEnvironmentPool,
   MAIN_LAMBDA_INDEX,
-} from '../../../../packages/sim/src/aws/environments.ts';
-import { LAMBDA_LIMITS } from '../../../../packages/sim/src/aws/lambda.ts';
-import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
+} from '@quorum/sim/aws/environments';
+import { LAMBDA_LIMITS } from '@quorum/sim/aws/lambda';
 import { defineComponentKind } from '../kind.ts';
 import { type AdmissionGate, describeOverallLimit, type GateLimits } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';

@@ -1,8 +1,7 @@
-import { API_GATEWAY_LIMITS } from '../../../../packages/sim/src/aws/api-gateway.ts';
-import type { KeyDistribution } from '../../../../packages/sim/src/keys.ts';
-import { intParam, keyDistributionParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { TokenBucket } from '../../../../packages/sim/src/token-bucket.ts';
-import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+import type { KeyDistribution } from '@quorum/sim';
+import { intParam, keyDistributionParam, numberParam, TokenBucket } from '@quorum/sim';
+import { API_GATEWAY_LIMITS } from '@quorum/sim/aws/api-gateway';
+import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { defineComponentKind } from '../kind.ts';
 import { type AdmissionGate, type GateLimits, RateLimitGate } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';

@@ -1,6 +1,6 @@
-import { HOUR_MS } from '../../../../packages/util/src/durations.ts';
-import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+import { intParam, numberParam } from '@quorum/sim';
+import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
+import { HOUR_MS } from '@quorum/util';
 import { defineComponentKind } from '../kind.ts';
 import { defineServiceTimeSetting } from './shared.ts';
 

@@ -1,6 +1,6 @@
-import { SQS_DEFAULTS, SQS_QUOTAS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '../../../../packages/sim/src/aws/sqs.ts';
-import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { countBillableSqsRequests } from '../../../../packages/sim/src/aws/cost.ts';
+import { intParam, numberParam } from '@quorum/sim';
+import { countBillableSqsRequests } from '@quorum/sim/aws/cost';
+import { SQS_DEFAULTS, SQS_QUOTAS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '@quorum/sim/aws/sqs';
 import { defineComponentKind } from '../kind.ts';
 import { defineCapacitySetting, toRateLimitSpec } from './capacity-settings.ts';
 import { defineMessageRetentionSetting, defineServiceTimeSetting } from './shared.ts';

@@ -1,8 +1,8 @@
 // biome-ignore-all lint/style/noNonNullAssertion: The gate indexes preallocated arrays on every request.
 
-import { S3BucketKeySpace } from '../../../../packages/sim/src/aws/keyspace.ts';
-import { S3_LIMITS } from '../../../../packages/sim/src/aws/s3.ts';
-import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
+import { intParam, numberParam } from '@quorum/sim';
+import { S3BucketKeySpace } from '@quorum/sim/aws/keyspace';
+import { S3_LIMITS } from '@quorum/sim/aws/s3';
 import { defineComponentKind } from '../kind.ts';
 import { type AdmissionGate, describeOverallLimit, type GateLimits } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';

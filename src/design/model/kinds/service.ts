@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+import { intParam, numberParam } from '@quorum/sim';
+import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
+import { formatCountWithNoun } from '@quorum/util';
 import { defineComponentKind } from '../kind.ts';
 import { defineCapacitySetting } from './capacity-settings.ts';
 import {

@@ -1,6 +1,6 @@
-import { distributionParam, intParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import type { DistributionSampler } from '../../../../packages/sim/src/protocol.ts';
-import { DEFAULT_RESPONSE_KB } from '../../../../packages/sim/src/aws/cost.ts';
+import type { DistributionSampler } from '@quorum/sim';
+import { distributionParam, intParam, numberParam } from '@quorum/sim';
+import { DEFAULT_RESPONSE_KB } from '@quorum/sim/aws/cost';
 import type { ComponentSetting, ComponentSettingValues } from '../kind.ts';
 import type { QueueingStationSpec } from '../mechanisms/station.ts';
 import { definePhraseSetting } from './traffic-phrases.ts';

@@ -1,11 +1,11 @@
 // biome-ignore-all lint/style/noNonNullAssertion: The gate indexes preallocated arrays on every request.
 
-import { DAY_MS, HOUR_MS } from '../../../../packages/util/src/durations.ts';
-import { KINESIS_LIMITS } from '../../../../packages/sim/src/aws/kinesis.ts';
-import { KinesisShardWriteLimiter } from '../../../../packages/sim/src/aws/shard-limit.ts';
-import type { KeyDistribution } from '../../../../packages/sim/src/keys.ts';
-import { intParam, keyDistributionParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+import type { KeyDistribution } from '@quorum/sim';
+import { intParam, keyDistributionParam, numberParam } from '@quorum/sim';
+import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
+import { KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
+import { KinesisShardWriteLimiter } from '@quorum/sim/aws/shard-limit';
+import { DAY_MS, HOUR_MS } from '@quorum/util';
 import { defineComponentKind } from '../kind.ts';
 import type { AdmissionGate, GateLimits } from '../mechanisms/gates.ts';
 import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-space.ts';

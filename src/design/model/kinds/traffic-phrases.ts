@@ -1,5 +1,5 @@
 /** Parses the phrases on a client's line that do not fit the pattern of one name and one value. */
-import { numberParam, type ParamDefinition } from '../../../../packages/sim/src/params.ts';
+import { numberParam, type ParamDefinition } from '@quorum/sim';
 import type { ComponentSetting } from '../kind.ts';
 import { parseDesignSettingValue, SettingValueParseError } from '../values.ts';
 

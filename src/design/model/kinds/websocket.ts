@@ -1,5 +1,5 @@
-import { intParam, numberParam } from '../../../../packages/sim/src/params.ts';
-import { toMonthlyInstanceHours } from '../../../../packages/sim/src/aws/cost.ts';
+import { intParam, numberParam } from '@quorum/sim';
+import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { defineComponentKind } from '../kind.ts';
 import type { AdmissionGate } from '../mechanisms/gates.ts';
 import { OUTCOME_REFUSED } from '../mechanisms/outcomes.ts';

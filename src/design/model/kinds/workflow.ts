@@ -1,5 +1,5 @@
-import { STANDARD_WORKFLOW_LIMITS } from '../../../../packages/sim/src/aws/step-functions.ts';
-import { intParam } from '../../../../packages/sim/src/params.ts';
+import { intParam } from '@quorum/sim';
+import { STANDARD_WORKFLOW_LIMITS } from '@quorum/sim/aws/step-functions';
 import { defineComponentKind } from '../kind.ts';
 import { RateLimitGate } from '../mechanisms/gates.ts';
 import { defineServiceTimeSetting } from './shared.ts';

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import type { KeyDistribution } from '../../../../packages/sim/src/keys.ts';
+import type { KeyDistribution } from '@quorum/sim';
 import { sumSharesByPartition } from './key-space.ts';
 
 /** Models the contents of a cache. Keys are numbers ordered by popularity, starting with the most popular. */

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import { TokenBucket } from '../../../../packages/sim/src/token-bucket.ts';
+import { TokenBucket } from '@quorum/sim';
 import { OUTCOME_THROTTLED } from './outcomes.ts';
 
 /**

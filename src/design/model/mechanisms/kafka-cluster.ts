@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import type { KeyDistribution } from '../../../../packages/sim/src/keys.ts';
+import type { KeyDistribution } from '@quorum/sim';
 import type { AdmissionGate, GateLimits } from './gates.ts';
 import { sumSharesByPartition } from './key-space.ts';
 import { OUTCOME_ERROR, OUTCOME_THROTTLED } from './outcomes.ts';

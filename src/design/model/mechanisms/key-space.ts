@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import type { KeyDistribution } from '../../../../packages/sim/src/keys.ts';
+import type { KeyDistribution } from '@quorum/sim';
 
 /** We assume that the requests to a data store spread over this many distinct rows or keys. */
 export const KEY_COUNT = 100_000;

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import type { KeyDistribution } from '../../../../packages/sim/src/keys.ts';
+import type { KeyDistribution } from '@quorum/sim';
 import { KEY_COUNT } from './key-space.ts';
 
 /** The time constant of the exponentially weighted write rate. */

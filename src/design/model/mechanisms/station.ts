@@ -1,5 +1,4 @@
-import type { DistributionSampler } from '../../../../packages/sim/src/protocol.ts';
-import type { ArrivalProcess } from '../../../../packages/sim/src/random.ts';
+import type { ArrivalProcess, DistributionSampler } from '@quorum/sim';
 import type { CacheModel } from './cache-models.ts';
 import type { AdmissionGate } from './gates.ts';
 import type { InstanceHealthView, KeyRouter } from './key-routers.ts';

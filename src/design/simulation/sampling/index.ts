@@ -16,7 +16,7 @@
  *
  * `npm run bench -- design-sampling` compares the results with full simulations.
  */
-import type { ArrivalProcess } from '../../../../packages/sim/src/random.ts';
+import type { ArrivalProcess } from '@quorum/sim';
 import type { DesignFault } from '../../model/design.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../metrics.ts';
 import type { CompiledDesign } from '../plan.ts';

@@ -1,4 +1,4 @@
-import { sampleStandardNormal } from '../../../../packages/sim/src/random.ts';
+import { sampleStandardNormal } from '@quorum/sim';
 import type { LoadBalancingPolicy, QueueingStationSpec } from '../../model/mechanisms/station.ts';
 import { FluidQueue, type LoadVerdict } from './fluid-queue.ts';
 import {

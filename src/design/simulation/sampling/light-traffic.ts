@@ -1,8 +1,8 @@
 /** Keeps heavy traffic in one part of a design from forcing a sample on the parts that it never touches. */
 
+import type { ArrivalProcess } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import type { ArrivalProcess } from '../../../../packages/sim/src/random.ts';
 import type { DesignRunMetrics } from '../metrics.ts';
 import type { CompiledDesign } from '../plan.ts';
 import { MAX_FULL_RATE } from './index.ts';

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import { createAliasSampler } from '../../../../packages/sim/src/keys.ts';
+import { createAliasSampler } from '@quorum/sim';
 import type { AdmissionGate, GateLimits, ThroughputLimits } from '../../model/mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../../model/mechanisms/outcomes.ts';
 import { OPERATION_READ, OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../../model/mechanisms/visits.ts';

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import { createRandomStream } from '../../../../packages/sim/src/random.ts';
+import { createRandomStream } from '@quorum/sim';
 import type { DesignCall } from '../../model/design.ts';
 import {
   OUTCOME_ERROR,

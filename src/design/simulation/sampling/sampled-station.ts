@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import type { DistributionSampler } from '../../../../packages/sim/src/protocol.ts';
+import type { DistributionSampler } from '@quorum/sim';
 import type { LoadBalancingPolicy, QueueingStationSpec } from '../../model/mechanisms/station.ts';
 import type { CoreModel, LockModel } from '../work-scheduler.ts';
 import { DurationEstimator, RateEstimator, TICK_US } from './estimators.ts';

@@ -2,8 +2,9 @@
  * Turns a canvas of shapes, text and connectors into a sketch. On a canvas, a label often only lies on top of its
  * shape, and an arrow often only ends near its target, so this module decides by position what belongs together.
  */
+
+import { formatCountWithNoun, formatThousands } from '@quorum/util';
 import { minBy } from 'es-toolkit';
-import { formatCountWithNoun, formatThousands } from '../../../../packages/util/src/format.ts';
 import type { ComponentKindId } from '../../model/kinds/index.ts';
 import {
   checkDiagramSize,

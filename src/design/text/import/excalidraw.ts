@@ -1,7 +1,8 @@
 /** Reads an Excalidraw file or clipboard (https://docs.excalidraw.com/docs/codebase/json-schema). */
 // The full package probes for `eval`, which the web app's content security policy reports as a violation.
+
+import { tryParseJson } from '@quorum/util';
 import * as z from 'zod/mini';
-import { tryParseJson } from '../../../../packages/util/src/text.ts';
 import {
   type Canvas,
   type CanvasConnector,

@@ -2,7 +2,7 @@
  * A sketch is what a diagram shows, in a form that does not depend on how it was written: boxes, groups and
  * arrows. Each format has a reader that produces a sketch, and `proposal.ts` turns it into components and calls.
  */
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
+import { InvalidInputError } from '@quorum/util';
 import type { ComponentKindId } from '../../model/kinds/index.ts';
 
 export interface Sketch {

@@ -1,6 +1,6 @@
 /** Reads a Mermaid architecture diagram (https://mermaid.js.org/syntax/architecture.html). */
 
-import { formatTruncatedInlineCode } from '../../../../packages/util/src/text.ts';
+import { formatTruncatedInlineCode } from '@quorum/util';
 import {
   type NumberedLine,
   type Sketch,

@@ -1,6 +1,6 @@
 /** Reads a C4 diagram (https://mermaid.js.org/syntax/c4.html). */
 
-import { formatTruncatedInlineCode } from '../../../../packages/util/src/text.ts';
+import { formatTruncatedInlineCode } from '@quorum/util';
 import {
   type NumberedLine,
   type Sketch,

@@ -1,6 +1,6 @@
 /** Reads a Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html). */
 
-import { formatTruncatedInlineCode } from '../../../../packages/util/src/text.ts';
+import { formatTruncatedInlineCode } from '@quorum/util';
 import type { ComponentKindId } from '../../model/kinds/index.ts';
 import {
   checkDiagramSize,

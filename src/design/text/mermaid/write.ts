@@ -1,4 +1,4 @@
-import { getOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { getOrThrow } from '@quorum/util';
 import type { Design, DesignComponent } from '../../model/design.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
 import { isCallImplicitlyAsync } from '../build.ts';

@@ -1,5 +1,6 @@
 /** Remedies that keep repeated reads away from an overloaded component. */
 
+import { formatFractionAsPercent } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import {
   type Design,
@@ -7,7 +8,6 @@ import {
   type DesignComponent,
   getDesignComponent,
 } from '../../model/design.ts';
-import { formatFractionAsPercent } from '../../../../packages/util/src/quantities.ts';
 import {
   createCall,
   createComponent,

@@ -1,7 +1,7 @@
 /** Remedies that give an overloaded component more capacity, sized from the measured overload. */
 
+import { parseKeyDistribution } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
-import { parseKeyDistribution } from '../../../../packages/sim/src/keys.ts';
 import { type Design, type DesignComponent, getDesignComponent } from '../../model/design.ts';
 import type { ComponentSettingDefinitions } from '../../model/kind.ts';
 import { componentKinds, listIneffectiveSettings } from '../../model/kinds/index.ts';

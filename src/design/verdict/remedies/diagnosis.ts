@@ -1,7 +1,7 @@
 /** Measures why a design missed its targets and by how much, so that remedies can be chosen and sized. */
 
+import { getElementOrThrow } from '@quorum/util';
 import { sum, sumBy } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import {
   type Design,
   type DesignCall,

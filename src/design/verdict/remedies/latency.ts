@@ -1,6 +1,7 @@
 /** Remedies for requests that wait too long for the calls that they make. */
+
+import { formatDesignDuration } from '@quorum/util';
 import { type Design, type DesignCall, getDesignComponent } from '../../model/design.ts';
-import { formatDesignDuration } from '../../../../packages/util/src/quantities.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
 import { createCall, withCallsReplaced, withComponentSettings } from '../../text/model-changes.ts';
 import { computeOwnLatencyByComponent } from '../bottleneck.ts';

@@ -1,6 +1,7 @@
 /** Remedies that contain an overload instead of serving it. */
+
+import { formatRoundedCount } from '@quorum/util';
 import type { Design } from '../../model/design.ts';
-import { formatRoundedCount } from '../../../../packages/util/src/quantities.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
 import { withCallsReplaced, withComponentSettings } from '../../text/model-changes.ts';
 import { joinNames, type Remedy } from './remedy.ts';

@@ -1,3 +1,4 @@
+import { capitalize } from '@quorum/util';
 import { z } from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
@@ -22,7 +23,6 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { capitalize } from '../../../../packages/util/src/text.ts';
 import { listTimeZoneCompletions } from '../../../lib/time/index.ts';
 import { dailyActions } from '../actions.ts';
 import {

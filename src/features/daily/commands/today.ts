@@ -1,7 +1,7 @@
+import { capitalize } from '@quorum/util';
 import { PermissionError, UserError } from '../../../bot/command.ts';
 import { getLocalDate } from '../../../bot/learner-days.ts';
 import { privateReply, type Reply, text } from '../../../chat/index.ts';
-import { capitalize } from '../../../../packages/util/src/text.ts';
 import { renderQuizItem } from '../../practice/index.ts';
 import { withManualPostLease } from '../leadership.ts';
 import { deliverDailyPost, prepareDailyPost } from '../post.ts';

@@ -1,8 +1,8 @@
 /** Converts the copies of generated questions that earlier versions stored with a daily post. */
 
+import { upgradeRunConfigField } from '@quorum/sim';
+import { renameLegacyFields } from '@quorum/util';
 import type { Question } from '../../../content/questions/question.ts';
-import { renameLegacyFields } from '../../../../packages/util/src/legacy-fields.ts';
-import { upgradeRunConfigField } from '../../../../packages/sim/src/legacy-run-config.ts';
 
 export function upgradeGeneratedQuestion(stored: unknown): unknown {
   const renamed = renameLegacyFields(stored as Question, { shows: 'expectations' });

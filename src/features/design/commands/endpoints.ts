@@ -1,4 +1,6 @@
 /** The design workspace's endpoints. They use the same lab, limits and saved designs as `/design`. */
+
+import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
@@ -8,8 +10,6 @@ import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
 import type { DesignReport } from '../../../design/verdict/evaluate.ts';
 import { describeDesignReport } from '../../../design/verdict/report-text.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import type { ComponentResult, DesignDiagramResult, DesignExperiment, SandboxApi } from '../api.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
 import { designViewJob, parseFaultJob } from '../jobs.ts';

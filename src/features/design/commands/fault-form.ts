@@ -1,8 +1,8 @@
+import { InvalidInputError } from '@quorum/util';
 import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { buttons, type Form, privateReply, type Reply, text } from '../../../chat/index.ts';
 import type { DesignFault } from '../../../design/model/design.ts';
 import { DESIGN_FAULT_OPTIONS } from '../../../design/model/fault-description.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import { designActions } from '../actions.ts';
 import type { DesignOutline } from '../design-cache.ts';
 import { parseFaultJob } from '../jobs.ts';

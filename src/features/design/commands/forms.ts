@@ -1,5 +1,6 @@
 /** Forms for typing or uploading a design, and the code that reads their submissions. */
 
+import { requireDefined } from '@quorum/util';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { describeAcceptedFiles, readTextAttachment } from '../../../chat/attachments.ts';
@@ -16,7 +17,6 @@ import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { STARTER_DESIGN_TEXT } from '../../../design/text/help-topics.ts';
 import { looksLikeDrawing } from '../../../design/text/import/formats.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
-import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import { designActions } from '../actions.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
 import { type ExtractedDesign, extractDesignJob, reviewDesignJob } from '../jobs.ts';

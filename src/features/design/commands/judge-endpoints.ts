@@ -1,9 +1,10 @@
 /** The endpoints of the web app's problem page. They share their logic with `/design submit`. */
+
+import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
+import type { Verdict } from '@quorum/judge/verdict';
 import { z } from 'zod';
 import { allowAll } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
-import { MAX_DESIGN_LENGTH } from '../../../../packages/judge/src/notation/read.ts';
-import type { Verdict } from '../../../../packages/judge/src/verdict.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { DesignSubmission, JudgeApi, SubmissionDetails } from '../api.ts';
 import { MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';

@@ -1,4 +1,8 @@
 /** The private replies of `/design submit` and its buttons. */
+
+import { createBrief, createStarter, NOTATION_HELP } from '@quorum/judge/notation';
+import { formatVerdictTitle } from '@quorum/judge/report';
+import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { cacheFormText, getFormDraft, refreshFormDraft } from '../../../bot/form-drafts.ts';
 import { createBrowserButtons, crossFeatureActions } from '../../../bot/links.ts';
@@ -16,13 +20,8 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { type JudgedTarget, requireJudgedTarget } from '../../../design/examples/judged-targets.ts';
-import { NOTATION_HELP } from '../../../../packages/judge/src/notation/help.ts';
-import { createBrief, createStarter } from '../../../../packages/judge/src/problem/brief.ts';
-import { formatVerdictTitle } from '../../../../packages/judge/src/report.ts';
+import { type JudgedTarget, requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { judgeActions } from '../actions.ts';
 import type { DesignSubmission, JudgedProblemSummary, JudgeTarget } from '../api.ts';
 import {

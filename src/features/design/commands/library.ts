@@ -1,3 +1,4 @@
+import { formatRequestRate, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import {
   buttons,
@@ -11,11 +12,9 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { adaptMarkdownForChat } from '../../../content/markdown.ts';
-import { listJudgedProblemIds } from '../../../design/examples/judged-problems.ts';
+import { listJudgedProblemIds } from '../../../content/problems/judged.ts';
 import type { DesignLibrary, ReferenceDesignCaseStudy } from '../../../design/examples/library.ts';
-import { formatRequestRate } from '../../../../packages/util/src/quantities.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { designActions, judgeActions } from '../actions.ts';
 import { assertNotInterviewedOn } from '../judge/submissions.ts';
 import type { DesignContext } from '../services.ts';

@@ -1,9 +1,8 @@
 /** Answers a design that was sent to the bot without a command. */
+
+import { formatCountWithNoun, InvalidInputError, truncateAtWord } from '@quorum/util';
 import { buttons, footnote, type Reply, reply, text } from '../../../chat/index.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { designActions, judgeActions } from '../actions.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
 import { recognizeDesignJob } from '../jobs.ts';

@@ -1,5 +1,6 @@
 /** Keeps the text of a design that was rejected or still has to be confirmed, because chat clients discard what the user typed. */
 
+import { InvalidInputError } from '@quorum/util';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { UserError } from '../../../bot/command.ts';
 import {
@@ -14,7 +15,6 @@ import {
 } from '../../../chat/index.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import { designActions } from '../actions.ts';
 import { saveDesign } from '../design-cache.ts';
 import { correctDesignJob } from '../jobs.ts';

@@ -1,5 +1,6 @@
 /** Builds the reply to each `/design` subcommand and button. */
 
+import { formatCountWithNoun, getElementOrThrow, truncateAtWord } from '@quorum/util';
 import {
   buttons,
   code,
@@ -13,9 +14,6 @@ import {
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { formatDesignIssue } from '../../../design/verdict/evaluate.ts';
 import { describeDesignReport } from '../../../design/verdict/report-text.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { designActions } from '../actions.ts';
 import { reviewSavedDesign, saveDesign } from '../design-cache.ts';

@@ -1,3 +1,4 @@
+import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import {
   type Button,
   buttons,
@@ -20,8 +21,6 @@ import {
   formatFixLine,
   formatTargetLine,
 } from '../../../design/verdict/report-text.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { designActions } from '../actions.ts';
 import { reviewSavedDesign, saveDesign } from '../design-cache.ts';

@@ -1,4 +1,7 @@
 /** `/design submit`, its buttons and its forms. `judge-replies.ts` has the replies. */
+
+import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
+import { extractCodeBlock, formatThousands, InvalidInputError } from '@quorum/util';
 import { z } from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionArgs, integerArg } from '../../../bot/action-id.ts';
@@ -21,12 +24,8 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
-import { listJudgedTitles } from '../../../design/examples/judged-targets.ts';
-import { MAX_DESIGN_LENGTH } from '../../../../packages/judge/src/notation/read.ts';
+import { listJudgedTitles } from '../../../content/problems/judged-targets.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
-import { formatThousands } from '../../../../packages/util/src/format.ts';
-import { extractCodeBlock } from '../../../../packages/util/src/text.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';
 import { MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';

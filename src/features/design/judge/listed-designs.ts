@@ -1,9 +1,10 @@
 /** The designs that a model answer shows as its options, each with a verdict from the judge. */
+
+import { summarizeVerdict } from '@quorum/judge/report';
 import { UserError } from '../../../bot/command.ts';
 import { cacheFormText } from '../../../bot/form-drafts.ts';
 import { type Button, code, type MessageBlock, text } from '../../../chat/index.ts';
-import { findListedDesign } from '../../../design/examples/judged-problems.ts';
-import { summarizeVerdict } from '../../../../packages/judge/src/report.ts';
+import { findListedDesign } from '../../../content/problems/judged.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeContext } from '../services.ts';
 import { assertNotInterviewedOn } from './submissions.ts';

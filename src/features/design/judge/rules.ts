@@ -1,7 +1,7 @@
 /** The rules for submissions and statuses. They use no I/O, so the static demo applies them in the browser. */
-import { createBrief, createStarter } from '../../../../packages/judge/src/problem/brief.ts';
-import type { Specification } from '../../../../packages/judge/src/problem/specification.ts';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
+import { createBrief, createStarter } from '@quorum/judge/notation';
+import type { Specification } from '@quorum/judge/problem';
+import { DAY_MS } from '@quorum/util';
 import type { DesignSubmission, JudgedProblemDetails, JudgeTarget, ProblemStatus } from '../api.ts';
 
 /** For each problem, a learner keeps this many of their latest submissions, and of their latest disputed ones. */

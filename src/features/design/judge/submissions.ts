@@ -5,7 +5,7 @@ import {
   type JudgedTarget,
   listJudgedTitles,
   requireJudgedTarget,
-} from '../../../design/examples/judged-targets.ts';
+} from '../../../content/problems/judged-targets.ts';
 import type {
   DesignSubmission,
   JudgedProblemDetails,

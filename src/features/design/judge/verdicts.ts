@@ -1,10 +1,11 @@
 /** Gets verdicts from the worker pool, and presents briefs and verdicts in chat. */
+
+import { type Brief, listBriefSections } from '@quorum/judge/notation';
+import { describeVerdict } from '@quorum/judge/report';
+import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
 import { buildSequenceView } from '../../../design/diagram/sequence.ts';
-import { requireJudgedTarget } from '../../../design/examples/judged-targets.ts';
-import { type Brief, listBriefSections } from '../../../../packages/judge/src/problem/brief.ts';
-import { describeVerdict } from '../../../../packages/judge/src/report.ts';
-import { createTimeoutVerdict, type Verdict } from '../../../../packages/judge/src/verdict.ts';
 import type { ImageWithAltText } from '../../../infra/render/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import type { JudgeTarget } from '../api.ts';

@@ -1,5 +1,5 @@
 /** Converts run configs that earlier versions stored. A row keeps its id, so posted buttons still find it. */
-import { renameLegacyFields } from '../../../../packages/util/src/legacy-fields.ts';
+import { renameLegacyFields } from '@quorum/util';
 
 interface LegacyDesignFault {
   readonly what: object;

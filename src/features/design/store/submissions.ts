@@ -1,6 +1,8 @@
 /** The designs that learners submit to the judge, from which their statuses are derived. Times are epoch milliseconds. */
+
+import type { Verdict } from '@quorum/judge/verdict';
+import { getElementOrThrow } from '@quorum/util';
 import { and, desc, eq, gte, inArray, isNotNull, sql } from 'drizzle-orm';
-import type { Verdict } from '../../../../packages/judge/src/verdict.ts';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
@@ -10,7 +12,6 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { DesignSubmission, JudgeTarget, ProblemStatus } from '../api.ts';
 import { deriveStatus, selectKeptSubmissions } from '../judge/rules.ts';
 

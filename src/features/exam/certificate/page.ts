@@ -1,8 +1,8 @@
 /** The public page at `/certificates/CODE`, where someone without the bot can verify a certificate. */
 import { createHash } from 'node:crypto';
+import { tryParseJson } from '@quorum/util';
 import { html, raw } from 'hono/html';
 import { LRUCache } from 'lru-cache';
-import { tryParseJson } from '../../../../packages/util/src/text.ts';
 import type { CertificateRepository } from '../store/certificates.ts';
 import {
   CERTIFICATE_CRITERIA,

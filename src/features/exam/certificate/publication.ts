@@ -3,9 +3,9 @@
  * Bitstring Status Lists 1.0.
  */
 import { gzipSync } from 'node:zlib';
+import { requireDefined } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
-import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import type { CertificateRepository } from '../store/certificates.ts';
 import { type CertificateKeyStore, getDidFingerprint } from './keys.ts';
 import { CREDENTIALS_CONTEXT_URL, formatIsoTimestampToSecond, signJsonLdDocument } from './proof.ts';

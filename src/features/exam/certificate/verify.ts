@@ -3,7 +3,7 @@
  * signature with their own key.
  */
 
-import { tryParseJson } from '../../../../packages/util/src/text.ts';
+import { tryParseJson } from '@quorum/util';
 import { extractCredentialFromPng, isPng } from './baking.ts';
 import { credentialSchema, getCredentialDetails, UNPROCTORED_NOTICE } from './credential.ts';
 import { isDocumentSignedBy } from './proof.ts';

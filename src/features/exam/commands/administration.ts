@@ -1,9 +1,9 @@
 /** Reports for administrators, limited to the members of their own server or workspace. */
 
+import { formatCountWithNoun, formatPercent } from '@quorum/util';
 import { escapeDisplayName, formatNameWithLearnerId } from '../../../chat/display-names.ts';
 import { footnote, formatTimeTag, heading, type Reply, reply, text } from '../../../chat/index.ts';
 import { type FeedbackRating, getWorkspaceScope } from '../../../infra/db/index.ts';
-import { formatCountWithNoun, formatPercent } from '../../../../packages/util/src/format.ts';
 import { CHEATING_SCAN_LIMITS, findSuspectedCheating } from '../fair-play.ts';
 import { computeWilsonInterval, isSatisfiedRating, TARGET_SATISFACTION_RATE } from '../satisfaction.ts';
 import type { ExamContext } from '../services.ts';

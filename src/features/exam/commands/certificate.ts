@@ -1,5 +1,6 @@
 /** Issues and revokes certificates. A learner holds at most one at a time. */
 
+import { requireDefined } from '@quorum/util';
 import { assertNotGuest } from '../../../bot/access.ts';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import {
@@ -11,7 +12,6 @@ import {
 } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
 import { buttons, footnote, formatTimeTag, type Reply, reply, text } from '../../../chat/index.ts';
-import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import { examActions } from '../actions.ts';
 import { embedCredentialInPng } from '../certificate/baking.ts';
 import {

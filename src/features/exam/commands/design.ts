@@ -2,6 +2,7 @@
  * The exam's design task. It can be rehearsed without faults any number of times, and submitted once a day.
  */
 
+import { formatApproximateDuration, getElementOrThrow, truncateAtWord } from '@quorum/util';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { type ActionInteraction, allowAll, getFormFieldValue, UserError } from '../../../bot/command.ts';
@@ -23,9 +24,6 @@ import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
 import { formatTargetResult } from '../../../design/verdict/report-text.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
-import { formatApproximateDuration } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { designJob, getCachedDesign, loadDesign, saveDesign } from '../../design/index.ts';
 import { examActions } from '../actions.ts';
 import {

@@ -4,6 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
+import { formatApproximateDuration, getElementOrThrow, InvalidInputError } from '@quorum/util';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler } from '../../../bot/command.ts';
 import {
@@ -34,9 +35,6 @@ import {
   type Question,
 } from '../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
-import { formatApproximateDuration } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { LearningService } from '../../practice/index.ts';
 import {
   buildAnswerFormById,

@@ -1,8 +1,8 @@
 /** Describes an attempt's result and deadline, in replies and in direct messages. */
 
+import { formatCountWithNoun } from '@quorum/util';
 import { buildRatingPrompt } from '../../../bot/rating.ts';
 import { buttons, formatTimeTag, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import { toScaledScore, toScoreInterval } from '../ability.ts';
 import { examActions } from '../actions.ts';
 import { getWaitingPeriodEnd, isEarlyRetake } from '../eligibility.ts';

@@ -1,5 +1,6 @@
 /** Shows progress toward the certificate and the competency report. */
 
+import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import {
   buttons,
   footnote,
@@ -10,8 +11,6 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import { toScaledScore, toScoreInterval } from '../ability.ts';
 import { examActions } from '../actions.ts';
 import { syncAndFindLatestAttempt } from '../attempt.ts';

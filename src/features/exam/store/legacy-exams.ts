@@ -1,6 +1,7 @@
 /** Converts the exam attempts that earlier versions stored. */
+
+import { renameLegacyFields } from '@quorum/util';
 import { upgradeStoredResponse } from '../../../content/questions/legacy-responses.ts';
-import { renameLegacyFields } from '../../../../packages/util/src/legacy-fields.ts';
 import type { PresentedExamItem } from '../records.ts';
 
 function upgradeExamItem(stored: PresentedExamItem): PresentedExamItem {

@@ -1,4 +1,6 @@
 /** The endpoints of the web app's exercise workspace. */
+
+import { requireDefined, truncate } from '@quorum/util';
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
@@ -15,8 +17,6 @@ import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published.ts';
 import { buildGradeReport } from '../../../grader/report.ts';
 import type { GradeReport } from '../../../grader/report-types.ts';
 import { assertStageExists, MAX_SEED } from '../../../grader/run-plan.ts';
-import { requireDefined } from '../../../../packages/util/src/invariants.ts';
-import { truncate } from '../../../../packages/util/src/text.ts';
 import type {
   AttemptSummary,
   ExerciseApi,

@@ -1,3 +1,4 @@
+import { requireDefined } from '@quorum/util';
 import { z } from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
@@ -13,7 +14,6 @@ import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
 import { privateReply, type Reply, reply } from '../../../chat/index.ts';
 import { listExerciseIds, loadExercise } from '../../../grader/index.ts';
-import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import type { ExerciseHintArgs } from '../actions.ts';
 import { exerciseActions } from '../actions.ts';
 import type { ExerciseContext, ExerciseServices } from '../services.ts';

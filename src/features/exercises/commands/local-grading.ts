@@ -1,4 +1,6 @@
 /** Handles Java, which not every deployment can run, and grades computed on the learner's own machine. */
+
+import { formatCountWithNoun } from '@quorum/util';
 import {
   buttons,
   code,
@@ -12,7 +14,6 @@ import {
 import type { CodingExercise } from '../../../grader/index.ts';
 import { loadJavaExerciseFiles } from '../../../grader/java/files.ts';
 import { decodeLocalGradeToken } from '../../../grader/submission-code.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import { exerciseActions } from '../actions.ts';
 import { saveAttemptAndAwardPoints } from '../scoring.ts';
 import type { ExerciseContext } from '../services.ts';

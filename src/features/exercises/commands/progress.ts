@@ -1,11 +1,10 @@
 /** Computes and renders a learner's progress on the exercises. */
 
 import { setImmediate } from 'node:timers/promises';
+import { formatApproximateDuration, formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { getCurrentCheckName } from '../../../grader/former-check-names.ts';
 import { type CodingExercise, listExerciseIds, loadExercise } from '../../../grader/index.ts';
-import { formatApproximateDuration, formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { ExerciseContext } from '../services.ts';
 import type { ExerciseAttempt } from '../store/exercise-attempts.ts';
 

@@ -1,6 +1,14 @@
 /**
  * Renders the single message that follows a submission: accepted, in progress, graded, and stepped through.
  */
+
+import { formatVirtualTime } from '@quorum/sim';
+import {
+  formatApproximateDuration,
+  formatCountWithNoun,
+  getElementOrThrow,
+  truncateAtWord,
+} from '@quorum/util';
 import { buildRatingPrompt } from '../../../bot/rating.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -23,10 +31,6 @@ import { buildGradeReport, describeViolation } from '../../../grader/report.ts';
 import type { GradeReport, GradingProblem } from '../../../grader/report-types.ts';
 import { formatRunTrace, type RunTraceLine } from '../../../grader/run-trace.ts';
 import { formatStackFrame } from '../../../grader/stack-trace.ts';
-import { formatApproximateDuration, formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
-import { formatVirtualTime } from '../../../../packages/sim/src/summary.ts';
 import { buildRunStepButtons, formatRunAltText } from '../../run-view/index.ts';
 import { exerciseActions } from '../actions.ts';
 import type { ScoredAttempt } from '../scoring.ts';

@@ -1,9 +1,9 @@
 /** Renders exercises before anything is submitted: the list, a task, and its hints. */
 
+import { getElementOrThrow } from '@quorum/util';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import type { CodingExercise } from '../../../grader/index.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { ExerciseHintArgs } from '../actions.ts';
 import { exerciseActions } from '../actions.ts';
 import { type ExerciseProgress, formatExerciseProgress } from './progress.ts';

@@ -1,5 +1,7 @@
 /** Learners' submissions to coding exercises and their results. Times are epoch milliseconds. */
 
+import type { RunConfig } from '@quorum/sim';
+import { upgradeRunConfigField } from '@quorum/sim';
 import { and, desc, eq, getTableColumns, isNotNull, notInArray, sql } from 'drizzle-orm';
 import { reserveUniqueContentHashId, toCanonicalJson } from '../../../infra/db/content-id.ts';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
@@ -11,8 +13,6 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { upgradeRunConfigField } from '../../../../packages/sim/src/legacy-run-config.ts';
-import type { RunConfig } from '../../../../packages/sim/src/scenario.ts';
 
 /**
  * Few runs are saved, because a source file can be 500 kB and is useful only while its author is debugging.

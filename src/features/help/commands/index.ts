@@ -1,10 +1,9 @@
+import { findClosestMatch, joinWithOr } from '@quorum/util';
 import { z } from 'zod';
 import { formatCommandUsage, getCommandOptionSpecs } from '../../../bot/argument-parser.ts';
 import { allowAll, type Command, defineCommand, type Subcommand, UserError } from '../../../bot/command.ts';
 import { canOpenInBrowser } from '../../../bot/links.ts';
 import { footnote, heading, type Reply, text } from '../../../chat/index.ts';
-import { joinWithOr } from '../../../../packages/util/src/format.ts';
-import { findClosestMatch } from '../../../../packages/util/src/text.ts';
 import type { HelpServices } from '../services.ts';
 
 /** The `/help` command, whose text is generated from the command definitions. */

@@ -1,5 +1,6 @@
 /** Implements the behavioral round's part of `/mock`: its subcommands and its buttons. */
 
+import { getElementOrThrow } from '@quorum/util';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import {
@@ -13,7 +14,6 @@ import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';

@@ -1,8 +1,7 @@
 /** Lists a candidate's past rounds, and the Leadership Principles that they have a story for. */
 
+import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { formatTimeTag, type MessageBlock, text } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { behavioralActions } from './actions.ts';

@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { findClosestMatch } from '@quorum/util';
 import { z } from 'zod';
 import { frequencySchema } from '../../../content/frequency.ts';
 import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { parseYamlContent } from '../../../content/yaml.ts';
 import { projectRoot } from '../../../infra/content-loader.ts';
-import { findClosestMatch } from '../../../../packages/util/src/text.ts';
 
 const QUESTION_BANK_FILE = 'questions/behavioral.yaml';
 

@@ -1,11 +1,10 @@
 /** The state of a behavioral round, and how a new one is planned. */
 
+import { getElementOrThrow, HOUR_MS } from '@quorum/util';
 import { sortBy } from 'es-toolkit/array';
 import { UserError } from '../../../chat/user-error.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
-import { HOUR_MS } from '../../../../packages/util/src/durations.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import { type FollowUpId, findFollowUpPrompt } from './follow-ups.ts';
 import { type BehavioralQuestion, findQuestion, getPrinciples, type Principle } from './question-bank.ts';
 

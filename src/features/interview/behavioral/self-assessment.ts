@@ -3,11 +3,11 @@
  * every story gets the same page, and the only verdict on it is the candidate's own.
  */
 
+import { truncateAtWord } from '@quorum/util';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { UserError } from '../../../chat/user-error.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { behavioralActions } from './actions.ts';

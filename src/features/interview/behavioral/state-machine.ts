@@ -1,7 +1,7 @@
 /** Applies a move to a behavioral round. It is pure: the caller supplies the time and stores the result. */
 
+import { formatThousands } from '@quorum/util';
 import { UserError } from '../../../chat/user-error.ts';
-import { formatThousands } from '../../../../packages/util/src/format.ts';
 import { countWords } from '../conversation/intents.ts';
 import { type FollowUpId, findFollowUpPrompt, listOpenFollowUps } from './follow-ups.ts';
 import {

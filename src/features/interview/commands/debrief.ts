@@ -1,5 +1,6 @@
 /** Posts the interviewers' combined assessment once all of them have voted. */
 
+import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -13,8 +14,6 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

@@ -1,9 +1,9 @@
+import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { getFormDraft, refreshFormDraft } from '../../../bot/form-drafts.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { buttons, type ChatUser, code, type Form, privateReply, type Reply } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
-import { MAX_DESIGN_LENGTH } from '../../../../packages/judge/src/notation/read.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { createDesignRunConfig, getCachedDesign, saveDesign } from '../../design/index.ts';
 import { loadInterview } from '../access.ts';

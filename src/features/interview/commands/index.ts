@@ -1,10 +1,10 @@
+import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { z } from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
 import { privateReply, type Reply, reply } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
-import { MAX_DESIGN_LENGTH } from '../../../../packages/judge/src/notation/read.ts';
 import {
   interviewAnswerPolicy,
   interviewCandidatePolicy,

@@ -1,5 +1,6 @@
 /** Lists the problems and shows their model answers, one page at a time. */
 
+import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { createStartInterviewButton } from '../../../bot/links.ts';
 import {
@@ -19,8 +20,6 @@ import {
   type ModelAnswerSection,
   type Problem,
 } from '../../../content/problems/index.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { buildFigureBlock } from '../../course/index.ts';
 import { presentListedDesign } from '../../design/index.ts';
 import { loadInterview } from '../access.ts';

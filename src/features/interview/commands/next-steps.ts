@@ -1,10 +1,11 @@
 /** Builds the buttons that lead from a scorecard to a lesson, a simulation or a question. */
+
+import { createRunConfig } from '@quorum/sim';
+import { truncateAtWord } from '@quorum/util';
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { type Button, buttons, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
 import type { LearningResourceRef } from '../../../content/problems/index.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
-import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
 import { getCurriculum } from '../../course/index.ts';
 import { simulateAndShowRun } from '../../run-view/index.ts';
 import type { MockInterviewActionArgs } from '../actions.ts';

@@ -3,6 +3,7 @@
  * candidate cannot see. In a panel, the interviewers divide the rubric dimensions among themselves.
  */
 
+import { formatCountWithNoun, getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { clamp } from 'es-toolkit';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
@@ -17,9 +18,6 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { createInterviewNotFoundError, findOwnParticipant, loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

@@ -1,10 +1,9 @@
 /** Shows each stage's answers beside the model answer, where the candidate or a peer confirms what was mentioned. */
 
+import { capitalize, formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { footnote, heading, type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { INTERVIEW_STAGE_IDS, type InterviewStageId } from '../../../content/problems/index.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { capitalize, truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { createInterviewNotFoundError, loadInterview } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import type { Reviewer } from '../interview.ts';

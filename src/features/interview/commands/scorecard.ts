@@ -1,5 +1,6 @@
 /** Shows an interview's scorecard and exports its transcript. */
 
+import { formatCountWithNoun } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -13,7 +14,6 @@ import {
   type Reply,
 } from '../../../chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import { getScorecardInterviewId, loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';

@@ -1,6 +1,7 @@
 /** Grades the candidate's answer to an open check. */
+
+import type { Probe } from '@quorum/judge/probes';
 import type { Problem } from '../../../content/problems/index.ts';
-import type { Probe } from '../../../../packages/judge/src/probes.ts';
 import {
   type ChoiceQuestion,
   getQuestionKey,

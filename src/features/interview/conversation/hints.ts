@@ -1,5 +1,5 @@
+import { InvalidInputError } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import type { InterviewState } from '../interview.ts';
 import { CREDIT_BY_HINT_COUNT } from '../rubric.ts';
 import { findRubricPoint } from '../stages.ts';

@@ -1,7 +1,7 @@
 /** Recognizes the things that a candidate says to steer the conversation, and their choice of an option. */
 
+import { splitIntoLowercaseWords } from '@quorum/util';
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
-import { splitIntoLowercaseWords } from '../../../../packages/util/src/text.ts';
 
 export type CandidateIntent = 'rephrase' | 'defer' | 'pushback' | 'unsure' | 'done';
 

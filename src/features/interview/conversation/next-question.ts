@@ -3,9 +3,9 @@
  * a prediction about that design, an estimate or a stock check. The candidate's prose doesn't steer the choice.
  */
 
+import type { Probe } from '@quorum/judge/probes';
+import { createRandomStream } from '@quorum/sim';
 import type { InterviewStageId, Problem, RubricPoint } from '../../../content/problems/index.ts';
-import type { Probe } from '../../../../packages/judge/src/probes.ts';
-import { createRandomStream } from '../../../../packages/sim/src/random.ts';
 import {
   getQuestionKey,
   type InterviewState,

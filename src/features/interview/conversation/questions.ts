@@ -1,10 +1,10 @@
 /** Words the interviewer's questions. */
 
+import type { Probe } from '@quorum/judge/probes';
+import { createRandomStream, shuffleList } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
-import type { Probe } from '../../../../packages/judge/src/probes.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { createRandomStream, shuffleList } from '../../../../packages/sim/src/random.ts';
 import {
   type ChoiceQuestion,
   getQuestionKey,

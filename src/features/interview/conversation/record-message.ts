@@ -1,8 +1,7 @@
 /** Records a candidate's message, together with what was found in it. */
 
+import { joinWithOr, stripMarkdown, truncateAtWord } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
-import { joinWithOr } from '../../../../packages/util/src/format.ts';
-import { stripMarkdown, truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { getQuestionKey, type InterviewState, isNewQuestion, recordCheck } from '../interview.ts';
 import { findCorrectEstimates } from '../reading/estimates.ts';
 import type { MessageReading } from '../reading/index.ts';

@@ -1,6 +1,7 @@
 /** Replies to the candidate: answers their questions, reacts to their answer and asks the next question. */
+
+import { joinWithAnd } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
-import { joinWithAnd } from '../../../../packages/util/src/format.ts';
 import {
   asksForDesign,
   canDeferQuestion,

@@ -3,10 +3,11 @@
  * (`model-turn.ts`), and an MCP assistant calls them through one tool (`commands/endpoints/assistant.ts`). The model is untrusted, so no
  * action takes a result from it: each looks something up, has code verify something, or asks the state machine to go on.
  */
+
+import { formatVerdict } from '@quorum/judge/report';
+import { InvalidInputError } from '@quorum/util';
 import { z } from 'zod';
 import type { Problem } from '../../../content/problems/index.ts';
-import { formatVerdict } from '../../../../packages/judge/src/report.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import { getOpenCheck } from '../conversation/grade-answer.ts';
 import { countWords } from '../conversation/intents.ts';
 import { chooseNextQuestion } from '../conversation/next-question.ts';

@@ -1,5 +1,5 @@
 /** Tells whether a stock check is about something that the candidate's design has. */
-import type { FlowDesign } from '../../../../packages/judge/src/notation/syntax.ts';
+import type { FlowDesign } from '@quorum/judge/notation';
 
 /** The parts that a check may assume, and the words by which its question names them. */
 const FEATURE_PATTERNS = {

@@ -1,17 +1,17 @@
 /** Gives the candidate the judge's brief, and takes their design to the judge. `submissions.ts` has the rules. */
+
+import type { NotationError } from '@quorum/judge/notation';
+import { type Brief, createBrief, createStarter, MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
+import type { Probe } from '@quorum/judge/probes';
+import { formatNotationErrors, formatVerdictTitle } from '@quorum/judge/report';
+import type { Verdict } from '@quorum/judge/verdict';
+import { formatThousands, joinWithAnd } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { type Button, buttons, code, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
 import { INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/index.ts';
-import { requireJudgedTarget } from '../../../design/examples/judged-targets.ts';
-import { MAX_DESIGN_LENGTH } from '../../../../packages/judge/src/notation/read.ts';
-import type { NotationError } from '../../../../packages/judge/src/notation/syntax.ts';
-import type { Probe } from '../../../../packages/judge/src/probes.ts';
-import { type Brief, createBrief, createStarter } from '../../../../packages/judge/src/problem/brief.ts';
-import { formatNotationErrors, formatVerdictTitle } from '../../../../packages/judge/src/report.ts';
-import type { Verdict } from '../../../../packages/judge/src/verdict.ts';
+import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
-import { formatThousands, joinWithAnd } from '../../../../packages/util/src/format.ts';
 import {
   buildBriefBlocks,
   buildVerdictBlocks,

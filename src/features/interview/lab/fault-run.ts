@@ -3,12 +3,11 @@
  * predicts what happens, and then the rest is shown.
  */
 
+import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { buildTextIfNotEmpty, buttons, type MessageBlock } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { questionGenerationJob } from '../../../content/questions/index.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import { renderFullQuestionRun, renderRunUpToQuestionMoment } from '../../practice/index.ts';
 import { formatChoiceQuestion, formatOpenQuestion } from '../conversation/questions.ts';
 import type { ChoiceQuestion, InterviewState } from '../interview.ts';

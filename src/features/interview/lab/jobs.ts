@@ -1,6 +1,5 @@
-import type { NotationError } from '../../../../packages/judge/src/notation/syntax.ts';
-import type { Probe, ProbeOptions } from '../../../../packages/judge/src/probes.ts';
-import type { Brief } from '../../../../packages/judge/src/problem/brief.ts';
+import type { Brief, NotationError } from '@quorum/judge/notation';
+import type { Probe, ProbeOptions } from '@quorum/judge/probes';
 import type { WorkerJobDescriptor } from '../../../infra/workers/job.ts';
 import type { DesignFeature } from './design-features.ts';
 

@@ -3,11 +3,11 @@
  * Keywords are weighted by TF-IDF among the topics of one problem, so no list of stop words is needed.
  */
 
+import { getElementOrThrow } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
 import type { Problem } from '../../../content/problems/index.ts';
 import { createTypoCorrector, tokenizeWords } from '../../../content/questions/index.ts';
 import { cosineSimilarity, type EmbeddingModel } from '../../../infra/embeddings/index.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { MatchingMethod } from '../interview.ts';
 
 /** How much one text resembles one topic. */

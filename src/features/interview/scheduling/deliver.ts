@@ -3,11 +3,11 @@
  * reports, then leased, sent and deleted. A retry first checks whether the message was already posted.
  */
 
+import { MINUTE_MS } from '@quorum/util';
 import { runIfLeaseAvailable } from '../../../bot/exclusive-attempt.ts';
 import type { Outbox } from '../../../chat/adapter.ts';
 import { type MessageBlock, mention } from '../../../chat/index.ts';
 import { postOnce } from '../../../chat/post-once.ts';
-import { MINUTE_MS } from '../../../../packages/util/src/durations.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Meeting, MeetingNotice } from '../store/meetings.ts';
 import {

@@ -3,7 +3,7 @@
  * any that were missed.
  */
 
-import { MINUTE_MS } from '../../../../packages/util/src/durations.ts';
+import { MINUTE_MS } from '@quorum/util';
 import { localTimeToEpochMs } from '../../../lib/time/index.ts';
 import type { Meeting, MeetingAttendee, MeetingChange } from '../store/meetings.ts';
 

@@ -3,9 +3,8 @@
  * waited longest. Each pair has compatible levels and gets the earliest hour that suits both.
  */
 
+import { DAY_MS, getOrThrow, HOUR_MS } from '@quorum/util';
 import type { ChannelRef } from '../../../chat/index.ts';
-import { DAY_MS, HOUR_MS } from '../../../../packages/util/src/durations.ts';
-import { getOrThrow } from '../../../../packages/util/src/invariants.ts';
 import {
   addDays,
   formatIsoDate,

@@ -1,5 +1,6 @@
 /** Builds the messages about a meeting, both for individual guests and for its channel or thread. */
 
+import { capitalize, getElementOrThrow } from '@quorum/util';
 import { formatTimezoneCity } from '../../../bot/timezone-prompt.ts';
 import { disambiguateNames, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -12,8 +13,6 @@ import {
   mention,
   text,
 } from '../../../chat/index.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { capitalize } from '../../../../packages/util/src/text.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getProblemTitle } from '../display-names.ts';
 import type { InterviewServices } from '../services.ts';

@@ -1,7 +1,7 @@
 /** The view model for a scorecard image, based on either the bot's score or the interviewers' ballots. */
 
+import { formatCountWithNoun } from '@quorum/util';
 import type { VerdictBadgeView } from '../../../infra/render/timeline/frame.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import {
   formatHireDecision,
   type InterviewParticipant,

@@ -1,6 +1,7 @@
 /** Converts the interviews and behavioral rounds that earlier versions stored. Current values stay as they are. */
+
+import { renameLegacyFields } from '@quorum/util';
 import { getProblemCatalog, INTERVIEW_STAGE_IDS } from '../../../content/problems/index.ts';
-import { renameLegacyFields } from '../../../../packages/util/src/legacy-fields.ts';
 import type { BehavioralRoundState } from '../behavioral/round.ts';
 import { createInterviewState, type InterviewState, type OpenInterviewQuestion } from '../interview.ts';
 import type { InterviewerBallot } from '../participants.ts';

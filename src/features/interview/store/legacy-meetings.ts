@@ -1,4 +1,4 @@
-import { renameLegacyTag } from '../../../../packages/util/src/legacy-fields.ts';
+import { renameLegacyTag } from '@quorum/util';
 
 const CURRENT_TAGS: Readonly<Record<string, string>> = {
   alone: 'partner-absent',

@@ -1,4 +1,6 @@
 /** Words the feedback on a finished interview, keeping what was verified apart from what was only noticed. */
+
+import { capitalize, formatCountWithNoun } from '@quorum/util';
 import { groupBy } from 'es-toolkit';
 import { type MessageBlock, text } from '../../../chat/index.ts';
 import {
@@ -7,8 +9,6 @@ import {
   type Problem,
   type RubricPoint,
 } from '../../../content/problems/index.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { capitalize } from '../../../../packages/util/src/text.ts';
 import { findQuote } from '../conversation/next-question.ts';
 import { getQuestionKey, type InterviewCheckResult, type InterviewState } from '../interview.ts';
 import { listFalseClaims, listUncheckedPoints, type Scorecard, scoreStage } from '../score.ts';

@@ -1,5 +1,6 @@
 /** The status line and buttons of an interview. */
 
+import { formatCountWithNoun, MINUTE_MS } from '@quorum/util';
 import { buildRatingPrompt } from '../../../bot/rating.ts';
 import {
   type Button,
@@ -11,8 +12,6 @@ import {
 } from '../../../chat/index.ts';
 import { INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/index.ts';
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
-import { MINUTE_MS } from '../../../../packages/util/src/durations.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getChoiceQuestion, type QuestionContext } from '../conversation/questions.ts';
 import {

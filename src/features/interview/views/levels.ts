@@ -1,9 +1,8 @@
 /** Builds and parses the form fields for rubric levels and their supporting quotes. */
 
+import { getElementOrThrow, splitIntoLowercaseWords, truncateAtWord } from '@quorum/util';
 import type { ActionInteraction } from '../../../bot/command.ts';
 import type { FormField } from '../../../chat/index.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { splitIntoLowercaseWords, truncateAtWord } from '../../../../packages/util/src/text.ts';
 import type { InterviewerBallot, RubricLevelsByDimension } from '../participants.ts';
 import { RUBRIC_DIMENSIONS, RUBRIC_LEVEL_NAMES } from '../rubric.ts';
 

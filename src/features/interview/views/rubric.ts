@@ -1,6 +1,6 @@
+import { formatPercent } from '@quorum/util';
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { INTERVIEW_STAGE_IDS } from '../../../content/problems/index.ts';
-import { formatPercent } from '../../../../packages/util/src/format.ts';
 import {
   DESIGN_WEIGHT,
   MIN_REPAIRED_CREDIT,

@@ -1,11 +1,11 @@
 /** The form that creates or changes a plan, and the offer of the placement quiz that follows it. */
+
+import { formatCountWithNoun, requireDefined } from '@quorum/util';
 import { type ActionInteraction, getFormFieldValue, unwrapOrThrow } from '../../../bot/command.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
 import { buttons, type Form, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import { parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import { loadCourseProgress, recommendPlacement } from '../../course/index.ts';
 import { type DailySchedule, describeReminder, startPersonalSchedule } from '../../daily/index.ts';

@@ -1,11 +1,12 @@
 /** Measures the three things that a candidate performs: designs, whole interviews and behavioral stories. */
+
+import { formatCountWithNoun } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
 import { sum, sumBy } from 'es-toolkit/math';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { scoreFrequency } from '../../../content/frequency.ts';
 import { getProblemCatalog, type InterviewLevel, type Problem } from '../../../content/problems/index.ts';
-import { loadJudgedProblem } from '../../../design/examples/judged-problems.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
+import { loadJudgedProblem } from '../../../content/problems/judged.ts';
 import type { ProblemProgress } from '../../design/index.ts';
 import {
   type BehavioralRoundState,

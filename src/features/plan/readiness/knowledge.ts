@@ -1,11 +1,12 @@
 /** Measures what a learner remembers of the lessons that their level needs, and what they have built. */
+
+import { formatCountWithNoun } from '@quorum/util';
 import { meanBy, sumBy } from 'es-toolkit/math';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
 import { getQuestionKindHandler } from '../../../content/questions/index.ts';
 import { listExerciseMetadata } from '../../../grader/library.ts';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import { getCurriculum, type Lesson } from '../../course/index.ts';
 import type { ReadinessArea, Review } from '../../practice/index.ts';
 import { planActions } from '../actions.ts';

@@ -1,8 +1,8 @@
 /** Measures how accurate a learner's recall forecasts were, compared with simple baselines. */
 
+import { getElementOrThrow } from '@quorum/util';
 import { meanBy } from 'es-toolkit/math';
 import type { Learner } from '../../../infra/db/index.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { LearningStore } from '../learning-store.ts';
 import type { FsrsTrainingReport } from '../store/fsrs-parameters.ts';
 import type { Review } from '../store/reviews.ts';

@@ -8,9 +8,9 @@
  * `replay.ts` merges the histories of linked accounts, and `accuracy.ts` evaluates the predictions.
  */
 
+import { DAY_MS } from '@quorum/util';
 import { type CardInput, createEmptyCard, type FSRSParameters, fsrs } from 'ts-fsrs';
 import { createStudyCalendar } from '../../../bot/learner-days.ts';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import type { FsrsCardState, FsrsGrade } from '../store/cards.ts';
 import type { Review } from '../store/reviews.ts';
 

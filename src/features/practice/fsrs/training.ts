@@ -4,9 +4,9 @@
  * if it beats the default parameters.
  */
 import { setImmediate } from 'node:timers/promises';
+import { getElementOrThrow } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
 import { LRUCache } from 'lru-cache';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { LearningStore } from '../learning-store.ts';
 import type { FsrsCardState } from '../store/cards.ts';
 import type { FsrsTrainingReport } from '../store/fsrs-parameters.ts';

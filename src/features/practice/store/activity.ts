@@ -1,4 +1,6 @@
 /** Maintains each learner's totals per day. Callers hold the lock on the learner's row. */
+
+import { DAY_MS } from '@quorum/util';
 import { eq, sql } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -12,7 +14,6 @@ import {
   sqlLeast,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import { type ReviewRow, reviewTables } from './reviews.ts';
 
 export interface DailyActivity {

@@ -1,4 +1,4 @@
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
+import { DAY_MS } from '@quorum/util';
 
 export const getChannelLeaderboardScope = (scope: string, channel: string): string => `${scope}/${channel}`;
 

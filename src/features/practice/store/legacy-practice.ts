@@ -1,5 +1,5 @@
 /** Converts the practice data that earlier versions stored. */
-import { renameLegacyFields } from '../../../../packages/util/src/legacy-fields.ts';
+import { renameLegacyFields } from '@quorum/util';
 
 export const upgradeQuizFilter = <Filter extends object>(stored: Filter): Filter =>
   renameLegacyFields(stored, { about: 'focusRun', shuffle: 'shuffleSeed', onward: 'nextButton' });

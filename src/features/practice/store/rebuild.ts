@@ -1,7 +1,8 @@
 /** Recomputes daily activity and all leaderboards from the review log. */
+
+import { DAY_MS } from '@quorum/util';
 import { count, sql } from 'drizzle-orm';
 import { buildBatchTableSql, fetchFirstRowOrThrow, type Transaction } from '../../../infra/db/sql/index.ts';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import { rebuildDailyActivity } from './activity.ts';
 import { getLeaderboardPeriodKey, LEADERBOARD_PERIODS } from './leaderboard-keys.ts';
 import { reviewTables } from './reviews.ts';

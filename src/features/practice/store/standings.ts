@@ -2,6 +2,8 @@
  * Maintains the rollups behind the leaderboards. `standings` orders the learners, and `pointHistograms` counts how many have
  * each number of points, so computing a rank never counts learners one by one. Callers hold the learner's lock.
  */
+
+import { DAY_MS } from '@quorum/util';
 import { and, eq, gt, isNull, lte, sql } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -16,7 +18,6 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import {
   getChannelLeaderboardScope,
   getLeaderboardPeriodKey,

@@ -1,4 +1,6 @@
 /** Authorization policies for rounds. */
+
+import { formatMinutesAndSeconds } from '@quorum/util';
 import { canManageChannel, isRequestFromChannel } from '../../../bot/access.ts';
 import {
   type ActionInteraction,
@@ -7,7 +9,6 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { formatMinutesAndSeconds } from '../../../../packages/util/src/format.ts';
 import type { RoundArgs } from '../actions.ts';
 import { assertRoundOpen } from '../game-rules.ts';
 import type { RoundContext, RoundServices } from '../services.ts';

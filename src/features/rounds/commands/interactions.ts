@@ -1,5 +1,6 @@
 /** Handles players' actions during a round. */
 
+import { formatCountWithNoun, formatMinutesAndSeconds, getElementOrThrow } from '@quorum/util';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
@@ -13,8 +14,6 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatCountWithNoun, formatMinutesAndSeconds } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import type { RoundArgs } from '../actions.ts';
 import { roundActions } from '../actions.ts';
 import { scheduleRoundClose } from '../close.ts';

@@ -1,10 +1,9 @@
+import { formatMinutesAndSeconds, getElementOrThrow, requireDefined } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import type { Outbox } from '../../../chat/adapter.ts';
 import { buttons, getDatabaseUnwritableReason, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { assertLeaseHeld } from '../../../chat/lease.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { formatMinutesAndSeconds } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow, requireDefined } from '../../../../packages/util/src/invariants.ts';
 import { roundActions } from '../actions.ts';
 import { finishRoundIfDue, preuploadRoundAnswerImage, scheduleRoundClose } from '../close.ts';
 import { createRoundClosingChange } from '../game-rules.ts';

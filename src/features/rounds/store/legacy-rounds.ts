@@ -1,6 +1,7 @@
 /** Converts the puzzles that earlier versions stored. */
-import { renameLegacyFields } from '../../../../packages/util/src/legacy-fields.ts';
-import { upgradeFaultOption, upgradeRunConfigField } from '../../../../packages/sim/src/legacy-run-config.ts';
+
+import { upgradeFaultOption, upgradeRunConfigField } from '@quorum/sim';
+import { renameLegacyFields } from '@quorum/util';
 import type { RoundImageSpec, RoundPuzzle } from '../puzzle.ts';
 
 const upgradeScene = (stored: RoundImageSpec) =>

@@ -1,9 +1,8 @@
 /** The message for a round in progress. Nothing in it depends on the votes. */
 
+import { MINUTE_MS, truncateAtWord } from '@quorum/util';
 import { buttons, footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
 import type { RenderedImage } from '../../../infra/render/index.ts';
-import { MINUTE_MS } from '../../../../packages/util/src/durations.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { buildFaultPicker } from '../../run-view/index.ts';
 import { roundActions } from '../actions.ts';
 import { ROUND_PLAYER_LIMITS, ROUND_POINTS } from '../game-rules.ts';

@@ -1,5 +1,13 @@
 /** The result of a round: who chose what, the outcomes and the standings. An incident also gets a review. */
 
+import {
+  formatCountWithNoun,
+  formatMinutesAndSeconds,
+  getElementOrThrow,
+  MINUTE_MS,
+  requireDefined,
+  truncateAtWord,
+} from '@quorum/util';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { disambiguateNames, escapeDisplayName, shortenDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -12,10 +20,6 @@ import {
   toPlainText,
 } from '../../../chat/index.ts';
 import { chartRenderJob } from '../../../infra/render/jobs.ts';
-import { MINUTE_MS } from '../../../../packages/util/src/durations.ts';
-import { formatCountWithNoun, formatMinutesAndSeconds } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow, requireDefined } from '../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
 import { formatRunAltText, timelineAnimationJob } from '../../run-view/index.ts';
 import { roundActions } from '../actions.ts';
 import { getRoundVotes, ROUND_PLAYER_LIMITS } from '../game-rules.ts';

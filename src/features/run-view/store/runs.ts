@@ -1,3 +1,5 @@
+import type { RunConfig } from '@quorum/sim';
+import { toLegacyRunConfig, upgradeRunConfig } from '@quorum/sim';
 import { LRUCache } from 'lru-cache';
 import { findUniqueContentHashId, toCanonicalJson } from '../../../infra/db/content-id.ts';
 import {
@@ -9,8 +11,6 @@ import {
   placeholdersFor,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
-import { toLegacyRunConfig, upgradeRunConfig } from '../../../../packages/sim/src/legacy-run-config.ts';
-import type { RunConfig } from '../../../../packages/sim/src/scenario.ts';
 
 export const runConfigTables = defineTables(({ table, integer, text, json }) => ({
   /** The configuration of each simulation run that a message refers to. */

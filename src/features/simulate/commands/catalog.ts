@@ -1,9 +1,9 @@
 /** Menus for a user who names no scenario: first all scenarios by topic, and then the presets of one. */
 
+import type { Scenario } from '@quorum/sim';
+import { truncateAtWord } from '@quorum/util';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { buttons, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
-import type { Scenario } from '../../../../packages/sim/src/scenario.ts';
 import { getCurriculum } from '../../course/index.ts';
 import { simulateActions } from '../../run-view/index.ts';
 import type { SimulateCommandServices } from '../services.ts';

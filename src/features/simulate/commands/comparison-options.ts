@@ -1,17 +1,14 @@
 /** Menus of what a run can be compared with. Every value is valid for the `against` option. */
 
-import { buttons, type MessageBlock, type SelectOption, text } from '../../../chat/index.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
-import { formatPercent } from '../../../../packages/util/src/format.ts';
-import { capitalize, truncateAtWord } from '../../../../packages/util/src/text.ts';
-import type { ParamDefinition } from '../../../../packages/sim/src/params.ts';
-import { describeDurationDistribution } from '../../../../packages/sim/src/params.ts';
+import type { ParamDefinition, RunConfig, Scenario } from '@quorum/sim';
 import {
   createRunConfig,
+  describeDurationDistribution,
   stringifyRunSettings,
   validateAndResolveRunConfig,
-} from '../../../../packages/sim/src/run-config.ts';
-import type { RunConfig, Scenario } from '../../../../packages/sim/src/scenario.ts';
+} from '@quorum/sim';
+import { capitalize, formatPercent, InvalidInputError, truncateAtWord } from '@quorum/util';
+import { buttons, type MessageBlock, type SelectOption, text } from '../../../chat/index.ts';
 import { SELECT_MENU_LIMITS, simulateActions } from '../../run-view/index.ts';
 
 export function buildComparisonPicker(

@@ -1,3 +1,13 @@
+import type { RunConfig } from '@quorum/sim';
+import {
+  assertFaultIsMeaningful,
+  createComparisonBaseConfig,
+  formatVirtualTime,
+  parseRunSettingPairs,
+  resolveConfigAliases,
+  validateAndResolveRunConfig,
+} from '@quorum/sim';
+import { withInjectedFault } from '@quorum/sim/exploration';
 import { z } from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
@@ -11,16 +21,6 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
-import { withInjectedFault } from '../../../../packages/sim/src/fault-options.ts';
-import {
-  assertFaultIsMeaningful,
-  createComparisonBaseConfig,
-  parseRunSettingPairs,
-  resolveConfigAliases,
-  validateAndResolveRunConfig,
-} from '../../../../packages/sim/src/run-config.ts';
-import type { RunConfig } from '../../../../packages/sim/src/scenario.ts';
-import { formatVirtualTime } from '../../../../packages/sim/src/summary.ts';
 import { renderQuizItem } from '../../practice/index.ts';
 import {
   buildFaultPicker,

@@ -1,4 +1,7 @@
 /** Shows a recording of a real server next to the simulation that it matches, in chat and through endpoints. */
+
+import { createRunConfig } from '@quorum/sim';
+import { truncateAtWord } from '@quorum/util';
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
@@ -7,8 +10,6 @@ import { listRecordingSummaries, loadRecordingLibrary } from '../../../content/r
 import { recordingImageJob } from '../../../histories/jobs.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { ColorTheme } from '../../../infra/render/palette.ts';
-import { truncateAtWord } from '../../../../packages/util/src/text.ts';
-import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
 import {
   buildRunImageBlock,
   runTimelineImageJob,

@@ -1,4 +1,6 @@
 /** What a member sees in private: their own entry, and the details of the results. */
+
+import { formatDollars } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
@@ -13,9 +15,8 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import { loadJudgedProblem } from '../../../design/examples/judged-problems.ts';
-import { requireJudgedTarget } from '../../../design/examples/judged-targets.ts';
-import { formatDollars } from '../../../../packages/util/src/quantities.ts';
+import { loadJudgedProblem } from '../../../content/problems/judged.ts';
+import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
 import { buildVerdictBlocks, judgeInWorker, requireUnlockedTarget } from '../../design/index.ts';
 import { dropFormerMembers } from '../../practice/index.ts';
 import { weekActions } from '../actions.ts';

@@ -1,4 +1,6 @@
 /** The organizer's subcommands. */
+
+import { getElementOrThrow } from '@quorum/util';
 import { z } from 'zod';
 import { canManageChannel } from '../../../bot/access.ts';
 import {
@@ -11,8 +13,7 @@ import {
 import { parseTimezoneOrThrow } from '../../../bot/timezone-prompt.ts';
 import { footnote, formatChannelTag, formatTimeTag, privateReply, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { type JudgedTarget, requireJudgedTarget } from '../../../design/examples/judged-targets.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { type JudgedTarget, requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
 import {
   formatTimeOfDay,
   formatWeekdays,

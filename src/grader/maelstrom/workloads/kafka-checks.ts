@@ -1,6 +1,6 @@
 /** The checks on the logs of the Kafka workload. Offsets may have gaps, and a poll may lag behind. */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import {
   createFailedFinalReadViolation,
   createWorkloadViolation,

@@ -1,6 +1,5 @@
+import { formatCountWithNoun, getElementOrThrow, getOrThrow, requireDefined } from '@quorum/util';
 import { z } from 'zod';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow, getOrThrow, requireDefined } from '../../../../packages/util/src/invariants.ts';
 import type { MaelstromSettings } from '../settings.ts';
 import { ackOnlyReplySchema, createNullableListSchema } from '../wire.ts';
 import type { MaelstromWorkload, WorkloadCall, WorkloadClient, WorkloadSession } from '../workload.ts';

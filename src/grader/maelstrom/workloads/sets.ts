@@ -1,6 +1,7 @@
 /** The `broadcast` and `g-set` workloads. Both replicate a grow-only set, with different message formats. */
+
+import { formatCountWithNoun } from '@quorum/util';
 import { z } from 'zod';
-import { formatCountWithNoun } from '../../../../packages/util/src/format.ts';
 import type { MaelstromSettings } from '../settings.ts';
 import { ackOnlyReplySchema, createNullableListSchema, formatJsonExcerpt } from '../wire.ts';
 import {

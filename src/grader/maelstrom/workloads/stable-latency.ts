@@ -1,5 +1,5 @@
 /** Stable latency, as Jepsen's `set-full` checker defines it and Maelstrom reports it. */
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+import { getElementOrThrow } from '@quorum/util';
 import type { WorkloadCall } from '../workload.ts';
 
 const QUANTILES = { p50: 0.5, p95: 0.95, p99: 0.99, max: 1 };

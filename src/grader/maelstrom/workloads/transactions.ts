@@ -1,6 +1,5 @@
 /** The `txn-rw-register` and `txn-list-append` workloads, which differ only in what a key holds. */
-import { z } from 'zod';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
+
 import {
   checkTransactions,
   formatAnomalyTitle,
@@ -11,7 +10,9 @@ import {
   type Transaction,
   type TransactionAnomaly,
   type TransactionModel,
-} from '../../../../packages/sim/src/history.ts';
+} from '@quorum/sim/checkers';
+import { getElementOrThrow } from '@quorum/util';
+import { z } from 'zod';
 import { SubmittedProgramError } from '../../program.ts';
 import type { MaelstromSettings } from '../settings.ts';
 import {

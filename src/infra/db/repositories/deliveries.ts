@@ -1,9 +1,9 @@
 /** The events that are being answered and those that have been handled. Both survive a restart. */
 
+import { DAY_MS } from '@quorum/util';
 import { and, eq, inArray, isNull, lt, or, sql } from 'drizzle-orm';
 import type { ChatEvent, ChatUser } from '../../../chat/index.ts';
 import { upgradeChatEvent } from '../../../chat/legacy-events.ts';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import { toPlatformIdentity } from '../scope.ts';
 import {
   buildInsertSelectList,

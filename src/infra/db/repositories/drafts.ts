@@ -1,8 +1,9 @@
 /** Stores learners' drafts. `src/lib/drafts.ts` explains their names and versions. */
+
+import { InvalidInputError } from '@quorum/util';
 import { and, desc, eq, inArray } from 'drizzle-orm';
 import { sumBy } from 'es-toolkit/math';
 import { DRAFT_LIMITS, type DraftSave, type DraftVersion, type Whiteboard } from '../../../lib/drafts.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import { type Database, type DatabaseConnection, defineTables } from '../sql/index.ts';
 import { defineLearnerForeignKey, lockLearners } from './learners.ts';
 

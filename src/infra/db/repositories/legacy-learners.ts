@@ -1,4 +1,4 @@
-import { renameLegacyFields } from '../../../../packages/util/src/legacy-fields.ts';
+import { renameLegacyFields } from '@quorum/util';
 
 /** Converts the `StudyPreferences` that earlier versions stored. */
 export function upgradePreferences<Preferences extends { readonly daysOffSchedules?: readonly object[] }>(

@@ -1,5 +1,5 @@
+import { DAY_MS } from '@quorum/util';
 import { lt, sql } from 'drizzle-orm';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import { type Database, defineTables, fetchFirstRowOrThrow, getUpsertIncomingValue } from '../sql/index.ts';
 
 /** A counter that has not changed for this long belongs to a past day or a finished interview. */

@@ -1,7 +1,8 @@
 /** Prepared statements. Building a query costs drizzle more than running it costs SQLite, so frequent ones are prepared. */
+
+import { requireDefined } from '@quorum/util';
 import { type Column, eq, getTableColumns, type SQL, sql } from 'drizzle-orm';
 import type { PgTable } from 'drizzle-orm/pg-core';
-import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import type { DatabaseConnection, DatabaseDriver } from './connection.ts';
 import { encodeColumnValue } from './encoding.ts';
 

@@ -1,5 +1,5 @@
+import { DAY_MS } from '@quorum/util';
 import type { TopLevelSpec } from 'vega-lite';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import {
   type ChartPanel,
   createBarLayer,

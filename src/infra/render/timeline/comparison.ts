@@ -1,10 +1,8 @@
 /** Draws two runs in one diagram, reusing the components of a single timeline. */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { capitalize } from '../../../../packages/util/src/text.ts';
-import { resolveMarks } from '../../../../packages/sim/src/marks.ts';
-import { formatSimulateCommandArgs } from '../../../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
+import type { SimulationRun } from '@quorum/sim';
+import { formatSimulateCommandArgs, resolveMarks } from '@quorum/sim';
+import { capitalize, getElementOrThrow } from '@quorum/util';
 import { DiagramBuilder, type DiagramLayout, formatLinePath } from '../diagram-layout.ts';
 import { formatTimelineDuration, sanitizeLabel } from '../text-metrics.ts';
 import {

@@ -1,6 +1,5 @@
-import { capitalize } from '../../../../packages/util/src/text.ts';
-import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
-import type { TraceEvent } from '../../../../packages/sim/src/trace.ts';
+import type { SimulationRun, TraceEvent } from '@quorum/sim';
+import { capitalize } from '@quorum/util';
 import { formatDecimal, formatTimelineDuration, sanitizeLabel } from '../text-metrics.ts';
 
 /** Generates the text that describes how two runs differ. */

@@ -1,7 +1,7 @@
 /** Draws faults and violations as labeled flags above the lanes. */
 
-import { describeDurationDistribution } from '../../../../packages/sim/src/params.ts';
-import type { TraceEventOfKind } from '../../../../packages/sim/src/trace.ts';
+import type { TraceEventOfKind } from '@quorum/sim';
+import { describeDurationDistribution } from '@quorum/sim';
 import { formatLinePath, roundPx } from '../diagram-layout.ts';
 import type { ColorRole } from '../palette.ts';
 import { findFittingLabel, measureTextWidth, sanitizeLabel, truncateToWidth } from '../text-metrics.ts';

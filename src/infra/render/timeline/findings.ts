@@ -1,16 +1,16 @@
 /** Decides how a diagram reports the run's checks: its badge, and the violation that it points to. */
 
-import { capitalize } from '../../../../packages/util/src/text.ts';
-import { READ_OPERATION_NAMES } from '../../../../packages/sim/src/histories/operation.ts';
+import type { PropertyVerdict, SimulationRun } from '@quorum/sim';
 import {
   findRunWarning,
   formatAllChecksPassed,
   formatFailedCheck,
+  formatOperationCall,
   hasVisibleFailure,
   listFailedChecks,
-} from '../../../../packages/sim/src/outcome.ts';
-import type { PropertyVerdict, SimulationRun } from '../../../../packages/sim/src/scenario.ts';
-import { formatOperationCall } from '../../../../packages/sim/src/summary.ts';
+} from '@quorum/sim';
+import { READ_OPERATION_NAMES } from '@quorum/sim/checkers';
+import { capitalize } from '@quorum/util';
 import { sanitizeLabel } from '../text-metrics.ts';
 import type { HighlightedAnomaly, VerdictBadgeView } from './frame.ts';
 

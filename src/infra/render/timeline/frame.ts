@@ -1,5 +1,4 @@
-import type { ResolvedMark } from '../../../../packages/sim/src/marks.ts';
-import type { MessageStyle, RunConfig, SimulationRun, StateStyle } from '../../../../packages/sim/src/scenario.ts';
+import type { MessageStyle, ResolvedMark, RunConfig, SimulationRun, StateStyle } from '@quorum/sim';
 import type { DiagramBuilder } from '../diagram-layout.ts';
 import type { ColorTheme } from '../palette.ts';
 

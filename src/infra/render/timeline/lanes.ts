@@ -1,7 +1,7 @@
 /** Draws one lane per node, with its states as bars. */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import type { StateStyle } from '../../../../packages/sim/src/scenario.ts';
+import type { StateStyle } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { formatLinePath, roundPx } from '../diagram-layout.ts';
 import { findFittingLabel, measureTextWidth, sanitizeLabel, truncateToWidth } from '../text-metrics.ts';
 import type { FaultIntervalView } from './faults.ts';

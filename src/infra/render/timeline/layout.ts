@@ -1,7 +1,7 @@
 /** Positions the components of a timeline and draws their shared time axis. */
 
+import { getElementOrThrow } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import { DiagramBuilder, type DiagramLayout, formatLinePath, roundPx } from '../diagram-layout.ts';
 import { formatDecimal, formatTimelineDuration, measureTextWidth, truncateToWidth } from '../text-metrics.ts';
 import { type DiagramTitle, layoutDiagramTitle, layoutLegendAndFooter, TITLE_BOTTOM_PX } from './captions.ts';

@@ -1,6 +1,6 @@
 /** Chooses the entries of a timeline's legend and draws them. */
 
-import type { MessageStyle, StateStyle } from '../../../../packages/sim/src/scenario.ts';
+import type { MessageStyle, StateStyle } from '@quorum/sim';
 import { type DiagramBuilder, formatCrossPath, formatLinePath, roundPx } from '../diagram-layout.ts';
 import { measureTextWidth, truncateToWidth } from '../text-metrics.ts';
 import type { LegendView, OperationStyle } from './frame.ts';

@@ -1,5 +1,5 @@
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import type { HighlightedReplicaLogs, ReplicaLogCell } from '../../../../packages/sim/src/evidence.ts';
+import type { HighlightedReplicaLogs, ReplicaLogCell } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import type { DiagramBuilder, PixelRect } from '../diagram-layout.ts';
 import { truncateToWidth } from '../text-metrics.ts';
 import type { TimeScale } from './frame.ts';

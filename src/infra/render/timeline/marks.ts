@@ -1,7 +1,7 @@
 /** Draws circled numbers at the events that a lesson explains step by step. */
 
+import type { TraceEvent } from '@quorum/sim';
 import { clamp } from 'es-toolkit/math';
-import type { TraceEvent } from '../../../../packages/sim/src/trace.ts';
 import {
   type DiagramBuilder,
   formatCirclePath,

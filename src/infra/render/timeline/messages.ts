@@ -1,8 +1,7 @@
 /** Selects the messages to show and draws them as labeled arrows between lanes. */
 
-import { getElementOrThrow, getOrThrow } from '../../../../packages/util/src/invariants.ts';
-import type { MessageStyle } from '../../../../packages/sim/src/scenario.ts';
-import type { MessageDropReason, TraceEventOfKind } from '../../../../packages/sim/src/trace.ts';
+import type { MessageDropReason, MessageStyle, TraceEventOfKind } from '@quorum/sim';
+import { getElementOrThrow, getOrThrow } from '@quorum/util';
 import {
   type DiagramBuilder,
   formatCrossPath,

@@ -1,8 +1,8 @@
 /** Draws client operations and their outcomes in rows below the lanes. */
 
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { formatOperationCall } from '../../../../packages/sim/src/summary.ts';
-import type { OperationOutcome, OperationValue, TraceEventOfKind } from '../../../../packages/sim/src/trace.ts';
+import type { OperationOutcome, OperationValue, TraceEventOfKind } from '@quorum/sim';
+import { formatOperationCall } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import { type DiagramBuilder, formatCrossPath, type PixelRect, roundPx } from '../diagram-layout.ts';
 import type { ColorRole } from '../palette.ts';
 import {

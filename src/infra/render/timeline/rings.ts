@@ -1,9 +1,7 @@
 /** Draws who owns which keys as rings, each with a bar chart of the load per node. */
 
-import { formatPercent } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import type { KeyOwnership, KeyOwnershipAtMoment } from '../../../../packages/sim/src/evidence.ts';
-import type { StateStyle } from '../../../../packages/sim/src/scenario.ts';
+import type { KeyOwnership, KeyOwnershipAtMoment, StateStyle } from '@quorum/sim';
+import { formatPercent, getElementOrThrow } from '@quorum/util';
 import { type DiagramBuilder, roundPx } from '../diagram-layout.ts';
 import { DIAGRAM_MARGIN_PX } from './captions.ts';
 import { DIAGRAM_WIDTH_PX } from './frame.ts';

@@ -1,5 +1,5 @@
+import { getElementOrThrow } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
 import {
   type DiagramBuilder,
   formatCirclePath,

@@ -1,10 +1,8 @@
 /** Draws metrics over time as line charts below the lanes. */
 
+import type { MetricChartDefinition, StateStyle } from '@quorum/sim';
+import { capitalize, formatThousands, getElementOrThrow } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
-import { formatThousands } from '../../../../packages/util/src/format.ts';
-import { getElementOrThrow } from '../../../../packages/util/src/invariants.ts';
-import { capitalize } from '../../../../packages/util/src/text.ts';
-import type { MetricChartDefinition, StateStyle } from '../../../../packages/sim/src/scenario.ts';
 import { type DiagramBuilder, formatLinePath, roundPx } from '../diagram-layout.ts';
 import type { ColorRole } from '../palette.ts';
 import { formatDecimal, measureTextWidth, sanitizeLabel, truncateToWidth } from '../text-metrics.ts';

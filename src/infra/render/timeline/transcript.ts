@@ -1,6 +1,6 @@
 /** Draws a run's transcript below its timeline, with one column per node and time running down. */
 
-import type { Transcript, TranscriptEntry } from '../../../../packages/sim/src/transcript.ts';
+import type { Transcript, TranscriptEntry } from '@quorum/sim';
 import { DiagramBuilder, formatLinePath, roundPx } from '../diagram-layout.ts';
 import { measureTextWidth, sanitizeLabel, wrapText } from '../text-metrics.ts';
 import { DIAGRAM_WIDTH_PX, type TimelineBuildContext, type TimeScale } from './frame.ts';

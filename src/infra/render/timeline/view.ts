@@ -1,12 +1,8 @@
 /** Decides what a run's timeline shows and assembles it as plain data. */
 
-import { capitalize } from '../../../../packages/util/src/text.ts';
-import type { HighlightedReplicaLogs, KeyOwnership } from '../../../../packages/sim/src/evidence.ts';
-import { type ResolvedMark, resolveMarks } from '../../../../packages/sim/src/marks.ts';
-import { formatSimulateCommandArgs } from '../../../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
-import { formatRunConfigLine } from '../../../../packages/sim/src/summary.ts';
-import type { TraceEvent } from '../../../../packages/sim/src/trace.ts';
+import type { HighlightedReplicaLogs, KeyOwnership, SimulationRun, TraceEvent } from '@quorum/sim';
+import { formatRunConfigLine, formatSimulateCommandArgs, type ResolvedMark, resolveMarks } from '@quorum/sim';
+import { capitalize } from '@quorum/util';
 import { formatTimelineDuration, sanitizeLabel } from '../text-metrics.ts';
 import type { DiagramSurroundingsView } from './captions.ts';
 import { buildFaultViews, type TimelineAnnotationsView } from './faults.ts';

@@ -1,8 +1,7 @@
 /** Chooses the period of a run that its diagram shows. */
 
-import type { ResolvedMark } from '../../../../packages/sim/src/marks.ts';
-import { listFailedChecks } from '../../../../packages/sim/src/outcome.ts';
-import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
+import type { ResolvedMark, SimulationRun } from '@quorum/sim';
+import { listFailedChecks } from '@quorum/sim';
 import { findAnomaly, listHeadlineFailures } from './findings.ts';
 import { findStartEvent } from './marks.ts';
 

@@ -1,5 +1,6 @@
 /** Tests the sign-in links over HTTP. `tests/e2e/web/sign-in.test.ts` follows one from real chat clients in a browser. */
 import { randomUUID } from 'node:crypto';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   GUEST_STREAM_CHECK_INTERVAL_MS,
@@ -20,7 +21,6 @@ import mock from '../../../../src/features/interview/commands/index.ts';
 import plan from '../../../../src/features/plan/commands/index.ts';
 import leaderboard from '../../../../src/features/practice/commands/leaderboard/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../packages/util/src/durations.ts';
 import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
 import { skipToStage, startMockInterview } from '../../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { validateAndResolveRunConfig } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { parseArticleToRichText } from '../../../../adapters/web/rich-text.ts';
@@ -14,7 +15,6 @@ import { parseSimulateCommandLine } from '../../../../src/features/course/embedd
 import { collectLessonPassages } from '../../../../src/features/course/passages.ts';
 import { recognizeRequest } from '../../../../src/features/course/requests.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
-import { validateAndResolveRunConfig } from '../../../../packages/sim/src/run-config.ts';
 import { openStore, resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { createFakeLlmClient, startFakeLlmServer } from '../../../support/llm-server.ts';
 import { chooseSweepSize, sampleSweep } from '../../../support/sweep.ts';

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createRandomStream, createScenarioRegistry } from '@quorum/sim';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Store } from '../../../../src/app/store/index.ts';
 import { createBot } from '../../../../src/bot/index.ts';
@@ -23,8 +24,6 @@ import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import type { ChartViews } from '../../../../src/infra/render/index.ts';
-import { createRandomStream } from '../../../../packages/sim/src/random.ts';
-import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import {
   createDailySchedule,
   createRecordingLog,

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createScenarioRegistry } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
@@ -8,7 +9,6 @@ import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import { DAILY_POST_LEASE_MS } from '../../../../src/features/daily/post.ts';
 import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/timing.ts';
 import { localTimeToEpochMs } from '../../../../src/lib/time/index.ts';
-import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import { createCrashInjector } from '../../../support/crash-injector.ts';
 import {
   createDailySchedule,

@@ -1,7 +1,7 @@
+import { createScenarioRegistry } from '@quorum/sim';
 import { expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
-import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import {
   createDailySchedule,
   createRecordingLog,

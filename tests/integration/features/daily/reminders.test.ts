@@ -1,10 +1,10 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import { createAppCore } from '../../../../src/app/create-core.ts';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { type Platform, toPlainText } from '../../../../src/chat/index.ts';
 import { createDailyScheduler } from '../../../../src/features/daily/index.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../packages/util/src/durations.ts';
 import type { TestChatUser } from '../../../contracts/adapter.ts';
 import { createRecordingLog, FakePlatform } from '../../../support/daily.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';

@@ -1,3 +1,4 @@
+import { createScenarioRegistry } from '@quorum/sim';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Store } from '../../../../src/app/store/index.ts';
 import { createBot } from '../../../../src/bot/index.ts';
@@ -9,7 +10,6 @@ import daily from '../../../../src/features/daily/commands/index.ts';
 import { createDailyScheduler, type DailyScheduler } from '../../../../src/features/daily/scheduler.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import type { LearningService } from '../../../../src/features/practice/learning.ts';
-import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import {
   createDailySchedule,
   createRecordingLog,

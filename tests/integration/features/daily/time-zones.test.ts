@@ -1,3 +1,4 @@
+import { createScenarioRegistry } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
@@ -15,7 +16,6 @@ import {
   toLocalTimeMs,
 } from '../../../../src/lib/time/index.ts';
 import { findOutdatedTimeZones } from '../../../../src/lib/time/outdated-zones.ts';
-import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import {
   createDailySchedule,
   createRecordingLog,

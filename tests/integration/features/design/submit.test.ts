@@ -1,13 +1,13 @@
+import { DAY_MS } from '@quorum/util';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { listTutorialIds } from '../../../../src/design/examples/judged-problems.ts';
-import { requireJudgedTarget } from '../../../../src/design/examples/judged-targets.ts';
+import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
+import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
 import { judgeActions } from '../../../../src/features/design/actions.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import { BAD_DESIGNS, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 

@@ -1,3 +1,9 @@
+import { createRunConfig, summarizeRun } from '@quorum/sim';
+import {
+  findShortestFaultSequence,
+  findViolationCausedByMutant,
+  listInjectableFaults,
+} from '@quorum/sim/exploration';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { replayBreakItAnswer } from '../../../../bench/par.ts';
 import type { ChatEvent } from '../../../../src/chat/index.ts';
@@ -16,13 +22,6 @@ import {
 } from '../../../../src/grader/break-tasks.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import {
-  findShortestFaultSequence,
-  findViolationCausedByMutant,
-} from '../../../../packages/sim/src/explorer/faults.ts';
-import { listInjectableFaults } from '../../../../packages/sim/src/fault-options.ts';
-import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
-import { summarizeRun } from '../../../../packages/sim/src/summary.ts';
 import { FakePlatform } from '../../../support/daily.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';

@@ -1,9 +1,10 @@
 /** Tests the design section, in which the candidate submits to the judge. The state machine's tests cover the credit. */
+
+import { createBrief, createStarter } from '@quorum/judge/notation';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import { loadJudgedProblem } from '../../../../src/design/examples/judged-problems.ts';
-import { createBrief, createStarter } from '../../../../packages/judge/src/problem/brief.ts';
+import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';

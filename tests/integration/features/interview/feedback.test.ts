@@ -1,8 +1,8 @@
 /** Tests what follows an interview: the scorecard, the review of each section and the model answer. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { MODEL_ANSWER_SECTIONS } from '../../../../src/content/problems/index.ts';
-import { findListedDesign } from '../../../../src/design/examples/judged-problems.ts';
-import { requireJudgedTarget } from '../../../../src/design/examples/judged-targets.ts';
+import { findListedDesign } from '../../../../src/content/problems/judged.ts';
+import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { listUncheckedPoints } from '../../../../src/features/interview/score.ts';

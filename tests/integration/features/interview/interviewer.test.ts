@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { MINUTE_MS } from '@quorum/util';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { INTERVIEW_STAGE_IDS } from '../../../../src/content/problems/index.ts';
@@ -21,7 +22,6 @@ import {
 } from '../../../../src/infra/llm/interviewer-model.ts';
 import { createTokenBudget, UNLIMITED_BUDGET } from '../../../../src/infra/llm/token-budget.ts';
 import { checkToolCalling } from '../../../../src/infra/llm/tool-check.ts';
-import { MINUTE_MS } from '../../../../packages/util/src/durations.ts';
 import {
   findOptionLetter,
   finishPredictions,

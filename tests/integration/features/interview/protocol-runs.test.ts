@@ -1,4 +1,6 @@
 /** Tests the simulation of a protocol behind the problem, which opens the failure section. */
+
+import { summarizeRun } from '@quorum/sim';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { questionGenerationJob } from '../../../../src/content/questions/index.ts';
@@ -7,7 +9,6 @@ import { INTERVIEW_STAGES } from '../../../../src/features/interview/stages.ts';
 import { runTimelineImageJob } from '../../../../src/features/run-view/jobs.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
-import { summarizeRun } from '../../../../packages/sim/src/summary.ts';
 import {
   findOptionLetter,
   getProblem,

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { type AppCore, createAppCore } from '../../../../src/app/create-core.ts';
 import type { Platform } from '../../../../src/chat/index.ts';
-import { listTutorialIds, loadJudgedProblem } from '../../../../src/design/examples/judged-problems.ts';
+import { listTutorialIds, loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { DesignSubmission } from '../../../../src/features/design/api.ts';
 import { createDesignRunConfig } from '../../../../src/features/design/index.ts';

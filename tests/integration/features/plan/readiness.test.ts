@@ -1,9 +1,10 @@
+import { DAY_MS } from '@quorum/util';
 import { afterAll, describe, expect, it } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { createAppCore } from '../../../../src/app/create-core.ts';
 import type { Platform } from '../../../../src/chat/index.ts';
+import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
 import { getQuestionKindHandler } from '../../../../src/content/questions/index.ts';
-import { listTutorialIds } from '../../../../src/design/examples/judged-problems.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import { getPrinciples } from '../../../../src/features/interview/behavioral/question-bank.ts';
 import type { BehavioralRoundState, InterviewRecord } from '../../../../src/features/interview/index.ts';
@@ -11,7 +12,6 @@ import {
   measureInterviewing,
   measureStories,
 } from '../../../../src/features/plan/readiness/interview-skills.ts';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { getListedDesign, startMockInterview } from '../../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';

@@ -1,3 +1,4 @@
+import { generateRunQuestion, simulateAndEvaluateCalculation } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import { formatQuestionGeneratorId } from '../../../../src/content/generator-id.ts';
 import { createQuestionGeneratorRegistry } from '../../../../src/content/questions/generated.ts';
@@ -8,10 +9,6 @@ import {
 } from '../../../../src/content/questions/kinds/number.ts';
 import surveyed from '../../../../src/features/exam/generators.json' with { type: 'json' };
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
-import {
-  generateRunQuestion,
-  simulateAndEvaluateCalculation,
-} from '../../../../packages/sim/src/question-generation.ts';
 import { allScenarios, createGroupMember, TestStudyGroup } from '../../../support/group.ts';
 import { sampleBank } from '../../../support/test-app.ts';
 

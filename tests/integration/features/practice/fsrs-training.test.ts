@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createRandomStream } from '@quorum/sim';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Platform } from '../../../../src/chat/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
@@ -21,7 +22,6 @@ import {
 import { describeForecastAccuracy } from '../../../../src/features/practice/progress-view.ts';
 import type { FsrsCardState, FsrsGrade } from '../../../../src/features/practice/store/cards.ts';
 import type { Review } from '../../../../src/features/practice/store/reviews.ts';
-import { createRandomStream } from '../../../../packages/sim/src/random.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const NOON = Date.UTC(2026, 10, 22, 12);

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { SimulationRun } from '@quorum/sim';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Store } from '../../../../src/app/store/index.ts';
@@ -34,7 +35,6 @@ import { computeEarnedPoints, deriveFsrsGrade } from '../../../../src/features/p
 import type { FsrsGrade } from '../../../../src/features/practice/store/cards.ts';
 import { computeStreak } from '../../../../src/features/practice/streak.ts';
 import { parseExpectedNumericAnswer } from '../../../../src/lib/units.ts';
-import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
 import { openStore } from '../../../support/engine.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
 import { createAnswer, createCardState, createChatUser } from '../../../support/store.ts';

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createScenarioRegistry } from '@quorum/sim';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { AppServices } from '../../../../src/app/services.ts';
 import type { Store } from '../../../../src/app/store/index.ts';
@@ -22,7 +23,6 @@ import review from '../../../../src/features/practice/commands/review/index.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import type { ChartViews } from '../../../../src/infra/render/index.ts';
 import { chartRenderJob } from '../../../../src/infra/render/jobs.ts';
-import { createScenarioRegistry } from '../../../../packages/sim/src/run.ts';
 import { openStore } from '../../../support/engine.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { getSampleOptionKeys, SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';

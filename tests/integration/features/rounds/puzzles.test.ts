@@ -1,3 +1,4 @@
+import type { TraceEvent } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import { parseAndCheckDesign } from '../../../../src/design/verdict/evaluate.ts';
 import { runMultiSeedDesignTrial } from '../../../../src/design/verdict/trial.ts';
@@ -9,7 +10,6 @@ import { simulateIncident } from '../../../../src/features/rounds/observe.ts';
 import type { RunImageSpec } from '../../../../src/features/rounds/puzzle.ts';
 import { buildRoundImageView } from '../../../../src/features/rounds/scene.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
-import type { TraceEvent } from '../../../../packages/sim/src/trace.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 
 const sims = await loadScenarios();

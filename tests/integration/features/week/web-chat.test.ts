@@ -1,7 +1,7 @@
+import { WEEK_MS } from '@quorum/util';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import design from '../../../../src/features/design/commands/index.ts';
 import week from '../../../../src/features/week/commands/index.ts';
-import { WEEK_MS } from '../../../../packages/util/src/durations.ts';
 import { RIGHT_DESIGN } from '../../../support/judged-designs.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 import { joinWebAppOverHttp } from '../../../support/web-http-user.ts';

@@ -1,9 +1,9 @@
+import { judgeDesign } from '@quorum/judge';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createInbox } from '../../../../src/bot/inbox.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
-import { listTutorialIds } from '../../../../src/design/examples/judged-problems.ts';
-import { requireJudgedTarget } from '../../../../src/design/examples/judged-targets.ts';
-import { judgeDesign } from '../../../../packages/judge/src/judge.ts';
+import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
+import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import { waitForIdleStores } from '../../../support/engine.ts';
 import { createGroupMember, type GroupMember, TestStudyGroup } from '../../../support/group.ts';

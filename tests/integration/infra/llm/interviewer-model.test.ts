@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DAY_MS } from '@quorum/util';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { openStore } from '../../../../src/app/store/index.ts';
@@ -8,7 +9,6 @@ import { diagnoseLanguageModel } from '../../../../src/cli/doctor/models.ts';
 import type { ModelTurnRequest } from '../../../../src/infra/llm/interviewer-model.ts';
 import { createTokenBudget } from '../../../../src/infra/llm/token-budget.ts';
 import { getInterviewerModelSettings, readConfig } from '../../../../src/lib/config.ts';
-import { DAY_MS } from '../../../../packages/util/src/durations.ts';
 import {
   createFakeInterviewerModel,
   type ScriptedTurn,

@@ -1,3 +1,4 @@
+import type { SimulationRun } from '@quorum/sim';
 import { once } from 'es-toolkit';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { assertBundledFontsRender } from '../../../../src/infra/render/check-fonts.ts';
@@ -8,7 +9,6 @@ import { type ColorTheme, THEME_PALETTES } from '../../../../src/infra/render/pa
 import { convertSvgToPng, renderTimeline } from '../../../../src/infra/render/render.ts';
 import { layoutTimeline } from '../../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
 import { createAllFaultsRun, createPartitionRun, raftPresentation } from '../../../support/run-fixtures.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';
 import { createVerdict, TraceBuilder } from '../../../support/trace.ts';

@@ -1,3 +1,6 @@
+import type { RunConfig } from '@quorum/sim';
+import { chooseRunsToCompare, createRunConfig, summarizeRun } from '@quorum/sim';
+import { InvalidInputError } from '@quorum/util';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { FairQueue } from '../../../../src/chat/fair-queue.ts';
 import type { ChatEvent } from '../../../../src/chat/index.ts';
@@ -22,11 +25,6 @@ import { convertSvgToPng, renderTimeline } from '../../../../src/infra/render/re
 import { startWorkers } from '../../../../src/infra/start-workers.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import type { WorkerPool } from '../../../../src/infra/workers/pool.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
-import { chooseRunsToCompare } from '../../../../packages/sim/src/compare.ts';
-import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
-import type { RunConfig } from '../../../../packages/sim/src/scenario.ts';
-import { summarizeRun } from '../../../../packages/sim/src/summary.ts';
 
 /** No job runs out of time in this pool. Its threads run compiled code from dist/, which `npm test` builds first. */
 let generousPool: WorkerPool;

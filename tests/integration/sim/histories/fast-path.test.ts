@@ -1,20 +1,22 @@
+import {
+  checkLinearizability,
+  checkUniqueElementQueue,
+  checkUniqueValueRegister,
+  createSequentialSpec,
+  createSingleKeySearchModel,
+  type HistoryOperation,
+  searchLinearization,
+  selectOperationsToCheck,
+  splitHistoryByKey,
+  sweepRegisterHistory,
+  toRegisterHistory,
+} from '@quorum/sim/checkers';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   generateSyntheticHistory,
   type SyntheticHistoryOptions,
 } from '../../../../bench/synthetic-history.ts';
-import { createSingleKeySearchModel } from '../../../../packages/sim/src/histories/machines.ts';
-import { selectOperationsToCheck, splitHistoryByKey } from '../../../../packages/sim/src/histories/order.ts';
-import { checkUniqueElementQueue } from '../../../../packages/sim/src/histories/queue-fast-path.ts';
-import { checkUniqueValueRegister } from '../../../../packages/sim/src/histories/register-fast-path.ts';
-import { sweepRegisterHistory, toRegisterHistory } from '../../../../packages/sim/src/histories/register-sweep.ts';
-import { searchLinearization } from '../../../../packages/sim/src/histories/search.ts';
-import {
-  checkLinearizability,
-  createSequentialSpec,
-  type HistoryOperation,
-} from '../../../../packages/sim/src/history.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 
 /**

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { createRandomStream, generateRunQuestion } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { encodeDiscordReply as encodeForDiscord } from '../../../../adapters/discord/encode.ts';
 import { DISCORD_LIMITS } from '../../../../adapters/discord/limits.ts';
@@ -19,8 +20,6 @@ import { buildDailyResultAnnouncement } from '../../../../src/features/daily/res
 import type { DailyAnswerWithLearnerName } from '../../../../src/features/daily/store/daily-answers.ts';
 import type { DailyPost } from '../../../../src/features/daily/store/daily-posts.ts';
 import { loadScenarios, projectRoot } from '../../../../src/infra/content-loader.ts';
-import { generateRunQuestion } from '../../../../packages/sim/src/question-generation.ts';
-import { createRandomStream } from '../../../../packages/sim/src/random.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 import { createFakeWorkers } from '../../../support/workers.ts';
 

@@ -1,3 +1,4 @@
+import { requireDefined } from '@quorum/util';
 import { describe, expect, it } from 'vitest';
 import { evaluateFormula, getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import {
@@ -5,7 +6,6 @@ import {
   readEstimateAnswer,
 } from '../../../../src/features/interview/reading/estimates.ts';
 import { findQuantities } from '../../../../src/features/interview/reading/quantities.ts';
-import { requireDefined } from '../../../../packages/util/src/invariants.ts';
 import { listSpokenAnswers } from '../../../support/spoken-answers.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 

@@ -1,9 +1,9 @@
+import type { SimulationRun } from '@quorum/sim';
+import { createRunConfig, validateAndResolveRunConfig } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import { buildComparisonPicker } from '../../../../src/features/simulate/commands/comparison-options.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { buildDiagramFooterLines, buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import { createRunConfig, validateAndResolveRunConfig } from '../../../../packages/sim/src/run-config.ts';
-import type { SimulationRun } from '../../../../packages/sim/src/scenario.ts';
 
 const scenarios = await loadScenarios();
 const runPreset = (id: string, preset: string) => scenarios.run(createRunConfig(scenarios.get(id), preset));

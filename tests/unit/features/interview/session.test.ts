@@ -1,3 +1,4 @@
+import { InvalidInputError } from '@quorum/util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -30,7 +31,6 @@ import {
 import { applyInterviewMove, type InterviewMove } from '../../../../src/features/interview/state-machine.ts';
 import { applyInterviewTick } from '../../../../src/features/interview/tick.ts';
 import type { InterviewTransition } from '../../../../src/features/interview/transitions.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import { findOptionLetter, getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/interviews.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 

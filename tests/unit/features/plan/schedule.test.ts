@@ -1,4 +1,7 @@
 /** Checks the plans that the real content gives a new learner against the rules that a coach would apply. */
+
+import { judgeDesign } from '@quorum/judge';
+import { DESIGN_MISTAKES } from '@quorum/judge/verdict';
 import { takeWhile } from 'es-toolkit/array';
 import { range } from 'es-toolkit/math';
 import { describe, expect, it } from 'vitest';
@@ -8,8 +11,7 @@ import {
   type InterviewLevel,
   LEADERSHIP_PRINCIPLES,
 } from '../../../../src/content/problems/index.ts';
-import { loadJudgedProblem } from '../../../../src/design/examples/judged-problems.ts';
-import { judgeDesign } from '../../../../packages/judge/src/judge.ts';
+import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { StudyHistory } from '../../../../src/features/plan/history.ts';
 import { findLessonForVerdict, rankProblems } from '../../../../src/features/plan/priorities.ts';
@@ -22,7 +24,6 @@ import {
 import type { PlanSources } from '../../../../src/features/plan/services.ts';
 import { collectTasks } from '../../../../src/features/plan/tasks.ts';
 import type { Learner } from '../../../../src/infra/db/index.ts';
-import { DESIGN_MISTAKES } from '../../../../packages/judge/src/mistakes.ts';
 import { addDays, getIsoWeekday } from '../../../../src/lib/time/index.ts';
 import { loadCourseContent } from '../../../../tools/eval/ask.ts';
 import { IS_FULL_SWEEP } from '../../../support/sweep.ts';

@@ -1,3 +1,5 @@
+import type { RunConfig, SimulationRun } from '@quorum/sim';
+import { chooseRunsToCompare, createRunConfig, type RunSummary, summarizeRun } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { encodeDiscordReply as encodeForDiscord } from '../../../../adapters/discord/encode.ts';
 import { DISCORD_LIMITS } from '../../../../adapters/discord/limits.ts';
@@ -12,10 +14,6 @@ import { showRunChecks } from '../../../../src/features/run-view/checks.ts';
 import { runTimelineImageJob, simulationSummaryJob } from '../../../../src/features/run-view/jobs.ts';
 import { showRunComparison, simulateAndShowRun } from '../../../../src/features/run-view/message.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
-import { chooseRunsToCompare } from '../../../../packages/sim/src/compare.ts';
-import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
-import type { RunConfig, SimulationRun } from '../../../../packages/sim/src/scenario.ts';
-import { type RunSummary, summarizeRun } from '../../../../packages/sim/src/summary.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 import { FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
 

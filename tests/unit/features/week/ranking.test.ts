@@ -1,9 +1,7 @@
+import { createBrief, isCopyOf, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
+import type { Specification } from '@quorum/judge/problem';
 import { describe, expect, it } from 'vitest';
-import { requireJudgedTarget } from '../../../../src/design/examples/judged-targets.ts';
-import { readFlowDesign } from '../../../../packages/judge/src/notation/read.ts';
-import { isCopyOf, outlineDesign } from '../../../../packages/judge/src/outline.ts';
-import { createBrief } from '../../../../packages/judge/src/problem/brief.ts';
-import type { Specification } from '../../../../packages/judge/src/problem/specification.ts';
+import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
 import { listWeeklyProblems } from '../../../../src/features/week/lifecycle.ts';
 import { rankEntries } from '../../../../src/features/week/ranking.ts';
 import { createUnlistedDesign, RIGHT_DESIGN } from '../../../support/judged-designs.ts';

@@ -1,7 +1,7 @@
+import { checkTransactions, type IsolationLevel } from '@quorum/sim/checkers';
 import { describe, expect, it } from 'vitest';
 import { layoutTransactionAnomaly } from '../../../../src/infra/render/anomaly.ts';
 import { MAX_DIAGRAM_HEIGHT_PX } from '../../../../src/infra/render/timeline/frame.ts';
-import { checkTransactions, type IsolationLevel } from '../../../../packages/sim/src/history.ts';
 import { parseTransactions } from '../../../support/transactions.ts';
 
 function layoutFirstAnomaly(lines: string[], isolation: IsolationLevel) {

@@ -1,3 +1,4 @@
+import type { PropertyVerdict, RunConfig, SimulationRun } from '@quorum/sim';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { configureFonts } from '../../../../src/infra/render/fonts.ts';
 import { convertSvgToPng, renderTimeline } from '../../../../src/infra/render/render.ts';
@@ -7,7 +8,6 @@ import {
   buildComparisonHeadline,
   findFirstTraceDifference,
 } from '../../../../src/infra/render/timeline/contrast.ts';
-import type { PropertyVerdict, RunConfig, SimulationRun } from '../../../../packages/sim/src/scenario.ts';
 import { formatComparisonView } from '../../../support/format-view.ts';
 import { createAllFaultsRun, createCrashRun, createPartitionRun } from '../../../support/run-fixtures.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';

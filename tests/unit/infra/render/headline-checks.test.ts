@@ -1,3 +1,4 @@
+import { createRunConfig, getEventsOfKind } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import {
@@ -5,8 +6,6 @@ import {
   findAnomaly,
   listHeadlineFailures,
 } from '../../../../src/infra/render/timeline/findings.ts';
-import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
-import { getEventsOfKind } from '../../../../packages/sim/src/trace-queries.ts';
 
 const scenarios = await loadScenarios();
 const runPreset = (id: string, preset: string) => scenarios.run(createRunConfig(scenarios.get(id), preset));

@@ -1,9 +1,9 @@
+import { resolveMarks } from '@quorum/sim';
+import { InvalidInputError } from '@quorum/util';
 import { describe, expect, it } from 'vitest';
 import { buildComparisonView } from '../../../../src/infra/render/timeline/comparison.ts';
 import { layoutTimeline } from '../../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
-import { resolveMarks } from '../../../../packages/sim/src/marks.ts';
 import { createPartitionRun } from '../../../support/run-fixtures.ts';
 
 const run = createPartitionRun();

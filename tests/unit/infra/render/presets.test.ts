@@ -1,9 +1,9 @@
+import { createRunConfig } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { layoutTimeline } from '../../../../src/infra/render/timeline/layout.ts';
 import { MAX_LEGEND_ENTRIES, selectLegendEntries } from '../../../../src/infra/render/timeline/legend.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import { createRunConfig } from '../../../../packages/sim/src/run-config.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 

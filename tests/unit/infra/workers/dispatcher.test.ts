@@ -1,3 +1,4 @@
+import { InvalidInputError } from '@quorum/util';
 import { describe, expect, it } from 'vitest';
 import { createWorkerJobDispatcher } from '../../../../src/infra/workers/dispatcher.ts';
 import {
@@ -5,7 +6,6 @@ import {
   defineTextJobHandler,
   type WorkerJobDescriptor,
 } from '../../../../src/infra/workers/job.ts';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 
 class OutOfBudgetError extends Error {}
 

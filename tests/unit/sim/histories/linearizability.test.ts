@@ -1,8 +1,4 @@
-import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
-import { generateSyntheticHistory } from '../../../../bench/synthetic-history.ts';
-import { selectOperationsToCheck, splitHistoryByKey } from '../../../../packages/sim/src/histories/order.ts';
-import { sweepRegisterHistory, toRegisterHistory } from '../../../../packages/sim/src/histories/register-sweep.ts';
+import type { OperationValue, TraceEvent } from '@quorum/sim';
 import {
   checkCausalConsistency,
   checkLinearizability,
@@ -13,8 +9,14 @@ import {
   findLostWrites,
   type HistoryOperation,
   type SequentialSpecName,
-} from '../../../../packages/sim/src/history.ts';
-import type { OperationValue, TraceEvent } from '../../../../packages/sim/src/trace.ts';
+  selectOperationsToCheck,
+  splitHistoryByKey,
+  sweepRegisterHistory,
+  toRegisterHistory,
+} from '@quorum/sim/checkers';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { generateSyntheticHistory } from '../../../../bench/synthetic-history.ts';
 import { KNOWN_HISTORIES } from '../../../support/histories.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 

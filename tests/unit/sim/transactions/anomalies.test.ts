@@ -1,11 +1,11 @@
-import { describe, expect, it } from 'vitest';
-import { InvalidInputError } from '../../../../packages/util/src/errors.ts';
 import {
   checkTransactions,
   ISOLATION_LEVELS,
   type Transaction,
   type TransactionCheckOptions,
-} from '../../../../packages/sim/src/history.ts';
+} from '@quorum/sim/checkers';
+import { InvalidInputError } from '@quorum/util';
+import { describe, expect, it } from 'vitest';
 import { inferTransactionModel, parseTransactions } from '../../../support/transactions.ts';
 
 const check = (history: Transaction[], options: Partial<TransactionCheckOptions> = {}) =>

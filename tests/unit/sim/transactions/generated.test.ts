@@ -1,3 +1,4 @@
+import { checkTransactions, type IsolationLevel, TRANSACTION_MODELS } from '@quorum/sim/checkers';
 import { describe, expect, it } from 'vitest';
 import {
   type DatabaseFlaw,
@@ -8,7 +9,6 @@ import {
   compareWithBruteForce,
   generateSmallHistory,
 } from '../../../../bench/transaction-brute-force.ts';
-import { checkTransactions, type IsolationLevel, TRANSACTION_MODELS } from '../../../../packages/sim/src/history.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 
 it('decides histories of up to eight transactions as brute force does', () => {

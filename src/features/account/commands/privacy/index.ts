@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
+import { formatCountWithNoun } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { z } from 'zod';
 import { assertNotGuest } from '../../../../bot/access.ts';
@@ -19,7 +20,6 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
-import { formatCountWithNoun } from '../../../../../packages/util/src/format.ts';
 import { formatAnkiExport } from '../../../practice/index.ts';
 import { privacyActions } from '../../actions.ts';
 import type { AccountContext, AccountServices } from '../../services.ts';

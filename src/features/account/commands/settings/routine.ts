@@ -1,4 +1,6 @@
 /** Settings for a learner's routine: when their day ends, their days off and their daily review limit. */
+
+import { truncateAtWord } from '@quorum/util';
 import { z } from 'zod';
 import {
   type ActionInteraction,
@@ -9,7 +11,6 @@ import {
 import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';
 import type { Form } from '../../../../chat/index.ts';
 import type { Learner, StudyPreferencesUpdate } from '../../../../infra/db/index.ts';
-import { truncateAtWord } from '../../../../../packages/util/src/text.ts';
 import {
   formatDateRanges,
   formatTimeOfDay,

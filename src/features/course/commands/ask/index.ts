@@ -1,3 +1,4 @@
+import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import { z } from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';
@@ -16,7 +17,6 @@ import {
 } from '../../../../chat/index.ts';
 import type { GlossaryEntry } from '../../../../content/lessons/glossary.ts';
 import { isOneEditAway } from '../../../../content/questions/index.ts';
-import { stripMarkdown, truncateAtWord } from '../../../../../packages/util/src/text.ts';
 import { askActions, learnActions } from '../../actions.ts';
 import { getGlossary, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';
 import { runAndRenderLessonSimulation } from '../../embedded-run.ts';

@@ -1,4 +1,6 @@
 /** Answers a request with a button, so that nothing starts because of a misread message. */
+
+import { formatCountWithNoun } from '@quorum/util';
 import {
   canOpenInBrowser,
   createStartInterviewButton,
@@ -11,7 +13,6 @@ import { getOverviewLessonId } from '../../../../content/lessons/curriculum.ts';
 import { trimCommandToScenarioAndPreset } from '../../../../content/lessons/pages.ts';
 import type { Problem } from '../../../../content/problems/index.ts';
 import { listExerciseMetadata } from '../../../../grader/library.ts';
-import { formatCountWithNoun } from '../../../../../packages/util/src/format.ts';
 import { getCurriculum, getGlossary, getLessonSearch, type Lesson } from '../../course.ts';
 import { buildLessonQuizActionId } from '../../progress.ts';
 import { findNamedProblem, type LearnerRequest } from '../../requests.ts';

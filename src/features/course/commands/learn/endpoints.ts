@@ -1,8 +1,8 @@
+import { stripMarkdown } from '@quorum/util';
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { buildQuestionDesignRunConfig } from '../../../../design/examples/question-runs.ts';
-import { stripMarkdown } from '../../../../../packages/util/src/text.ts';
 import { saveDesign } from '../../../design/index.ts';
 import { toQuizItemArgs } from '../../../practice/index.ts';
 import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';

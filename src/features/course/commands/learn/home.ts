@@ -1,5 +1,6 @@
 /** The course's home screen, its topic screens and the result of the placement quiz. */
 
+import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { crossFeatureActions, SET_UP_PLAN_BUTTON } from '../../../../bot/links.ts';
 import {
   type Button,
@@ -11,8 +12,6 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import type { QuestionTopic } from '../../../../content/questions/index.ts';
-import { formatCountWithNoun } from '../../../../../packages/util/src/format.ts';
-import { truncateAtWord } from '../../../../../packages/util/src/text.ts';
 import { countDaysUntil } from '../../../practice/index.ts';
 import { askActions, learnActions } from '../../actions.ts';
 import type { Lesson } from '../../course.ts';

@@ -1,3 +1,4 @@
+import { findClosestMatch, stripMarkdown } from '@quorum/util';
 import { z } from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../../bot/command.ts';
@@ -9,7 +10,6 @@ import {
   UserError,
 } from '../../../../bot/command.ts';
 import { type MessageBlock, reply } from '../../../../chat/index.ts';
-import { findClosestMatch, stripMarkdown } from '../../../../../packages/util/src/text.ts';
 import { renderQuizItem } from '../../../practice/index.ts';
 import type { LessonPageArgs } from '../../actions.ts';
 import { learnActions } from '../../actions.ts';

@@ -1,5 +1,6 @@
 /** Renders a lesson page, with its diagram and self-check, and the list of related lessons. */
 
+import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { createBrowserButtons, crossFeatureActions } from '../../../../bot/links.ts';
 import { buildCommandButtons } from '../../../../bot/route.ts';
 import {
@@ -13,8 +14,6 @@ import {
 } from '../../../../chat/index.ts';
 import { isExerciseForLesson } from '../../../../content/lessons/curriculum.ts';
 import { listExerciseMetadata } from '../../../../grader/library.ts';
-import { getElementOrThrow } from '../../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../../packages/util/src/text.ts';
 import { learnActions } from '../../actions.ts';
 import { getCurriculum, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';
 import {

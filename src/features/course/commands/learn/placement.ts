@@ -1,5 +1,5 @@
 /** The placement quiz, which chat and the web app share. */
-import { requireDefined } from '../../../../../packages/util/src/invariants.ts';
+import { requireDefined } from '@quorum/util';
 import { learnActions } from '../../actions.ts';
 import type { Placement } from '../../api.ts';
 import { loadCourseProgress } from '../../load-progress.ts';

@@ -3,6 +3,7 @@
  * `../../break-game.ts` and the messages in `view.ts`.
  */
 
+import { findViolationCausedByMutant } from '@quorum/sim/exploration';
 import { z } from 'zod';
 import type { ActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../../bot/action-id.ts';
@@ -24,7 +25,6 @@ import {
   listBreakItTasks,
 } from '../../../../grader/break-tasks.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { findViolationCausedByMutant } from '../../../../../packages/sim/src/explorer/faults.ts';
 import { getSelectedFault } from '../../../run-view/index.ts';
 import { exerciseActions } from '../../actions.ts';
 import {

@@ -1,13 +1,11 @@
+import { formatVirtualTime, TraceNarrator } from '@quorum/sim';
+import type { RunMoment } from '@quorum/sim/exploration';
+import { formatCountWithNoun, getElementOrThrow, requireDefined, truncateAtWord } from '@quorum/util';
 import { crossFeatureActions } from '../../../../bot/links.ts';
 import { disambiguateNames, escapeDisplayName } from '../../../../chat/display-names.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../../chat/index.ts';
 import { type BreakItTask, getScoreOffsetUs, listBreakItTasks } from '../../../../grader/break-tasks.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { formatCountWithNoun } from '../../../../../packages/util/src/format.ts';
-import { getElementOrThrow, requireDefined } from '../../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../../packages/util/src/text.ts';
-import type { RunMoment } from '../../../../../packages/sim/src/explorer/faults.ts';
-import { formatVirtualTime, TraceNarrator } from '../../../../../packages/sim/src/summary.ts';
 import { MAX_FORMER_MEMBERS, takeCurrentMembers } from '../../../practice/index.ts';
 import { buildFaultPicker, runTimelineImageJob, SELECT_MENU_LIMITS } from '../../../run-view/index.ts';
 import { exerciseActions } from '../../actions.ts';

@@ -3,10 +3,11 @@
  * assistant also starts the interview, relays its messages and ends it. The candidate can read the tool's results and
  * the assistant can relay anything, so such an interview is practice and has no verified score.
  */
+
+import { formatJudgeNotationHelp } from '@quorum/judge/notation';
 import { z } from 'zod';
 import { type Endpoint, PermissionError, UserError } from '../../../../bot/command.ts';
 import { type MessageBlock, toPlainText } from '../../../../chat/index.ts';
-import { formatJudgeNotationHelp } from '../../../../../packages/judge/src/notation/help.ts';
 import { sanitizeTurnText } from '../../../../infra/llm/interviewer-model.ts';
 import { isInterviewOver, isPractice } from '../../interview.ts';
 import {

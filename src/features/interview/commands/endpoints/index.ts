@@ -1,10 +1,10 @@
 /** The web app's endpoints for problems and interviews. `api.ts` documents them. */
 
+import { formatThousands } from '@quorum/util';
 import { z } from 'zod';
 import { type AuthorizationPolicy, allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../../design/text/parse.ts';
-import { formatThousands } from '../../../../../packages/util/src/format.ts';
 import {
   enterOpenChannel,
   interviewAnswerPolicy,

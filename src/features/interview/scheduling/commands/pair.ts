@@ -1,4 +1,6 @@
 /** `/mock pair` collects availability from people in one server and matches them as practice partners. */
+
+import { requireDefined } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
 import { buildTimezonePrompt, formatTimezoneCity } from '../../../../bot/timezone-prompt.ts';
 import {
@@ -14,7 +16,6 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import type { WorkspaceIdentity } from '../../../../infra/db/index.ts';
-import { requireDefined } from '../../../../../packages/util/src/invariants.ts';
 import { formatTimeOfDay, WEEKDAY_NAMES } from '../../../../lib/time/parse-and-format.ts';
 import type { MeetingIdArgs, MockInterviewActionArgs } from '../../actions.ts';
 import { mockInterviewActions } from '../../actions.ts';

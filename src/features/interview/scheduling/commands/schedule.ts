@@ -1,5 +1,6 @@
 /** `/mock schedule` plans a team interview for a set time and announces it in the channel. */
 
+import { requireDefined } from '@quorum/util';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../../bot/command.ts';
 import { buildTimezonePrompt, formatTimezoneCity } from '../../../../bot/timezone-prompt.ts';
 import {
@@ -14,7 +15,6 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import { getProblemCatalog } from '../../../../content/problems/index.ts';
-import { requireDefined } from '../../../../../packages/util/src/invariants.ts';
 import {
   addDays,
   formatIsoDate,

@@ -1,8 +1,8 @@
 /** Runs a meeting in its thread: checking in, choosing the candidate, and swapping roles halfway through. */
 
+import { requireDefined } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
 import { footnote, heading, type MessageBlock, type Reply, reply, text } from '../../../../chat/index.ts';
-import { requireDefined } from '../../../../../packages/util/src/invariants.ts';
 import type { MeetingIdArgs } from '../../actions.ts';
 import { chooseInterviewProblem, chooseInterviewSetup, startInterview } from '../../commands/start.ts';
 import { createInterviewState, isInterviewOver } from '../../interview.ts';

@@ -1,3 +1,4 @@
+import { DAY_MS } from '@quorum/util';
 import { z } from 'zod';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommand, UserError } from '../../../../bot/command.ts';
@@ -6,7 +7,6 @@ import { disambiguateNames } from '../../../../chat/display-names.ts';
 import { buttons, footnote, type Reply, reply, text } from '../../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { chartRenderJob } from '../../../../infra/render/jobs.ts';
-import { DAY_MS } from '../../../../../packages/util/src/durations.ts';
 import { quizActions } from '../../actions.ts';
 import type { ProgressApi } from '../../api.ts';
 import { MAX_FORMER_MEMBERS, takeCurrentMembers } from '../../current-members.ts';

@@ -1,9 +1,9 @@
+import { getElementOrThrow } from '@quorum/util';
 import { z } from 'zod';
 import { allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { getElementOrThrow } from '../../../../../packages/util/src/invariants.ts';
 import type { ProgressApi } from '../../api.ts';
 import { buildProgressChart } from '../../progress-view.ts';
 import type { PracticeServices } from '../../services.ts';

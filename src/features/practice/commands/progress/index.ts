@@ -1,3 +1,4 @@
+import { getElementOrThrow } from '@quorum/util';
 import { z } from 'zod';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../../bot/command.ts';
@@ -23,7 +24,6 @@ import {
 } from '../../../../chat/index.ts';
 import { getWorkspaceScope, type Learner } from '../../../../infra/db/index.ts';
 import { chartRenderJob } from '../../../../infra/render/jobs.ts';
-import { getElementOrThrow } from '../../../../../packages/util/src/invariants.ts';
 import { quizActions, reviewActions } from '../../actions.ts';
 import { dropFormerMembers } from '../../current-members.ts';
 import { MIN_GROUP_SIZE_FOR_PRIVACY } from '../../group.ts';

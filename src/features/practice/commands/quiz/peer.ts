@@ -4,6 +4,7 @@
  * text.
  */
 
+import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { mayBePrivateThread } from '../../../../bot/access.ts';
 import type { ActionHandlers } from '../../../../bot/action-handlers.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../../bot/command.ts';
@@ -24,8 +25,6 @@ import {
   getQuestionKindHandler,
 } from '../../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { getElementOrThrow } from '../../../../../packages/util/src/invariants.ts';
-import { truncateAtWord } from '../../../../../packages/util/src/text.ts';
 import type { QuizItemArgs } from '../../actions.ts';
 import { quizActions } from '../../actions.ts';
 import { buildAnswerGradingForm, parseAnswerGradingForm } from '../../forms.ts';

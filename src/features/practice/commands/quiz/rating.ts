@@ -1,10 +1,10 @@
 /** Asks for a rating at the end of a review, unless the learner has given one in the past week. */
 
+import { WEEK_MS } from '@quorum/util';
 import type { ActionArgs } from '../../../../bot/action-id.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../../bot/command.ts';
 import { buildRatingPrompt, recordFeedbackRating } from '../../../../bot/rating.ts';
 import type { MessageBlock, Reply } from '../../../../chat/index.ts';
-import { WEEK_MS } from '../../../../../packages/util/src/durations.ts';
 import { quizActions } from '../../actions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import type { PracticeSession } from '../../store/sessions.ts';

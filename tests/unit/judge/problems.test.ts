@@ -1,14 +1,11 @@
 /** Every judged problem and tutorial must keep the promises in docs/contributing/judged-problems.md. */
+
+import { judgeDesign } from '@quorum/judge';
+import { getCatalog } from '@quorum/judge/catalog';
+import { createBrief, createStarter } from '@quorum/judge/notation';
+import { getFollowUp, listRequestedOperations, type Specification } from '@quorum/judge/problem';
 import { describe, expect, it } from 'vitest';
 import { getProblemCatalog } from '../../../src/content/problems/index.ts';
-import { getCatalog } from '../src/catalog.ts';
-import { judgeDesign } from '../src/judge.ts';
-import { createBrief, createStarter } from '../src/problem/brief.ts';
-import {
-  getFollowUp,
-  listRequestedOperations,
-  type Specification,
-} from '../src/problem/specification.ts';
 import { loadAllJudgedProblems } from '../../../tests/support/judge.ts';
 import { IS_FULL_SWEEP, sampleSweep } from '../../../tests/support/sweep.ts';
 

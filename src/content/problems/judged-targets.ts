@@ -1,14 +1,9 @@
 /** Finds what a design is judged against, given the name that a user typed. */
+
+import { getFollowUp, type Specification } from '@quorum/judge/problem';
+import { findClosestMatch, InvalidInputError } from '@quorum/util';
 import { getProblemCatalog } from '../../content/problems/index.ts';
-import { InvalidInputError } from '../../../packages/util/src/errors.ts';
-import { findClosestMatch } from '../../../packages/util/src/text.ts';
-import { getFollowUp, type Specification } from '../../../packages/judge/src/problem/specification.ts';
-import {
-  type ListedDesign,
-  listJudgedProblemIds,
-  listTutorialIds,
-  loadJudgedProblem,
-} from './judged-problems.ts';
+import { type ListedDesign, listJudgedProblemIds, listTutorialIds, loadJudgedProblem } from './judged.ts';
 
 /** A problem or tutorial, or its follow-up. */
 export interface JudgedTarget {

@@ -1,7 +1,8 @@
 /** Each case changes a listed design into one that would be wrong in production, in a way that a small scenario can hide. */
+
+import { judgeDesign } from '@quorum/judge';
 import { expect, it } from 'vitest';
-import { loadJudgedProblem } from '../../../src/design/examples/judged-problems.ts';
-import { judgeDesign } from '../src/judge.ts';
+import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 
 type Edit = readonly [from: string, to: string];
 

@@ -1,12 +1,15 @@
+import { judgeDesign } from '@quorum/judge';
+import {
+  createBrief,
+  createStarter,
+  listCompletions,
+  NOTATION_HELP,
+  parseFlowDesign,
+  readFlowDesign,
+} from '@quorum/judge/notation';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { loadJudgedProblem } from '../../../src/design/examples/judged-problems.ts';
-import { judgeDesign } from '../src/judge.ts';
-import { listCompletions } from '../src/notation/complete.ts';
-import { NOTATION_HELP } from '../src/notation/help.ts';
-import { parseFlowDesign } from '../src/notation/parse.ts';
-import { readFlowDesign } from '../src/notation/read.ts';
-import { createBrief, createStarter } from '../src/problem/brief.ts';
+import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { STARTER_DESIGN_TEXT } from '../../../src/design/text/help-topics.ts';
 import { chooseSweepSize } from '../../../tests/support/sweep.ts';
 
@@ -131,8 +134,6 @@ describe('help', () => {
       'This is the notation in which you answer a problem. The sandbox has [its own](design-notation.md), which describes a load test.',
       ...NOTATION_HELP.flatMap(({ title, markdown }) => [`## ${title}`, markdown]),
     ];
-    await expect(`${page.join('\n\n')}\n`).toMatchFileSnapshot(
-      '../../../../docs/reference/judge-notation.md',
-    );
+    await expect(`${page.join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/reference/judge-notation.md');
   });
 });

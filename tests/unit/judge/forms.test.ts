@@ -1,27 +1,29 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
-import payments from '../../../content/problems/payments/judge.ts';
-import { draftPatterns, draftSteps } from '../src/forms/drafts.ts';
+import { judgeDesign } from '@quorum/judge';
 import {
   addDeclaration,
   addMissingConsumers,
   addSteps,
+  draftPatterns,
+  draftSteps,
   type Entry,
   findLineForStep,
   flattenEntries,
+  formatPhrases,
+  isComplete,
+  LineForm,
   listEntries,
   moveEntry,
   moveToFlow,
   removeEntry,
   replaceEntry,
+  splitIntoPhrases,
   wrapInTransaction,
-} from '../src/forms/edit.ts';
-import { LineForm } from '../src/forms/form.ts';
-import { formatPhrases, isComplete, splitIntoPhrases } from '../src/forms/phrases.ts';
-import { judgeDesign } from '../src/judge.ts';
-import { readFlowDesign } from '../src/notation/read.ts';
-import { createBrief } from '../src/problem/brief.ts';
-import { requireDefined } from '../../util/src/invariants.ts';
+} from '@quorum/judge/forms';
+import { createBrief, readFlowDesign } from '@quorum/judge/notation';
+import { requireDefined } from '@quorum/util';
+import { describe, expect, it } from 'vitest';
+import payments from '../../../content/problems/payments/judge.ts';
 
 const brief = createBrief(payments);
 const DESIGN = `db: postgres # the main store

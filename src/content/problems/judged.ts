@@ -1,9 +1,9 @@
 /** Loads the problems and tutorials that the judge knows, with the designs that each lists. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Specification } from '@quorum/judge/problem';
 import { memoize } from 'es-toolkit';
 import { importContentModule, projectRoot } from '../../infra/content-loader.ts';
-import type { Specification } from '../../../packages/judge/src/problem/specification.ts';
 
 /**
  * - `accepted` and `rejected` designs get that verdict. The first accepted one fails the follow-up.

@@ -1,8 +1,9 @@
 /** Each store behavior and each fault must expose the design that ignores it, and spare the design that allows for it. */
+
+import { judgeDesign } from '@quorum/judge';
+import { createRandomStream } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
-import { loadJudgedProblem } from '../../../src/design/examples/judged-problems.ts';
-import { judgeDesign } from '../src/judge.ts';
-import { createRandomStream } from '../../sim/src/random.ts';
+import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { createRandomDesign, listMutants, searchRaces } from '../../../tests/support/judge.ts';
 import { chooseSweepSize, sampleSweep } from '../../../tests/support/sweep.ts';
 

@@ -1,10 +1,9 @@
+import { listWhatIfs } from '@quorum/judge';
+import { createBrief, createStarter, readFlowDesign } from '@quorum/judge/notation';
+import { probeDesign } from '@quorum/judge/probes';
 import { range } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
-import { requireJudgedTarget } from '../../../src/design/examples/judged-targets.ts';
-import { readFlowDesign } from '../src/notation/read.ts';
-import { probeDesign } from '../src/probes.ts';
-import { createBrief, createStarter } from '../src/problem/brief.ts';
-import { listWhatIfs } from '../src/what-ifs.ts';
+import { requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
 
 const { specification } = await requireJudgedTarget('payments', false);
 const brief = createBrief(specification);

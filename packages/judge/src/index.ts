@@ -1,0 +1,2 @@
+export { judgeDesign } from './judge.ts';
+export { listWhatIfs } from './what-ifs.ts';

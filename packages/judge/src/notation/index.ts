@@ -1,0 +1,24 @@
+/** Reads a design’s text against a problem’s brief, without judging it. */
+
+export { isCopyOf, outlineDesign } from '../outline.ts';
+export { type Brief, createBrief, createStarter, listBriefSections } from '../problem/brief.ts';
+export { listCompletions } from './complete.ts';
+export { formatJudgeNotationHelp, NOTATION_HELP } from './help.ts';
+export { findKnownNames, listColumns, listStatements } from './names.ts';
+export { parseFlowDesign } from './parse.ts';
+export { MAX_DESIGN_LENGTH, readFlowDesign } from './read.ts';
+export {
+  COMPONENT_TYPES,
+  type ComponentType,
+  type Condition,
+  type Expression,
+  type Flow,
+  type FlowDesign,
+  flattenStatements,
+  isTableStatement,
+  listAssignments,
+  type NotationError,
+  type Statement,
+  type Table,
+  type TableStatement,
+} from './syntax.ts';

@@ -1,0 +1,27 @@
+/** What a problem’s specification is written with: its types, the history that rules read, and common rules. */
+
+export { CLIENTS, getReplyKey, History, NO_REPLY, type Observations } from './history.ts';
+export {
+  atMostOnce,
+  chargedAtMostOnce,
+  createCardCalls,
+  declineCard,
+  findForAnyClient,
+  isPaid,
+  onlyAfter,
+  succeeds,
+} from './rules.ts';
+export {
+  type Client,
+  type Fields,
+  getFollowUp,
+  listRequestedOperations,
+  type Request,
+  type Rule,
+  type Scenario,
+  type Script,
+  type Specification,
+  START_TIME,
+  type Traffic,
+  type Value,
+} from './specification.ts';

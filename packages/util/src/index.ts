@@ -1,0 +1,46 @@
+/** Small pure helpers that the simulator, the judge and the application share. */
+
+export { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from './durations.ts';
+export { InvalidInputError } from './errors.ts';
+export {
+  formatApproximateDuration,
+  formatCountWithNoun,
+  formatMinutesAndSeconds,
+  formatPercent,
+  formatThousands,
+  formatTimeUntil,
+  formatUsAsMs,
+  formatUsAsSeconds,
+  joinWithAnd,
+  joinWithOr,
+} from './format.ts';
+export {
+  getElementOrThrow,
+  getOrThrow,
+  isNonEmpty,
+  type NonEmptyArray,
+  requireDefined,
+} from './invariants.ts';
+export { renameLegacyFields, renameLegacyTag } from './legacy-fields.ts';
+export {
+  formatDesignDuration,
+  formatDesignSeconds,
+  formatDollars,
+  formatFractionAsPercent,
+  formatRequestRate,
+  formatRoundedCount,
+} from './quantities.ts';
+export {
+  capitalize,
+  computeEditDistance,
+  extractCodeBlock,
+  findClosestMatch,
+  formatTruncatedInlineCode,
+  splitIntoLowercaseWords,
+  splitNameAndLearnerId,
+  stripMarkdown,
+  trimLoneSurrogate,
+  truncate,
+  truncateAtWord,
+  tryParseJson,
+} from './text.ts';
