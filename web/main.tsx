@@ -2,7 +2,7 @@
  * The web app's entry point.
  *
  * Reading order:
- * 1. `../pages.json` lists the pages. Each is in the folder for its part of the app, and is loaded on demand.
+ * 1. `adapters/web/pages.json` lists the pages. Each is in the folder for its part of the app, and is loaded on demand.
  * 2. `shell/` has the navigation, the themes and the sign-in form.
  * 3. `lib/api.ts` calls the server. `components/` has the building blocks that several views share.
  */

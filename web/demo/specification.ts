@@ -5,8 +5,8 @@ import type { JudgeTarget } from '../../src/features/design/api.ts';
 export async function loadSpecification({ problem, isFollowUp }: JudgeTarget): Promise<Specification> {
   // The bundler turns every file that matches these patterns into a chunk of its own.
   const module: { default: Specification } | undefined = await (problem.startsWith('tutorial-')
-    ? import(`../../../../tutorials/${problem}/judge.ts`)
-    : import(`../../../../problems/${problem}/judge.ts`)
+    ? import(`../../content/tutorials/${problem}/judge.ts`)
+    : import(`../../content/problems/${problem}/judge.ts`)
   ).catch(() => undefined);
   const specification = module && (isFollowUp ? getFollowUp(module.default) : module.default);
   if (!specification)

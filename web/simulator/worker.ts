@@ -27,7 +27,7 @@ addEventListener('message', async ({ data }: MessageEvent<RunRequest>) => postMe
 async function respond(request: RunRequest): Promise<RunResponse> {
   // The bundler turns every file that matches this pattern into a chunk of its own.
   const module: { default: Scenario } | undefined = await import(
-    `../../../../scenarios/${request.scenario}/scenario.ts`
+    `../../scenarios/${request.scenario}/scenario.ts`
   ).catch(() => undefined);
   if (!module) return {};
   reportLoaded();
