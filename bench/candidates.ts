@@ -13,6 +13,8 @@ import {
   formatOpenQuestion,
   getChoiceQuestion,
 } from '../src/features/interview/conversation/questions.ts';
+import { listDesignFeatures } from '../src/features/interview/design/features.ts';
+import { interpretVerdict, listSeenProbeIds } from '../src/features/interview/design/task.ts';
 import {
   asksForDesign,
   type ChoiceQuestion,
@@ -20,8 +22,6 @@ import {
   type InterviewState,
   isInterviewOver,
 } from '../src/features/interview/interview.ts';
-import { listDesignFeatures } from '../src/features/interview/lab/design-features.ts';
-import { interpretVerdict, listSeenProbeIds } from '../src/features/interview/lab/design-task.ts';
 import { type ReadingModels, readCandidateMessage } from '../src/features/interview/reading/index.ts';
 import { planSoloInterview } from '../src/features/interview/retakes.ts';
 import { scoreInterview } from '../src/features/interview/score.ts';

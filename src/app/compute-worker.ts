@@ -12,7 +12,7 @@ import { exerciseJobHandlers } from '../features/exercises/worker.ts';
 import { interviewJobHandlers } from '../features/interview/worker.ts';
 import { createRoundJobHandlers, roundPuzzleJob } from '../features/rounds/worker.ts';
 import { chooseRunsToCompareJob, createRunJobHandlers } from '../features/run-view/worker.ts';
-import { recordingJobHandlers } from '../histories/worker.ts';
+import { recordingJobHandlers } from '../history-files/worker.ts';
 import { loadScenarios } from '../infra/content-loader.ts';
 import { renderJobHandlers } from '../infra/render/worker.ts';
 import { createWorkerJobDispatcher } from '../infra/workers/dispatcher.ts';

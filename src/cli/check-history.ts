@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { type Command, Option } from '@commander-js/extra-typings';
 import { ISOLATION_LEVELS } from '@quorum/sim/checkers';
-import { checkHistory, HISTORY_MODELS, parseHistoryFile, startTimeBudget } from '../histories/index.ts';
+import { checkHistory, HISTORY_MODELS, parseHistoryFile, startTimeBudget } from '../history-files/index.ts';
 import {
   createChoiceOption,
   describeReadError,

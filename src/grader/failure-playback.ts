@@ -1,12 +1,12 @@
 /** Records a submission's failing run for the web app's player. */
 import type { NodeDescription, Playback, ProtocolMessage, RunConfig } from '@quorum/sim';
 import { PlaybackRecorder } from '@quorum/sim';
-import type { SubmissionJudge } from './judge.ts';
 import { assignMessageStyles, withSubmissionPresentation } from './presentation.ts';
 import { SubmittedProgramError } from './program.ts';
 import { locateViolation } from './run-trace.ts';
 import { tryDeserializeValue } from './sandbox/serialization.ts';
 import type { SubmissionNodeState } from './submission-adapter.ts';
+import type { SubmissionJudge } from './submission-runner.ts';
 
 /** The limit on a playback's JSON, which a submission could otherwise inflate by printing or sending a lot. */
 const MAX_PLAYBACK_CHARACTERS = 4_000_000;

@@ -11,7 +11,7 @@
  *   grader's building blocks.
  * 6. `self-test.ts` checks that a grader rejects the mutants and accepts the correct solutions.
  * 7. `patterns/` grades a node between callers and services, and `service.ts` validates what it sends them.
- * 8. `judge.ts` runs one seed of one stage.
+ * 8. `submission-runner.ts` runs one seed of one stage.
  * 9. `grading.ts` is the service that commands call, `grade.ts` has its results, and `report.ts` describes them.
  * 10. `seed-scheduler.ts` schedules a submission's seeds, and `threads.ts` runs them in `worker.ts`.
  * 11. `story.ts` explains a failing run, and `presentation.ts` chooses what to draw. `run-trace.ts` and

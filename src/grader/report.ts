@@ -2,11 +2,11 @@
 import { requireDefined, truncateAtWord } from '@quorum/util';
 import { formatDiagnosis } from './diagnosis.ts';
 import type { GradingPropertyViolation, SubmissionGrade } from './grade.ts';
-import { NONDETERMINISM_MESSAGE } from './judge.ts';
 import type { CodingExercise } from './library.ts';
 import type { GradeReport, GradingProblem } from './report-types.ts';
 import { formatErrorLocation } from './source-files.ts';
 import { locateStackFrames } from './stack-trace.ts';
+import { NONDETERMINISM_MESSAGE } from './submission-runner.ts';
 
 const MAX_CODE_EXCERPT_LENGTH = 160;
 

@@ -8,8 +8,8 @@ import type {
   GradingStageRunCounts,
   SubmissionGrade,
 } from './grade.ts';
-import type { SeedGradingResult } from './judge.ts';
 import { type RunPlan, SHARED_RUN_COUNT } from './run-plan.ts';
+import type { SeedGradingResult } from './submission-runner.ts';
 import type { FailedSeedResult, GradingStageSeed, GradingTaskResult } from './tasks.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { getElementOrThrow } from '@quorum/util';
 import { type ExerciseGraderDefinition, getMaxSubmissionNodeCount } from './exercise.ts';
 import { createNativeProgram } from './javascript/native.ts';
-import { SubmissionJudge } from './judge.ts';
 import { loadExercise } from './library.ts';
+import { SubmissionJudge } from './submission-runner.ts';
 
 type StageSeed = { readonly stage: string; readonly seed: number };
 

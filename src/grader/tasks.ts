@@ -3,10 +3,10 @@
 import type { Playback, RunConfig, RunSummary } from '@quorum/sim';
 import type { TimelineView } from '../infra/render/timeline/view.ts';
 import type { FailureDiagnosis } from './diagnosis.ts';
-import type { SeedGradingResult } from './judge.ts';
 import type { SubmittedCode } from './language.ts';
 import type { SubmissionPipeChannel } from './lines/channel.ts';
 import type { RunTraceLine } from './run-trace.ts';
+import type { SeedGradingResult } from './submission-runner.ts';
 
 /** Every task carries the submission. A thread that has already loaded it does not parse it again. */
 export type GradingTask = SubmittedCode & { readonly exercise: string } & GradingOperation;

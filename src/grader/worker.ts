@@ -7,12 +7,12 @@ import { LRUCache } from 'lru-cache';
 import { isMemoryScarce } from '../infra/workers/memory.ts';
 import { CpuStopwatch } from '../lib/stopwatch.ts';
 import { getMaxSubmissionNodeCount } from './exercise.ts';
-import { NONDETERMINISM_MESSAGE, type SeedGradingResult, SubmissionJudge } from './judge.ts';
 import { loadExercise } from './library.ts';
 import { SubmissionPipeConnection } from './lines/channel.ts';
 import { runSeedsInterleaved } from './lines/interleave.ts';
 import { JsonLinesProgram } from './lines/program.ts';
 import { createRunLimitError, SubmittedProgramError } from './program.ts';
+import { NONDETERMINISM_MESSAGE, type SeedGradingResult, SubmissionJudge } from './submission-runner.ts';
 import type { GradingStageSeed, GradingTask, GradingTaskResult, GradingTaskWithHeartbeat } from './tasks.ts';
 
 /** The compute times after which no further run starts, and after which a single run is aborted. */

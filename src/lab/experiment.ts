@@ -1,7 +1,7 @@
 /** What an experiment declares. The experiments themselves are in `experiments/`. */
 
 import type { AnomalyName } from '@quorum/sim/checkers';
-import type { IsolationLevelNames } from '../histories/check-transactions.ts';
+import type { IsolationLevelNames } from '../history-files/check-transactions.ts';
 import type { Lab } from './lab.ts';
 import type { Recorder } from './recorder.ts';
 import type { ServerRequirement } from './servers.ts';

@@ -8,7 +8,7 @@ import {
   formatRecording,
   parseHistoryFile,
   startTimeBudget,
-} from '../histories/index.ts';
+} from '../history-files/index.ts';
 import { DiagramBuilder, type DiagramLayout } from '../infra/render/diagram-layout.ts';
 import type { ColorTheme } from '../infra/render/palette.ts';
 import { convertSvgToPng, renderLayoutSvg, stackSvgs } from '../infra/render/render.ts';

@@ -20,7 +20,7 @@ import {
   simulationSummaryJob,
   timelineAnimationJob,
 } from '../../src/features/run-view/jobs.ts';
-import { recordingImageJob } from '../../src/histories/jobs.ts';
+import { recordingImageJob } from '../../src/history-files/jobs.ts';
 import type { ChartViews, RenderedImage } from '../../src/infra/render/index.ts';
 import { chartRenderJob, figureRenderJob, timelineViewRenderJob } from '../../src/infra/render/jobs.ts';
 import type { JobBudget, WorkerJobDescriptor } from '../../src/infra/workers/job.ts';

@@ -52,7 +52,7 @@ describe('layers', () => {
     ['bot'],
     ['design'],
     ['grader'],
-    ['histories'],
+    ['history-files'],
     ['content'],
     ['infra'],
     ['chat'],
@@ -80,7 +80,7 @@ describe('layers', () => {
     expect(
       findImports(
         (importer, imported) =>
-          /^src\/(design|grader|histories|content)\//.test(importer) &&
+          /^src\/(design|grader|history-files|content)\//.test(importer) &&
           /^src\/(chat|infra\/(db|cluster))\//.test(imported),
       ),
     ).toEqual([]);

@@ -8,7 +8,7 @@ import { PROJECT_ROOT } from '../checkout.ts';
 
 type Grader = typeof import('../../src/grader/exercise.ts') &
   typeof import('../../src/grader/javascript/native.ts') &
-  typeof import('../../src/grader/judge.ts') &
+  typeof import('../../src/grader/submission-runner.ts') &
   typeof import('../../src/grader/library.ts') &
   typeof import('../../src/grader/run-plan.ts') &
   typeof import('../../src/grader/seed-scheduler.ts');

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { InvalidInputError } from '@quorum/util';
 import { UsageError } from '../../src/cli/command-line.ts';
-import { checkHistory, type HistoryCheckOptions, parseHistoryFile } from '../../src/histories/index.ts';
+import { checkHistory, type HistoryCheckOptions, parseHistoryFile } from '../../src/history-files/index.ts';
 
 interface PublishedVerdict {
   /** The path, relative to the suite's folder. */

@@ -12,9 +12,9 @@ import { parseArgs } from 'node:util';
 import { createContext, Script } from 'node:vm';
 import { type ExerciseGraderDefinition, getMaxSubmissionNodeCount } from '../../src/grader/exercise.ts';
 import { createNativeProgram } from '../../src/grader/javascript/native.ts';
-import { type SeedGradingResult, SubmissionJudge } from '../../src/grader/judge.ts';
 import { listExerciseIds, loadExercise } from '../../src/grader/library.ts';
 import { SubmittedProgramError } from '../../src/grader/program.ts';
+import { type SeedGradingResult, SubmissionJudge } from '../../src/grader/submission-runner.ts';
 import { generateMutants } from './generate.ts';
 import { readExplainedSurvivors } from './survivors.ts';
 

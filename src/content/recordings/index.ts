@@ -6,7 +6,7 @@
  * 1. `library.ts` discovers the recordings.
  * 2. `browser.ts` matches them with runs.
  *
- * `src/histories/jobs.ts` declares the job that checks and draws one.
+ * `src/history-files/jobs.ts` declares the job that checks and draws one.
  */
 
 export { findMatchingRecordings, formatRecordingButtonLabel } from './browser.ts';

@@ -9,8 +9,8 @@
  *    `transitions.ts` moves between stages, and `tick.ts` reacts to the clock.
  * 4. `turn.ts` applies one move, stores it and builds the reply from `views/`. `timekeeper.ts` calls time,
  *    and `thread.ts` checks what the bot can hear.
- * 5. `lab/` takes the candidate's design to the judge, gets the questions about it, and injects a fault into a
- *    protocol. `submissions.ts` has the rules for what a design earns, and `retakes.ts` for what a retake asks.
+ * 5. `design/` takes the candidate's design to the judge and gets the questions about it, and `fault-run.ts` injects a
+ *    fault into a protocol. `submissions.ts` has the rules for what a design earns, and `retakes.ts` for what a retake asks.
  * 6. `rubric.ts` and `score.ts` turn verified results into a scorecard, which `scorecard/` draws.
  * 7. `participants.ts` and `kit.ts` cover pairs and panels, `access.ts` says who may do what, and `scheduling/`
  *    arranges meetings.

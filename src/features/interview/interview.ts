@@ -10,7 +10,7 @@ import {
   type InterviewStageId,
 } from '../../content/problems/index.ts';
 import type { SubmissionResult } from './api.ts';
-import type { DesignFeature } from './lab/design-features.ts';
+import type { DesignFeature } from './design/features.ts';
 import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES } from './stages.ts';
 
 export interface InterviewState {

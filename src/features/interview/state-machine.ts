@@ -15,6 +15,7 @@ import {
   formatRevisionRequest,
   respondToCandidateMessages,
 } from './conversation/respond.ts';
+import type { DesignFeature } from './design/features.ts';
 import {
   asksForDesign,
   getInterviewElapsedMs,
@@ -24,7 +25,6 @@ import {
   isInterviewOver,
   isNewQuestion,
 } from './interview.ts';
-import type { DesignFeature } from './lab/design-features.ts';
 import { formatStageHeading, INTERVIEW_STAGES } from './stages.ts';
 import { describeSubmissions, hasPassedDesign, recordSubmission } from './submissions.ts';
 import {

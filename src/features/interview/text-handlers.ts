@@ -11,9 +11,9 @@ import {
   type JobHandler,
   type WorkerJobDescriptor,
 } from '../../infra/workers/job.ts';
+import { listDesignFeatures } from './design/features.ts';
+import { outlineDesignJob, probeDesignJob } from './design/jobs.ts';
 import { applyMoveJob, checkEstimateJob } from './jobs.ts';
-import { listDesignFeatures } from './lab/design-features.ts';
-import { outlineDesignJob, probeDesignJob } from './lab/jobs.ts';
 import { findClarifyingQuestions, listFactTexts } from './reading/clarifying-questions.ts';
 import { readEstimateAnswer } from './reading/estimates.ts';
 import { listTextsToEmbedJob, matchMessageJob } from './reading/jobs.ts';

@@ -24,10 +24,7 @@ import {
   loadInterview,
 } from './access.ts';
 import { getRemainingReplyDelayMs } from './conversation/debounce.ts';
-import { type InterviewState, isInterviewOver } from './interview.ts';
-import { rebaseTurn } from './interviewer/handover.ts';
-import { addDebrief, conductTurn } from './interviewer/model-turn.ts';
-import { applyMoveJob } from './jobs.ts';
+import { saveEnteredDesign } from './design/draft.ts';
 import {
   buildDesignTaskBlocks,
   checkCandidateDesign,
@@ -36,9 +33,12 @@ import {
   findDesignInMessage,
   findRevealedTask,
   rebuildDesignBlocks,
-} from './lab/design-task.ts';
-import { saveEnteredDesign } from './lab/draft.ts';
-import { buildReplyWithFaultRun } from './lab/fault-run.ts';
+} from './design/task.ts';
+import { buildReplyWithFaultRun } from './fault-run.ts';
+import { type InterviewState, isInterviewOver } from './interview.ts';
+import { rebaseTurn } from './interviewer/handover.ts';
+import { addDebrief, conductTurn } from './interviewer/model-turn.ts';
+import { applyMoveJob } from './jobs.ts';
 import { readCandidateMessage } from './reading/index.ts';
 import { scoreInterview } from './score.ts';
 import type { InterviewContext } from './services.ts';

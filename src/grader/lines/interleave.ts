@@ -1,7 +1,7 @@
 import { getElementOrThrow } from '@quorum/util';
 import type { ExerciseGraderDefinition } from '../exercise.ts';
-import { type SeedGradingResult, SubmissionJudge } from '../judge.ts';
 import { SubmittedProgramError } from '../program.ts';
+import { type SeedGradingResult, SubmissionJudge } from '../submission-runner.ts';
 import type { SubmissionPipeConnection } from './channel.ts';
 import { JsonLinesProgram } from './program.ts';
 

@@ -11,8 +11,8 @@ import { layoutTransactionAnomaly } from '../../infra/render/anomaly.ts';
 import { convertSvgToPng, renderLayoutSvg, renderTimelineView } from '../../infra/render/render.ts';
 import { buildTimelineView, type TimelineView } from '../../infra/render/timeline/view.ts';
 import { withSubmissionPresentation } from '../presentation.ts';
+import type { MaelstromResult } from './result.ts';
 import type { MaelstromRecording } from './run.ts';
-import type { MaelstromResult } from './verdicts.ts';
 
 /** Only this many messages of a message storm are drawn. */
 const MAX_STORM_MESSAGES = 200;

@@ -9,7 +9,7 @@
  * 3. `run.ts` performs one run: startup, load under faults, recovery and final reads.
  * 4. `network.ts` carries messages between `processes.ts`, `services.ts` and `client.ts`. `nemesis.ts` plans
  *   its faults.
- * 5. `verdicts.ts` computes the verdicts and metrics, `efficiency.ts` compares them with the Gossip Glomers
+ * 5. `result.ts` checks the properties and computes the metrics, `efficiency.ts` compares them with the Gossip Glomers
  *    targets, and `diagram.ts` draws the run.
  */
 
@@ -22,8 +22,8 @@ import { listAppendWorkload, readWriteRegisterWorkload } from './workloads/trans
 import { uniqueIdsWorkload } from './workloads/unique-ids.ts';
 
 export { createNodeProcessLauncher } from './processes.ts';
+export { checkMaelstromRun, type MaelstromResult } from './result.ts';
 export { recordMaelstromRun } from './run.ts';
-export { checkMaelstromRun, type MaelstromResult } from './verdicts.ts';
 
 export const MAELSTROM_WORKLOADS = {
   echo: echoWorkload,

@@ -13,11 +13,11 @@ import { dirname, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readSolution } from '../../../src/cli/solution-files.ts';
 import { loadJavaExerciseFiles } from '../../../src/grader/java/files.ts';
-import { SubmissionJudge } from '../../../src/grader/judge.ts';
 import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import type { SubmittedProgramError } from '../../../src/grader/program.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { formatErrorLocation } from '../../../src/grader/source-files.ts';
+import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
 import { runCliCommand } from '../../support/commands.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorum-projects-'));

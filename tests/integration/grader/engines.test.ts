@@ -2,9 +2,9 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { getMaxSubmissionNodeCount } from '../../../src/grader/exercise.ts';
 import { createGradingService } from '../../../src/grader/grading.ts';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
-import { SubmissionJudge } from '../../../src/grader/judge.ts';
 import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
+import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 /** Returns what `observe` sees in the sandbox and in the native engine. */

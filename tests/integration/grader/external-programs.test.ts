@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { afterAll, expect, it } from 'vitest';
 import { readSubmission } from '../../../src/cli/submission.ts';
 import { createGradingService, loadExercise } from '../../../src/grader/index.ts';
-import { NONDETERMINISM_MESSAGE } from '../../../src/grader/judge.ts';
 import { parseProgramResponse } from '../../../src/grader/lines/response.ts';
 import { decodeLocalGradeToken, encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
+import { NONDETERMINISM_MESSAGE } from '../../../src/grader/submission-runner.ts';
 import { runCliCommand } from '../../support/commands.ts';
 
 const localGrading = createGradingService({ seeds: 1, threads: 1 }, undefined, { onWarning() {} });

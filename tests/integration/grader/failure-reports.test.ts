@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { getMaxSubmissionNodeCount } from '../../../src/grader/exercise.ts';
 import { recordFailurePlayback } from '../../../src/grader/failure-playback.ts';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
-import { SubmissionJudge } from '../../../src/grader/judge.ts';
 import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import { formatRunTrace } from '../../../src/grader/run-trace.ts';
 import { buildFailureStory } from '../../../src/grader/story.ts';
+import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 /** Returns everything that a learner is shown about a mutant's first failing run, starting with its known one. */

@@ -1,9 +1,9 @@
 import type { InjectedFault } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
-import { SubmissionJudge } from '../../../src/grader/judge.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { parseProgramResponse } from '../../../src/grader/lines/response.ts';
+import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
 
 const createJudge = async (exercise: string, source: string) =>
   new SubmissionJudge((await loadExercise(exercise)).grader, createNativeProgram(source));

@@ -2,9 +2,9 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { formatDiagnosis, narrowDiagnosis } from '../../../src/grader/diagnosis.ts';
 import { createGradingService } from '../../../src/grader/grading.ts';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
-import { SubmissionJudge } from '../../../src/grader/judge.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { parseProgramResponse } from '../../../src/grader/lines/response.ts';
+import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
 
 const { grader, reference, mutants } = await loadExercise('raft');
 const getMutant = (id: string) => mutants.find((mutant) => mutant.id === id)!;

@@ -1,6 +1,6 @@
 import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
-import { formatRecording } from '../../../src/histories/index.ts';
+import { formatRecording } from '../../../src/history-files/index.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import type { ExperimentVariant } from '../../../src/lab/experiment.ts';
 import { etcdExperiment } from '../../../src/lab/experiments/etcd.ts';

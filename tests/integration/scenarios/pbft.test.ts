@@ -9,8 +9,8 @@ import {
   type PbftMessage,
   serializeViewChange,
 } from '../../../scenarios/pbft/state.ts';
+import { listViolatedGuarantees } from '../../support/guarantees.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
-import { listViolatedGuarantees } from '../../support/verdicts.ts';
 
 /** Tests specific to PBFT. The checks that apply to every scenario are in all-scenarios.test.ts. */
 describe('pbft', () => {

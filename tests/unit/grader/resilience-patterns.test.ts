@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { getMaxSubmissionNodeCount } from '../../../src/grader/exercise.ts';
-import { SubmissionJudge } from '../../../src/grader/judge.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { buildFailureStory } from '../../../src/grader/story.ts';
+import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
 
 async function runFirstSeed(id: string, source: string) {
   const { grader, stages } = await loadExercise(id);

@@ -2,9 +2,9 @@ import type { InjectedFault } from '@quorum/sim';
 import { describeFaultEvent } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
-import { SubmissionJudge } from '../../../src/grader/judge.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { MAX_SEED, planRuns, SHARED_RUN_COUNT } from '../../../src/grader/run-plan.ts';
+import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
 
 const { grader, reference } = await loadExercise('paxos');
 const judge = new SubmissionJudge(grader, createNativeProgram(reference));

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
-import { SubmissionJudge } from '../../../src/grader/judge.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { buildFailureStory } from '../../../src/grader/story.ts';
+import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
 
 async function gradeMutant(id: string, stage: string, seed: number) {
   const { grader, mutants } = await loadExercise('snapshot-isolation');

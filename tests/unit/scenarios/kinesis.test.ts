@@ -15,7 +15,7 @@ import {
   mergeShardWithUpperNeighbor,
   splitShard,
 } from '../../../scenarios/kinesis/shards.ts';
-import { listViolatedGuarantees } from '../../support/verdicts.ts';
+import { listViolatedGuarantees } from '../../support/guarantees.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>
   simulate(scenario, createRunConfig(scenario, preset, { settings, seed }));

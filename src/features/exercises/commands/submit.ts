@@ -31,7 +31,6 @@ import {
   NOT_REPRODUCIBLE_MESSAGE,
   runExample,
 } from '../submissions.ts';
-import { recordLocalGrade, renderLocalJavaInstructions } from './local-grading.ts';
 import {
   describeGradingLimits,
   renderBundledSolutionGrade,
@@ -41,7 +40,8 @@ import {
   renderGradingProgress,
   renderGradingStarted,
   renderTraceFile,
-} from './verdict.ts';
+} from './grade-message.ts';
+import { recordLocalGrade, renderLocalJavaInstructions } from './local-grading.ts';
 import { renderSubmitPrompt } from './view.ts';
 
 export const ACCEPTED_SUBMISSION_FILES: FileConstraints = {

@@ -10,13 +10,13 @@ import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { formatOpenQuestion } from '../conversation/questions.ts';
+import { loadDesignDraft, saveEnteredDesign } from '../design/draft.ts';
 import {
   buildDesignTaskBlocks,
   type DesignTask,
   findRevealedTask,
   getLoadedStarter,
-} from '../lab/design-task.ts';
-import { loadDesignDraft, saveEnteredDesign } from '../lab/draft.ts';
+} from '../design/task.ts';
 import type { InterviewContext } from '../services.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';

@@ -6,6 +6,7 @@
 import type { Probe } from '@quorum/judge/probes';
 import { createRandomStream } from '@quorum/sim';
 import type { InterviewStageId, Problem, RubricPoint } from '../../../content/problems/index.ts';
+import { fitsDesign } from '../design/features.ts';
 import {
   getQuestionKey,
   type InterviewState,
@@ -13,7 +14,6 @@ import {
   isPointChecked,
   type OpenInterviewQuestion,
 } from '../interview.ts';
-import { fitsDesign } from '../lab/design-features.ts';
 import { varyEstimate } from '../retakes.ts';
 import { findRubricPoint, INTERVIEW_STAGES, listExpectedPoints } from '../stages.ts';
 import { hasDesignTask, hasPassedDesign } from '../submissions.ts';

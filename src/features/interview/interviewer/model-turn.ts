@@ -9,9 +9,9 @@ import type {
   ModelTurnFailure,
   ModelTurnResult,
 } from '../../../infra/llm/interviewer-model.ts';
+import { buildDesignTaskBlocks, findRevealedTask } from '../design/task.ts';
 import { type InterviewState, isInterviewOver, isPractice } from '../interview.ts';
 import { applyMoveJob } from '../jobs.ts';
-import { buildDesignTaskBlocks, findRevealedTask } from '../lab/design-task.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewMove } from '../state-machine.ts';
 import type { InterviewRecord, TranscriptLine } from '../store/interviews.ts';

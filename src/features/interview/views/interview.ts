@@ -14,6 +14,7 @@ import { INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/ind
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getChoiceQuestion, type QuestionContext } from '../conversation/questions.ts';
+import { getTaskId } from '../design/task.ts';
 import {
   asksForDesign,
   canDeferQuestion,
@@ -22,7 +23,6 @@ import {
   type InterviewState,
   type OpenInterviewQuestion,
 } from '../interview.ts';
-import { getTaskId } from '../lab/design-task.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { canEnterDesign } from '../submissions.ts';

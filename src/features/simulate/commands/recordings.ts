@@ -7,7 +7,7 @@ import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { buttons, footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
 import { listRecordingSummaries, loadRecordingLibrary } from '../../../content/recordings/index.ts';
-import { recordingImageJob } from '../../../histories/jobs.ts';
+import { recordingImageJob } from '../../../history-files/jobs.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { ColorTheme } from '../../../infra/render/palette.ts';
 import {

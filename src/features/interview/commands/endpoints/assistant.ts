@@ -9,6 +9,7 @@ import { z } from 'zod';
 import { type Endpoint, PermissionError, UserError } from '../../../../bot/command.ts';
 import { type MessageBlock, toPlainText } from '../../../../chat/index.ts';
 import { sanitizeTurnText } from '../../../../infra/llm/interviewer-model.ts';
+import { buildDesignTaskBlocks, findDesignInMessage, findRevealedTask } from '../../design/task.ts';
 import { isInterviewOver, isPractice } from '../../interview.ts';
 import {
   INTERVIEWER_ACTIONS,
@@ -24,7 +25,6 @@ import {
 } from '../../interviewer/brief.ts';
 import { rebaseTurn } from '../../interviewer/handover.ts';
 import { saveDebrief } from '../../interviewer/model-turn.ts';
-import { buildDesignTaskBlocks, findDesignInMessage, findRevealedTask } from '../../lab/design-task.ts';
 import { scoreInterview } from '../../score.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
 import { INTERVIEW_STAGES } from '../../stages.ts';

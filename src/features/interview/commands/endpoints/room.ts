@@ -12,10 +12,10 @@ import type {
 } from '../../api.ts';
 import { findQuestion } from '../../behavioral/question-bank.ts';
 import { getCurrentStory, isRoundOver, STORIES_PER_ROUND } from '../../behavioral/round.ts';
+import { loadDesignDraft } from '../../design/draft.ts';
+import { findRevealedTask } from '../../design/task.ts';
 import { loadInterviewDisplayNames } from '../../display-names.ts';
 import { getInterviewElapsedMs, isInterviewOver } from '../../interview.ts';
-import { findRevealedTask } from '../../lab/design-task.ts';
-import { loadDesignDraft } from '../../lab/draft.ts';
 import type { InterviewContext } from '../../services.ts';
 import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES, LEVEL_NAMES } from '../../stages.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';

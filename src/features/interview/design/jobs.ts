@@ -1,7 +1,7 @@
 import type { Brief, NotationError } from '@quorum/judge/notation';
 import type { Probe, ProbeOptions } from '@quorum/judge/probes';
 import type { WorkerJobDescriptor } from '../../../infra/workers/job.ts';
-import type { DesignFeature } from './design-features.ts';
+import type { DesignFeature } from './features.ts';
 
 interface DesignOutline {
   readonly mistakes: readonly NotationError[];

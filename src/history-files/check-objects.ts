@@ -19,7 +19,7 @@ import { sumBy } from 'es-toolkit/math';
 import { layoutTimeline } from '../infra/render/timeline/layout.ts';
 import { buildRecordingTimeline } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
-import { type HistoryVerdict, rejectOperation } from './verdict.ts';
+import { type HistoryVerdict, rejectOperation } from './result.ts';
 
 export interface ObjectCheckOptions {
   readonly model: SequentialSpecName | 'mutex';

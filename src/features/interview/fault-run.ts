@@ -4,16 +4,16 @@
  */
 
 import { getElementOrThrow, InvalidInputError } from '@quorum/util';
-import { crossFeatureActions } from '../../../bot/links.ts';
-import { buildTextIfNotEmpty, buttons, type MessageBlock } from '../../../chat/index.ts';
-import type { Problem } from '../../../content/problems/index.ts';
-import { questionGenerationJob } from '../../../content/questions/index.ts';
-import { renderFullQuestionRun, renderRunUpToQuestionMoment } from '../../practice/index.ts';
-import { formatChoiceQuestion, formatOpenQuestion } from '../conversation/questions.ts';
-import type { ChoiceQuestion, InterviewState } from '../interview.ts';
-import type { InterviewContext } from '../services.ts';
-import type { InterviewRecord } from '../store/interviews.ts';
-import { FAULT_INTRO_TEXT, FAULT_REVEAL_TEXT, isFaultRunHidden } from '../transitions.ts';
+import { crossFeatureActions } from '../../bot/links.ts';
+import { buildTextIfNotEmpty, buttons, type MessageBlock } from '../../chat/index.ts';
+import type { Problem } from '../../content/problems/index.ts';
+import { questionGenerationJob } from '../../content/questions/index.ts';
+import { renderFullQuestionRun, renderRunUpToQuestionMoment } from '../practice/index.ts';
+import { formatChoiceQuestion, formatOpenQuestion } from './conversation/questions.ts';
+import type { ChoiceQuestion, InterviewState } from './interview.ts';
+import type { InterviewContext } from './services.ts';
+import type { InterviewRecord } from './store/interviews.ts';
+import { FAULT_INTRO_TEXT, FAULT_REVEAL_TEXT, isFaultRunHidden } from './transitions.ts';
 
 interface FaultRunPresentation {
   readonly picture?: readonly MessageBlock[];

@@ -15,4 +15,4 @@ export {
   type RecordedRole,
   type Recording,
 } from './recording.ts';
-export { startTimeBudget } from './verdict.ts';
+export { startTimeBudget } from './result.ts';

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { checkHistory, type HistoryCheckOptions, parseHistoryFile } from '../../../src/histories/index.ts';
+import {
+  checkHistory,
+  type HistoryCheckOptions,
+  parseHistoryFile,
+} from '../../../src/history-files/index.ts';
 
 /** Turns `0 ok read 1` into an EDN map. */
 const toEdn = (...events: string[]) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buildRecordingTimeline, type Recording } from '../../../src/histories/index.ts';
+import { buildRecordingTimeline, type Recording } from '../../../src/history-files/index.ts';
 import { layoutTimeline } from '../../../src/infra/render/timeline/layout.ts';
 
 /** Twenty clients each write for 1 ms, every 40 ms. The value is the operation's number. */

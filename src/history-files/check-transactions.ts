@@ -19,7 +19,7 @@ import { layoutTimeline } from '../infra/render/timeline/layout.ts';
 import { buildRecordingTimeline } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
 import { describeRecordingSource } from './recording.ts';
-import { type HistoryVerdict, rejectOperation } from './verdict.ts';
+import { type HistoryVerdict, rejectOperation } from './result.ts';
 
 /** A database's own name for each level that it offers. */
 export type IsolationLevelNames = Readonly<Partial<Record<IsolationLevel, string>>>;

@@ -5,7 +5,7 @@ import {
   type HistoryCheckOptions,
   parseHistoryFile,
   parseRecording,
-} from '../../../src/histories/index.ts';
+} from '../../../src/history-files/index.ts';
 
 const formatOperation = (overrides: object) =>
   JSON.stringify({
