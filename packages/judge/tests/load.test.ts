@@ -76,7 +76,7 @@ describe('the Load test at the peak', () => {
     expect(verdict.requirement).toBe('`put` replies within 200 ms at p99.');
     expect(explain(verdict)).toMatchInlineSnapshot(`
       [
-        "At the peak, \`on put\` replies after 3.5 s at p99, for puts.",
+        "At the peak, \`on put\` replies after 3.4 s at p99, for puts.",
         "Line 2: \`call work\` takes 400 ms, and 3.3 s at p99. That is nearly all of the time.",
         "It takes that long even when no server is busy.",
       ]
@@ -115,7 +115,7 @@ describe('the Load test at the peak', () => {
     expect(summarize(lease(4, 1))).toBe('accepted');
     expect(explain(lease(18, 1))).toMatchInlineSnapshot(`
       [
-        "At the peak, \`on put\` replies after 1.1 s at p99, for puts.",
+        "At the peak, \`on put\` replies after 926 ms at p99, for puts.",
         "The busiest lease on \`:item\` is 90% busy, so runs that arrive close together wait for it.",
         "Line 1: \`on put\`, for puts: 18/s with one key, one at a time, at 50 ms each. That is 900 ms of work per second.",
       ]

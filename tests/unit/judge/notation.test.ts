@@ -10,7 +10,6 @@ import {
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { STARTER_DESIGN_TEXT } from '../../../src/design/text/help-topics.ts';
 import { chooseSweepSize } from '../../../tests/support/sweep.ts';
 
 const { specification, designs } = (await loadJudgedProblem('payments'))!;
@@ -62,7 +61,7 @@ describe('mistakes', () => {
       'at most 100 statements, and this one has 201',
     ],
     ['deep parentheses', inFlow(`select 1 from t where ${'('.repeat(5000)}`), 4, 'at most 250 words'],
-    ['a sandbox design', STARTER_DESIGN_TEXT, expect.any(Number), '`/design run`'],
+    ['a diagram of arrows', 'users -> shop -> db', 1, 'A design has no arrows'],
   ])('%s gets a specific error', (_, text, line, message) => {
     const { verdict, errors } = judgeDesign(specification, text);
     expect(verdict).toBe('not-judged');
@@ -131,7 +130,7 @@ describe('help', () => {
     const page = [
       '# Judge notation',
       "<!-- A snapshot test generates this page from the judge's help. Don't edit it by hand. -->",
-      'This is the notation in which you answer a problem. The sandbox has [its own](design-notation.md), which describes a load test.',
+      'This is the notation in which you answer a problem.',
       ...NOTATION_HELP.flatMap(({ title, markdown }) => [`## ${title}`, markdown]),
     ];
     await expect(`${page.join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/reference/judge-notation.md');

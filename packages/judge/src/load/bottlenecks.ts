@@ -5,28 +5,17 @@
 import { maxBy, sumBy } from 'es-toolkit';
 import { getUtilization, type Part, type Resource } from '../capacity/resources.ts';
 import type { Traffic } from '../problem/specification.ts';
+import type { OverloadedQueue, Queue, SteadyQueue } from './queue.ts';
 import type { Route } from './routes.ts';
 
 /** What fewer of the runs go through can't decide their 99th percentile. */
 const MIN_SHARE = 0.01;
 
-/** A resource that keeps up, as a queue in front of servers that take the same time for every request. */
-interface SteadyBottleneck {
-  readonly resource: Resource;
-  readonly servers: number;
-  readonly holdMs: number;
-  /** The share (0 to 1) of the route's runs that need it. */
-  readonly share: number;
-}
-
-/** A resource that falls behind for as long as a spike lasts. */
-interface Overload {
-  /** It has only the parts that compete with the route, and the capacity that is left for them. */
-  readonly resource: Resource;
-  readonly seconds: number;
-}
-
-export type Bottleneck = SteadyBottleneck | Overload;
+/**
+ * A resource as the queue model sees it. In an overload, it has only the parts that compete with the route, and the
+ * capacity that is left for them.
+ */
+export type Bottleneck<Kind extends Queue = Queue> = Kind & { readonly resource: Resource };
 
 const isOperation = ({ flow }: Part) => flow?.flow.trigger.kind === 'operation';
 
@@ -44,24 +33,28 @@ const isInSameQueue = (route: Route, { flow }: Pick<Part, 'flow'>) =>
 export function findSteadyBottleneck(
   route: Route,
   resources: readonly Resource[],
-): SteadyBottleneck | undefined {
-  const candidates = resources.flatMap((resource): SteadyBottleneck[] => {
+): Bottleneck<SteadyQueue> | undefined {
+  const candidates = resources.flatMap((resource): Bottleneck<SteadyQueue>[] => {
     const { servers, parts } = resource;
     const own = maxBy(
       parts.filter((part) => isOnRoute(route, part) && (part.share ?? 1) >= MIN_SHARE),
       ({ holdMs = 0 }) => holdMs,
     );
-    if (!servers || !own?.holdMs || getUtilization(resource) === 0) return [];
+    const utilization = getUtilization(resource);
+    if (!servers || !own?.holdMs || utilization === 0) return [];
     const meanHoldMs =
       sumBy(parts, ({ amount }) => amount) /
       sumBy(parts, ({ amount, holdMs }) => (holdMs ? amount / holdMs : 0));
-    return [{ resource, servers, holdMs: Math.min(own.holdMs, meanHoldMs), share: own.share ?? 1 }];
+    return [
+      { resource, utilization, servers, holdMs: Math.min(own.holdMs, meanHoldMs), share: own.share ?? 1 },
+    ];
   });
   // This is the mean wait in an M/M/c queue as Sakasegawa (1977) approximates it. It only picks what to simulate.
-  return maxBy(candidates, ({ resource, servers, holdMs }) => {
-    const utilization = getUtilization(resource);
-    return (holdMs * utilization ** (Math.sqrt(2 * (servers + 1)) - 1)) / (servers * (1 - utilization));
-  });
+  return maxBy(
+    candidates,
+    ({ utilization, servers, holdMs }) =>
+      (holdMs * utilization ** (Math.sqrt(2 * (servers + 1)) - 1)) / (servers * (1 - utilization)),
+  );
 }
 
 /**
@@ -76,7 +69,7 @@ export function findOverload(
   spiking: Traffic,
   resources: readonly Resource[],
   peakResources: readonly Resource[],
-): Overload | undefined {
+): Bottleneck<OverloadedQueue> | undefined {
   const competes = (part: Part) => isOperation(part) || isInSameQueue(route, part);
   // As in the Capacity test, the hottest key of the spike must be served, however small its share is.
   const isNeeded = (part: Part) =>
@@ -93,7 +86,7 @@ export function findOverload(
       return { ...whole, capacity: whole.capacity - reserved, parts: whole.parts.filter(competes) };
     });
   const resource = maxBy(candidates, getUtilization);
-  return resource && spiking.spike && getUtilization(resource) > 1
-    ? { resource, seconds: spiking.spike.seconds }
-    : undefined;
+  if (!resource || !spiking.spike) return undefined;
+  const utilization = getUtilization(resource);
+  return utilization > 1 ? { resource, utilization, seconds: spiking.spike.seconds } : undefined;
 }

@@ -3,7 +3,7 @@
  *
  *   routes.ts       What each reply and each piece of background work waits for.
  *   bottlenecks.ts  Where a route queues.
- *   simulate.ts     Runs a route and its bottleneck in the load simulator.
+ *   queue.ts        Simulates the wait at that queue, and the route's delays.
  */
 
 import {
@@ -16,15 +16,15 @@ import {
 import { median, orderBy } from 'es-toolkit';
 import { estimateDemand } from '../capacity/demand.ts';
 import { describeOverload } from '../capacity/index.ts';
-import { getUtilization, listResources } from '../capacity/resources.ts';
+import { listResources } from '../capacity/resources.ts';
 import type { VisitSample } from '../capacity/sample.ts';
 import type { Catalog } from '../catalog.ts';
 import type { Lineage } from '../lineage.ts';
 import type { Program } from '../races/program.ts';
 import type { CounterexampleStep, TestFailure } from '../verdict.ts';
 import { type Bottleneck, findOverload, findSteadyBottleneck } from './bottlenecks.ts';
-import { type Delay, listRoutes, type Route } from './routes.ts';
-import { simulateRoute } from './simulate.ts';
+import { simulateP99 } from './queue.ts';
+import { listRoutes, type Route } from './routes.ts';
 
 const SEEDS = [1, 2, 3];
 
@@ -77,9 +77,8 @@ function* listTrials(
 }
 
 function explainDelays(route: Route, p99Ms: number): CounterexampleStep[] {
-  const simulateAlone = (delay: Delay) => simulateRoute({ ...route, delays: [delay] }, undefined, 1);
   const longest = orderBy(
-    route.delays.map((delay) => ({ ...delay, ms: simulateAlone(delay) })),
+    route.delays.map((delay) => ({ ...delay, ms: simulateP99([delay], undefined, 1) })),
     ['ms'],
     ['desc'],
   ).filter(({ ms }, index) => index === 0 || (index < MAX_DELAYS && ms > p99Ms / 10));
@@ -93,11 +92,10 @@ function explainDelays(route: Route, p99Ms: number): CounterexampleStep[] {
   ];
 }
 
-function explainWait({ route, spike }: Trial, { resource }: Bottleneck): CounterexampleStep[] {
+function explainWait({ route, spike }: Trial, { resource, utilization }: Bottleneck): CounterexampleStep[] {
   const { headline, counterexample } = describeOverload(resource);
   if (!spike) {
-    const utilization = formatFractionAsPercent(getUtilization(resource));
-    const text = `${capitalize(resource.name)} is ${utilization} busy, so runs that arrive close together wait for it.`;
+    const text = `${capitalize(resource.name)} is ${formatFractionAsPercent(utilization)} busy, so runs that arrive close together wait for it.`;
     return [{ text }, ...counterexample];
   }
   const text = route.isReply
@@ -133,7 +131,7 @@ export function testLoad(
     if (shouldStop?.())
       return { isUndecided: true, headline: 'The simulation ran out of time.', counterexample: [] };
     const { route, bottleneck } = trial;
-    const p99sMs = SEEDS.map((seed) => simulateRoute(route, bottleneck, seed));
+    const p99sMs = SEEDS.map((seed) => simulateP99(route.delays, bottleneck, seed));
     if (p99sMs.every((ms) => ms <= route.targetMs)) continue;
     const failure = describeMiss(trial, p99sMs);
     if (!failure.isUndecided) return failure;

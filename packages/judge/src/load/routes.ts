@@ -1,5 +1,4 @@
 /** Follows each request, and each piece of its background work, through the statements that it waits for. */
-import type { DistributionSampler } from '@quorum/sim';
 import { parseDistribution } from '@quorum/sim';
 import { formatDesignDuration, formatDesignSeconds } from '@quorum/util';
 import { canTrigger, type Demand, type FlowDemand, type StepDemand } from '../capacity/demand.ts';
@@ -9,16 +8,13 @@ import type { Catalog } from '../catalog.ts';
 import { type Flow, isTableStatement, listOperands, listTerms } from '../notation/syntax.ts';
 import { describeDeadline } from '../problem/brief.ts';
 import type { Specification } from '../problem/specification.ts';
+import type { Delay } from './queue.ts';
 
 /** The 99th percentile of the standard normal distribution. */
 const NORMAL_P99 = 2.326;
 
-/** Something that takes time even when nothing is busy. */
-export interface Delay {
-  /** In milliseconds. */
-  readonly time: DistributionSampler;
-  /** The share (0 to 1) of the runs that have this delay. */
-  readonly share: number;
+/** A delay, with the line of the design that causes it. */
+export interface RouteDelay extends Delay {
   /** The start of a sentence, such as "`call charge`". */
   readonly subject: string;
   /** How long it takes, as the rest of that sentence. */
@@ -32,7 +28,7 @@ export interface Route {
   readonly last: FlowDemand;
   /** The steps that it waits for, in all of its flows. */
   readonly steps: readonly StepDemand[];
-  readonly delays: readonly Delay[];
+  readonly delays: readonly RouteDelay[];
   /** The flows that take their work from a queue, a change stream or a table. A reply waits for none. */
   readonly consumers: readonly Flow[];
   readonly isReply: boolean;
@@ -46,7 +42,11 @@ type RouteParts = Pick<Route, 'steps' | 'delays' | 'consumers'>;
 // The times are a problem's or the catalog's, so the limit on those that a user types doesn't apply.
 const parseTime = (text: string) => parseDistribution(text, 'time', Infinity);
 
-function listStepDelays({ flow, runsPerSecond }: FlowDemand, step: StepDemand, catalog: Catalog): Delay[] {
+function listStepDelays(
+  { flow, runsPerSecond }: FlowDemand,
+  step: StepDemand,
+  catalog: Catalog,
+): RouteDelay[] {
   const { statement, call, accesses, perSecond, latencyMs } = step;
   // A batch makes fewer requests than it has runs, but every run waits for them.
   const isShared = flow.batchSeconds !== undefined && accesses.length > 0;
@@ -82,7 +82,7 @@ const isMeantToWait = ({ forEachRow, statements }: Flow) =>
     .every((one) => isTableStatement(one) && one.verb === 'delete');
 
 /** Lists the waits before a run starts. The delay of a message is not one, because the work isn't due until then. */
-function listStartDelays({ flow }: FlowDemand, catalog: Catalog): Delay[] {
+function listStartDelays({ flow }: FlowDemand, catalog: Catalog): RouteDelay[] {
   const common = { share: 1, subject: `\`${flow.text}\``, line: flow.line };
   const waitUpTo = (seconds: number, what: string) => ({
     ...common,

@@ -21,7 +21,7 @@ const MAX_DECLARATIONS = 40;
 
 const EMPTY_DESIGN: FlowDesign = { components: [], tables: [], caches: [], flows: [] };
 
-function findSandboxArrow(text: string): NotationError | undefined {
+function findArrow(text: string): NotationError | undefined {
   const arrow = splitIntoLines(text).find(({ tokens }) =>
     tokens.some(({ value }) => ['->', '→', '~'].includes(value)),
   );
@@ -29,7 +29,7 @@ function findSandboxArrow(text: string): NotationError | undefined {
     arrow && {
       line: arrow.number,
       message:
-        "Arrows belong to the sandbox, where `/design run` or `quorum design run` load-tests a design. A problem's answer has tables, and a flow of statements for each operation. Begin with the problem's starter.",
+        "A design has no arrows. It has tables, and a flow of statements for each operation, from which the diagram is drawn. Begin with the problem's starter, or import your drawing.",
     }
   );
 }
@@ -86,7 +86,7 @@ export function readFlowDesign(brief: Brief, text: string): { design: FlowDesign
       message: `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`,
     });
   const parsed = parseFlowDesign(text);
-  const fatalError = findSandboxArrow(text) ?? findSizeError(parsed.design);
+  const fatalError = findArrow(text) ?? findSizeError(parsed.design);
   if (fatalError) return refuse(fatalError);
   const design = addImpliedComponents(parsed.design);
   // A line that could not be parsed may define a name, so unknown names are reported only once everything parses.
