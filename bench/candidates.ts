@@ -1,4 +1,5 @@
 /** Simulated candidates, who play a solo interview through the same reading and state machine as real ones. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { judgeDesign } from '@quorum/judge';
@@ -15,6 +16,7 @@ import {
 } from '../src/features/interview/conversation/questions.ts';
 import { listDesignFeatures } from '../src/features/interview/design/features.ts';
 import { interpretVerdict, listSeenProbeIds } from '../src/features/interview/design/task.ts';
+import { formatReplyText } from '../src/features/interview/effects.ts';
 import {
   asksForDesign,
   type ChoiceQuestion,
@@ -79,7 +81,11 @@ export async function playInterview(
     const startMs = performance.now();
     const reading = await readCandidateMessage(message, interview, problem, { ...models, workers });
     const transition = applyInterviewMove(interview, problem, { type: 'answer', message, reading }, 0);
-    turns.push({ message, reply: transition.replyText, elapsedMs: performance.now() - startMs });
+    turns.push({
+      message,
+      reply: formatReplyText(transition.effects),
+      elapsedMs: performance.now() - startMs,
+    });
     interview = transition.interview;
   }
   return {

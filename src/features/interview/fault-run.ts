@@ -13,7 +13,7 @@ import { formatChoiceQuestion, formatOpenQuestion } from './conversation/questio
 import type { ChoiceQuestion, InterviewState } from './interview.ts';
 import type { InterviewContext } from './services.ts';
 import type { InterviewRecord } from './store/interviews.ts';
-import { FAULT_INTRO_TEXT, FAULT_REVEAL_TEXT, isFaultRunHidden } from './transitions.ts';
+import { isFaultRunHidden } from './transitions.ts';
 
 interface FaultRunPresentation {
   readonly picture?: readonly MessageBlock[];
@@ -25,20 +25,17 @@ interface FaultRunPresentation {
 }
 
 /**
- * Converts the interviewer's reply to blocks, inserting the simulation where the text refers to it. The question
- * depends on the run, so it is stored here, and the updated record is returned.
+ * Shows the run, or nothing if the interview has since moved past that part of it. The question depends on the run, so
+ * it is stored here, and the updated record is returned.
  */
-export async function buildReplyWithFaultRun(
+export async function showFaultRun(
   record: InterviewRecord,
   problem: Problem,
-  replyText: string,
+  stopAtFault: boolean,
   context: InterviewContext,
 ): Promise<{ readonly record: InterviewRecord; readonly blocks: readonly MessageBlock[] }> {
   const { id, state } = record;
-  const stopAtFault = isFaultRunHidden(state);
-  const marker = stopAtFault ? FAULT_INTRO_TEXT : FAULT_REVEAL_TEXT;
-  if (!state.faultRun || !replyText.includes(marker))
-    return { record, blocks: buildTextIfNotEmpty(replyText) };
+  if (!state.faultRun || isFaultRunHidden(state) !== stopAtFault) return { record, blocks: [] };
   const simulation = simulateProtocol(id, problem, stopAtFault, context);
   const {
     picture = [],
@@ -60,16 +57,9 @@ export async function buildReplyWithFaultRun(
       lines: [{ speaker: 'interviewer', text: `(Simulation) ${words}`, at: context.now() }],
     }),
   );
-  const splitIndex = replyText.indexOf(marker) + marker.length;
   return {
     record: updated?.record ?? record,
-    blocks: [
-      ...buildTextIfNotEmpty(replyText.slice(0, splitIndex)),
-      ...picture,
-      ...buildTextIfNotEmpty(words),
-      ...extraBlocks,
-      ...buildTextIfNotEmpty(replyText.slice(splitIndex)),
-    ],
+    blocks: [...picture, ...buildTextIfNotEmpty(words), ...extraBlocks],
   };
 }
 

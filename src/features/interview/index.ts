@@ -6,8 +6,8 @@
  *    `src/content/problems`.
  * 2. `reading/` finds rubric points, clarifying questions and estimates in a message.
  * 3. `state-machine.ts` applies a move, and is pure. `conversation/` chooses the reply and the next question,
- *    `transitions.ts` moves between stages, and `tick.ts` reacts to the clock.
- * 4. `turn.ts` applies one move, stores it and builds the reply from `views/`. `timekeeper.ts` calls time,
+ *    `transitions.ts` moves between stages, and `tick.ts` reacts to the clock. They return the effects in `effects.ts`.
+ * 4. `turn.ts` applies one move, stores it and performs its effects. `timekeeper.ts` calls time,
  *    and `thread.ts` checks what the bot can hear.
  * 5. `design/` takes the candidate's design to the judge and gets the questions about it, and `fault-run.ts` injects a
  *    fault into a protocol. `submissions.ts` has the rules for what a design earns, and `retakes.ts` for what a retake asks.

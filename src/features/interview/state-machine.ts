@@ -12,10 +12,12 @@ import { type CandidateMessage, recordCandidateMessage } from './conversation/re
 import {
   askNextQuestion,
   formatFactAnswers,
+  formatPendingQuestion,
   formatRevisionRequest,
   respondToCandidateMessages,
 } from './conversation/respond.ts';
 import type { DesignFeature } from './design/features.ts';
+import { say } from './effects.ts';
 import {
   asksForDesign,
   getInterviewElapsedMs,
@@ -25,7 +27,7 @@ import {
   isInterviewOver,
   isNewQuestion,
 } from './interview.ts';
-import { formatStageHeading, INTERVIEW_STAGES } from './stages.ts';
+import { INTERVIEW_STAGES } from './stages.ts';
 import { describeSubmissions, hasPassedDesign, recordSubmission } from './submissions.ts';
 import {
   advanceStage,
@@ -89,10 +91,10 @@ const OVER_MESSAGE =
   'This interview is over. Use `/mock history` to see its scorecard or `/mock start` to start another.';
 
 /**
- * Applies one move at `now`, in epoch milliseconds, and returns the new state and the interviewer's reply.
+ * Applies one move at `now`, in epoch milliseconds, and returns the new state and the effects for the caller to perform.
  * @throws InvalidInputError if the move is not allowed in the current state.
  * @example
- * const { interview, replyText } = applyInterviewMove(state, problem, { type: 'hint' }, Date.now());
+ * const { interview, effects } = applyInterviewMove(state, problem, { type: 'hint' }, Date.now());
  */
 export function applyInterviewMove(
   interview: InterviewState,
@@ -103,7 +105,7 @@ export function applyInterviewMove(
   assertCanMove(interview, move.type);
   // A double click, or a press that is repeated because the platform reported a failure, must not skip a stage.
   if (move.type === 'next' && move.stage !== undefined && move.stage !== interview.stage)
-    return { interview, replyText: formatCurrentStage(interview, problem) };
+    return { interview, effects: say(formatCurrentStage(interview, problem)) };
   // The first move after downtime must not hide the gap from the next tick, which offers to refund the time.
   const current = {
     ...interview,
@@ -116,7 +118,7 @@ export function applyInterviewMove(
   return continueWith(
     {
       interview: { ...current, pendingMessages: undefined },
-      replyText: formatFactAnswers(interview.pendingMessages),
+      effects: say(formatFactAnswers(interview.pendingMessages)),
     },
     (state) => dispatchMove(state, problem, move, now),
   );
@@ -155,12 +157,12 @@ function dispatchMove(
         throw new InvalidInputError('This interview has already started.');
       return {
         interview: { ...interview, clock: { status: 'running', elapsedMs: 0, since: now } },
-        replyText: formatStageHeading(interview.stage),
+        effects: [{ type: 'start-stage', stage: interview.stage }],
       };
     case 'enter-design':
       return enterDesign(resumeIfPaused(interview, now), problem, move, now);
     case 'interviewer-message':
-      return { interview: resumeIfPaused(interview, now), replyText: '' };
+      return { interview: resumeIfPaused(interview, now), effects: [] };
     case 'answer':
       if (
         move.questionNumber !== undefined &&
@@ -176,7 +178,7 @@ function dispatchMove(
     case 'partial-answer':
       return {
         interview: recordCandidateMessage(resumeIfPaused(interview, now), problem, move, now),
-        replyText: '',
+        effects: [],
       };
     case 'reply':
       return respondToCandidateMessages(interview, problem, now);
@@ -198,13 +200,15 @@ function dispatchMove(
           ...interview,
           clock: { status: 'paused', elapsedMs: getInterviewElapsedMs(interview, now), since: now },
         },
-        replyText: 'The interview is paused. Send a message or press Resume to pick up where you left off.',
+        effects: say(
+          'The interview is paused. Send a message or press Resume to pick up where you left off.',
+        ),
       };
     case 'resume':
       if (interview.clock.status === 'running') throw new InvalidInputError('The interview is not paused.');
       return {
         interview: resumeIfPaused(interview, now),
-        replyText: `Let’s continue. ${formatOpenQuestion(interview, problem)}`,
+        effects: say(`Let’s continue. ${formatOpenQuestion(interview, problem)}`),
       };
     case 'extend':
       return {
@@ -214,7 +218,7 @@ function dispatchMove(
           extensionMs: interview.extensionMs + EXTENSION_MS,
           announcedTimeLimit: undefined,
         },
-        replyText: 'I added five minutes to this section.',
+        effects: say('I added five minutes to this section.'),
       };
     case 'forgive':
       return refundDowntime(interview, now);
@@ -238,17 +242,17 @@ function enterDesign(
 ): InterviewTransition {
   const saved = { ...before, design, designId, ...(features && { designFeatures: features }) };
   if (completesTables && before.openQuestion?.kind === 'tables')
-    return continueWith({ interview: saved, replyText: note }, (state) =>
+    return continueWith({ interview: saved, effects: say(note) }, (state) =>
       askNextQuestion(state, problem, now),
     );
-  if (!submission && !probes) return { interview: saved, replyText: note };
+  if (!submission && !probes) return { interview: saved, effects: say(note) };
   const handedIn = {
     ...saved,
     deferred: before.deferred.filter(({ openQuestion }) => openQuestion?.kind !== 'design'),
     reminderCount: undefined,
   };
   if (!submission)
-    return continueWith({ interview: { ...handedIn, probes }, replyText: note }, (state) =>
+    return continueWith({ interview: { ...handedIn, probes }, effects: say(note) }, (state) =>
       holdVerdict(state, problem, now),
     );
 
@@ -258,14 +262,14 @@ function enterDesign(
     submission.result === 'not-judged' && !hasPassedDesign(interview)
       ? 'The judge couldn’t decide, so this submission costs nothing and earns nothing. A simpler design may get a verdict.'
       : describeSubmissions(interview);
-  return continueWith({ interview, replyText }, (): InterviewTransition => {
+  return continueWith({ interview, effects: say(replyText) }, (): InterviewTransition => {
     const { format, openQuestion, checks } = interview;
-    if (format) return { interview, replyText: '' };
+    if (format) return { interview, effects: [] };
     if (!openQuestion || !asksForDesign(openQuestion))
-      return { interview, replyText: formatOpenQuestion(interview, problem) };
+      return { interview, effects: say(formatPendingQuestion(interview, problem)) };
     if (checks.some(({ kind, outcome }) => kind === openQuestion.kind && outcome === 'right'))
       return askNextQuestion(interview, problem, now);
-    return { interview, replyText: formatRevisionRequest(interview) };
+    return { interview, effects: say(formatRevisionRequest(interview)) };
   });
 }
 
@@ -304,6 +308,6 @@ function refundDowntime(interview: InterviewState, now: number): InterviewTransi
       stageStartMs: stageStartMs - stageShiftMs,
       clock: { ...clock, elapsedMs: clock.elapsedMs - downtimeMs },
     },
-    replyText: 'I restored the time you lost while I was offline.',
+    effects: say('I restored the time you lost while I was offline.'),
   };
 }

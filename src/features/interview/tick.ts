@@ -1,5 +1,7 @@
 /** Reacts to the passage of time by announcing time limits and ending abandoned interviews. */
+
 import { formatCountWithNoun, MINUTE_MS } from '@quorum/util';
+import { say } from './effects.ts';
 import {
   getInterviewTimeLeft,
   hasUnhandledBotDowntime,
@@ -16,21 +18,22 @@ const OVERTIME_LIMIT_MS = 30 * MINUTE_MS;
 const MAX_PAUSE_MS = 7 * 24 * 60 * MINUTE_MS;
 
 /**
- * Advances an interview to `now`, about once a minute. The reply text is empty if there is nothing to
- * announce.
+ * Advances an interview to `now`, about once a minute. There are no effects if there is nothing to announce.
  */
 export function applyInterviewTick(interview: InterviewState, now: number): InterviewTransition {
   const ticked: InterviewState = { ...interview, lastSeenAt: now };
-  if (isInterviewOver(interview)) return { interview, replyText: '' };
+  if (isInterviewOver(interview)) return { interview, effects: [] };
   if (interview.clock.status !== 'running')
     return now - interview.clock.since > MAX_PAUSE_MS
       ? markInterviewOver(ticked, now, 'left')
-      : { interview: ticked, replyText: '' };
+      : { interview: ticked, effects: [] };
   if (hasUnhandledBotDowntime(interview, now)) {
     const downtimeMs = now - interview.lastSeenAt;
     return {
       interview: { ...ticked, downtimeMs: downtimeMs + (interview.downtimeMs ?? 0) },
-      replyText: `I was offline for ${formatCountWithNoun(Math.round(downtimeMs / MINUTE_MS), 'minute')} while your timer kept running. You can get that time back.`,
+      effects: say(
+        `I was offline for ${formatCountWithNoun(Math.round(downtimeMs / MINUTE_MS), 'minute')} while your timer kept running. You can get that time back.`,
+      ),
     };
   }
   const timeLeft = getInterviewTimeLeft(interview, now);
@@ -40,12 +43,14 @@ export function applyInterviewTick(interview: InterviewState, now: number): Inte
   if (timeLeft.totalMs <= 0 && interview.announcedTimeLimit !== 'all')
     return {
       interview: { ...ticked, announcedTimeLimit: 'all' },
-      replyText: 'Time is up. Finish your thought and end the interview, or add five more minutes.',
+      effects: say('Time is up. Finish your thought and end the interview, or add five more minutes.'),
     };
   if (timeLeft.stageMs <= 0 && timeLeft.totalMs > 0 && interview.announcedTimeLimit !== interview.stage)
     return {
       interview: { ...ticked, announcedTimeLimit: interview.stage },
-      replyText: `Time is up for **${INTERVIEW_STAGES[interview.stage].title}**. Move on to the next section, or add five more minutes.`,
+      effects: say(
+        `Time is up for **${INTERVIEW_STAGES[interview.stage].title}**. Move on to the next section, or add five more minutes.`,
+      ),
     };
-  return { interview: ticked, replyText: '' };
+  return { interview: ticked, effects: [] };
 }

@@ -9,7 +9,7 @@ import { isInterviewOver } from './interview.ts';
 import { scoreInterview } from './score.ts';
 import type { InterviewServices } from './services.ts';
 import { applyInterviewMove } from './state-machine.ts';
-import type { InterviewRecord } from './store/interviews.ts';
+import { type InterviewRecord, toReplyLines } from './store/interviews.ts';
 import { applyInterviewTick } from './tick.ts';
 import { buildInterviewControls, buildInterviewEndBlocks, buildTimeAlertButtons } from './views/interview.ts';
 
@@ -33,12 +33,12 @@ async function tickInterview(
 ): Promise<void> {
   const at = now();
   const updated = await store.interviews.applyUpdate(id, `minute ${at}`, ({ state }) => {
-    const { interview, replyText } = applyInterviewTick(state, at);
+    const { interview, effects } = applyInterviewTick(state, at);
     const problem = getProblemCatalog().find(state.problem);
     return {
       state: interview,
       ...(isInterviewOver(interview) && problem && { scorecard: scoreInterview(interview, problem) }),
-      lines: replyText === '' ? [] : [{ speaker: 'interviewer', text: replyText, at }],
+      lines: toReplyLines(effects, at),
     };
   });
   const replyText = updated?.lines[0]?.text;

@@ -3,32 +3,24 @@
 import { INTERVIEW_STAGE_IDS, type InterviewStageId, type Problem } from '../../content/problems/index.ts';
 import { chooseNextQuestion, listMissingPoints } from './conversation/next-question.ts';
 import { formatOpenQuestion, getPrincipleQuestion, openQuestion } from './conversation/questions.ts';
+import { type InterviewEffect, say } from './effects.ts';
 import { getInterviewElapsedMs, type InterviewState, type OpenInterviewQuestion } from './interview.ts';
-import { formatStageHeading, INTERVIEW_STAGES } from './stages.ts';
+import { INTERVIEW_STAGES } from './stages.ts';
 import { getBriefStage, hasDesignTask, hasPassedDesign } from './submissions.ts';
 
 export interface InterviewTransition {
   readonly interview: InterviewState;
-  /** The interviewer's reply in Markdown. */
-  readonly replyText: string;
+  /** What the caller should say, show and do, in order. */
+  readonly effects: readonly InterviewEffect[];
 }
 
-/**
- * These sentences mark where the brief, the verdict and the images go in a reply. Only text is stored, so a reply that is resent
- * after a restart uses them to restore the rest.
- */
-export const DESIGN_BRIEF_TEXT = 'Here is what the judge will require of the design.';
-export const VERDICT_TEXT = 'Now let’s see what the judge says.';
-export const FAULT_INTRO_TEXT = 'Now I’m going to inject a fault.';
-export const FAULT_REVEAL_TEXT = 'Here is what happened.';
-
-/** Applies a second step to the result of a first one, and joins their replies. */
+/** Applies a second step to the result of a first one, and joins their effects. */
 export function continueWith(
   first: InterviewTransition,
   getNext: (interview: InterviewState) => InterviewTransition,
 ): InterviewTransition {
-  const { interview, replyText } = getNext(first.interview);
-  return { interview, replyText: [first.replyText, replyText].filter(Boolean).join('\n\n') };
+  const { interview, effects } = getNext(first.interview);
+  return { interview, effects: [...first.effects, ...effects] };
 }
 
 /** Opens a question and words it. */
@@ -41,13 +33,13 @@ export function askQuestion(
   // Without this, a right answer to a stock check could be taken for approval of the candidate's own idea.
   const isFirstCheck = question.kind === 'check' && before.openQuestion?.kind !== 'check';
   const leadIn = isFirstCheck ? 'Here is a general question, apart from your own design.\n' : '';
-  return { interview, replyText: `${leadIn}${formatOpenQuestion(interview, problem)}` };
+  return { interview, effects: say(`${leadIn}${formatOpenQuestion(interview, problem)}`) };
 }
 
-/** Ends the predictions. `turn.ts` sees the reply and submits the design, so the judge keeps nothing before this. */
+/** Ends the predictions, and has the design judged. */
 export const releaseVerdict = (interview: InterviewState): InterviewTransition => ({
   interview: { ...openQuestion(interview, { kind: 'design' }), isVerdictHeld: undefined },
-  replyText: VERDICT_TEXT,
+  effects: [...say('Now let’s see what the judge says.'), { type: 'judge-design' }],
 });
 
 /**
@@ -76,7 +68,7 @@ export function advanceStage(interview: InterviewState, problem: Problem, now: n
     };
     return {
       interview: revisited,
-      replyText: `Let’s come back to a question from earlier.\n${formatOpenQuestion(revisited, problem)}`,
+      effects: say(`Let’s come back to a question from earlier.\n${formatOpenQuestion(revisited, problem)}`),
     };
   }
 
@@ -85,21 +77,25 @@ export function advanceStage(interview: InterviewState, problem: Problem, now: n
     const reason = interview.history
       ? 'You’ve seen all my estimates for this problem, so I’m scoring you without them.'
       : 'You’ve already done the estimates that I would ask for.';
-    const replyText = [...formatGivens(interview, problem), reason].join('\n\n');
-    return continueWith({ interview: entered, replyText }, (state) => advanceStage(state, problem, now));
+    const effects = say(...formatGivens(interview, problem), reason);
+    return continueWith({ interview: entered, effects }, (state) => advanceStage(state, problem, now));
   }
-  const introduction = [
-    stage === 'estimate' ? formatGivens(interview, problem) : [],
-    stage === getBriefStage(interview) && hasDesignTask(problem) ? DESIGN_BRIEF_TEXT : [],
-    stage === 'dive' && interview.isDesignLed && !interview.probes && !hasPassedDesign(interview)
-      ? 'Much of the credit for this section and the next is for predicting what your design does, so submit one that runs when you can.'
-      : [],
-  ];
-  const opening = continueWith(
-    { interview: entered, replyText: introduction.flat().join('\n\n') },
+  const introduction: InterviewEffect[] = [{ type: 'start-stage', stage }];
+  if (stage === 'estimate') introduction.push(...say(...formatGivens(interview, problem)));
+  if (stage === getBriefStage(interview) && hasDesignTask(problem))
+    introduction.push(...say('Here is what the judge will require of the design.'), {
+      type: 'show-design-brief',
+    });
+  if (stage === 'dive' && interview.isDesignLed && !interview.probes && !hasPassedDesign(interview))
+    introduction.push(
+      ...say(
+        'Much of the credit for this section and the next is for predicting what your design does, so submit one that runs when you can.',
+      ),
+    );
+  return continueWith(
+    { interview: entered, effects: introduction },
     (state) => (stage === 'failure' && startFaultRun(state, problem)) || openStage(state, problem),
   );
-  return { ...opening, replyText: `${formatStageHeading(stage)}\n${opening.replyText}`.trim() };
 }
 
 const startStage = (interview: InterviewState, stage: InterviewStageId, now: number): InterviewState => ({
@@ -119,7 +115,7 @@ const hasEstimatedBefore = ({ format, history, checks }: InterviewState): boolea
 /** A stage opens with a request for prose only if that can earn something, or if it has nothing else to ask. */
 function openStage(interview: InterviewState, problem: Problem): InterviewTransition {
   const { stage, format, isDesignLed, isVerdictHeld, conductor } = interview;
-  if (format) return { interview, replyText: '' };
+  if (format) return { interview, effects: [] };
   // A language model can discuss prose, so it gets the open questions of the later stages.
   const designStages = conductor ? ['data', 'design'] : ['data', 'design', 'dive', 'failure'];
   const skipsProse =
@@ -129,7 +125,7 @@ function openStage(interview: InterviewState, problem: Problem): InterviewTransi
   const question = skipsProse && chooseNextQuestion(interview, problem);
   return question
     ? askQuestion(interview, problem, question)
-    : { interview, replyText: formatOpenQuestion(interview, problem) };
+    : { interview, effects: say(formatOpenQuestion(interview, problem)) };
 }
 
 /** Lists the requirements and the figures that the candidate needs and has not been told. */
@@ -169,7 +165,12 @@ function startFaultRun(interview: InterviewState, problem: Problem): InterviewTr
   if (problem.protocols.length === 0 || probes || history?.seenKeys.includes('prediction')) return undefined;
   return {
     interview: { ...openQuestion(interview, { kind: 'prediction' }), faultRun: { isRevealed: false } },
-    replyText: `Here is a run of a protocol that systems like this one depend on. ${FAULT_INTRO_TEXT}`,
+    effects: [
+      ...say(
+        'Here is a run of a protocol that systems like this one depend on. Now I’m going to inject a fault.',
+      ),
+      { type: 'show-fault-run', stopAtFault: true },
+    ],
   };
 }
 
@@ -183,7 +184,7 @@ export const revealFaultRun = (interview: InterviewState): InterviewTransition =
     reminderCount: undefined,
     faultRun: { isRevealed: true },
   },
-  replyText: FAULT_REVEAL_TEXT,
+  effects: [...say('Here is what happened.'), { type: 'show-fault-run', stopAtFault: false }],
 });
 
 function askBehavioralQuestion(interview: InterviewState, problem: Problem): InterviewTransition {
@@ -193,7 +194,9 @@ function askBehavioralQuestion(interview: InterviewState, problem: Problem): Int
       ...openQuestion(interview, { kind: 'principle' }),
       behavioralAnswer: { principle: name, question },
     },
-    replyText: `Let’s finish with a behavioral question. ${question}\n*This question is about ${name} and is not scored. Describe the situation, what you did and the measurable result.*`,
+    effects: say(
+      `Let’s finish with a behavioral question. ${question}\n*This question is about ${name} and is not scored. Describe the situation, what you did and the measurable result.*`,
+    ),
   };
 }
 
@@ -212,6 +215,6 @@ export function markInterviewOver(
         endReason: reason,
       },
     },
-    replyText: 'That’s the end of the interview. Thank you for your time.',
+    effects: say('That’s the end of the interview. Thank you for your time.'),
   };
 }

@@ -29,12 +29,12 @@ import {
   buildDesignTaskBlocks,
   checkCandidateDesign,
   type DesignEntry,
-  type DesignTask,
   findDesignInMessage,
   findRevealedTask,
   rebuildDesignBlocks,
 } from './design/task.ts';
-import { buildReplyWithFaultRun } from './fault-run.ts';
+import { formatReplyText, type InterviewEffect, shouldJudgeDesign } from './effects.ts';
+import { showFaultRun } from './fault-run.ts';
 import { type InterviewState, isInterviewOver } from './interview.ts';
 import { rebaseTurn } from './interviewer/handover.ts';
 import { addDebrief, conductTurn } from './interviewer/model-turn.ts';
@@ -48,9 +48,15 @@ import {
   type InterviewControlAction,
   type InterviewMove,
 } from './state-machine.ts';
-import type { InterviewRecord, InterviewRepository, TranscriptLine } from './store/interviews.ts';
+import {
+  type InterviewRecord,
+  type InterviewRepository,
+  listReplyEffects,
+  type TranscriptLine,
+  toReplyLines,
+} from './store/interviews.ts';
 import { assertCanEnterDesign, canEnterDesign } from './submissions.ts';
-import { DESIGN_BRIEF_TEXT, type InterviewTransition, VERDICT_TEXT } from './transitions.ts';
+import type { InterviewTransition } from './transitions.ts';
 import { buildInterviewEndBlocks, buildInterviewStatusBlocks } from './views/interview.ts';
 
 /** A move as the user makes it, before their message has been read or their design has been judged. */
@@ -139,7 +145,8 @@ async function buildReplyBlocks(
   result: InterviewMoveResult,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
-  if (isInterviewOver(result.record.state)) return buildInterviewEndBlocks(result.record, result.replyText);
+  if (isInterviewOver(result.record.state))
+    return buildInterviewEndBlocks(result.record, formatReplyText(result.effects));
   const { blocks, record } = await buildReplyContent(result, context);
   const problem = requireInterviewProblem(record);
   if (canEnterDesign(record.state, problem))
@@ -149,14 +156,10 @@ async function buildReplyBlocks(
 
 /** Builds a reply without its clock and controls. Showing a simulation changes the record, so the latest is returned. */
 export async function buildReplyContent(
-  { record, replyText, textBeforeVerdict, buildDesignBlocks }: Omit<InterviewMoveResult, 'candidateMessage'>,
+  { record, effects, textBeforeVerdict, buildDesignBlocks }: Omit<InterviewMoveResult, 'candidateMessage'>,
   context: InterviewContext,
-): Promise<{ readonly record: InterviewRecord; readonly blocks: MessageBlock[] }> {
-  const problem = requireInterviewProblem(record);
-  const task = replyText.includes(DESIGN_BRIEF_TEXT) && (await findRevealedTask(record.state, problem));
-  const { blocks, record: latest } = task
-    ? { record, blocks: buildReplyWithBrief(replyText, task) }
-    : await buildReplyWithFaultRun(record, problem, replyText, context);
+): Promise<ReplyContent> {
+  const { blocks, record: latest } = await showEffects(record, effects, context);
   const designBlocks = (await buildDesignBlocks?.()) ?? [];
   // A design whose verdict was held was shown when it was submitted.
   const leadingBlocks =
@@ -166,18 +169,54 @@ export async function buildReplyContent(
   return { record: latest, blocks: [...leadingBlocks, ...blocks] };
 }
 
-function buildReplyWithBrief(replyText: string, task: DesignTask): MessageBlock[] {
-  const splitIndex = replyText.indexOf(DESIGN_BRIEF_TEXT) + DESIGN_BRIEF_TEXT.length;
-  return [
-    text(replyText.slice(0, splitIndex)),
-    ...buildDesignTaskBlocks(task),
-    ...buildTextIfNotEmpty(replyText.slice(splitIndex)),
-  ];
+interface ReplyContent {
+  readonly record: InterviewRecord;
+  readonly blocks: readonly MessageBlock[];
+}
+
+/** Converts effects to blocks. What the interviewer says is one block, unless a brief or a simulation interrupts it. */
+async function showEffects(
+  before: InterviewRecord,
+  effects: readonly InterviewEffect[],
+  context: InterviewContext,
+): Promise<ReplyContent> {
+  let record = before;
+  const blocks: MessageBlock[] = [];
+  let shownCount = 0;
+  for (const [index, effect] of effects.entries()) {
+    const exhibit = await showExhibit(record, effect, context);
+    record = exhibit.record;
+    if (exhibit.blocks.length === 0) continue;
+    blocks.push(...buildTextIfNotEmpty(formatReplyText(effects.slice(shownCount, index))), ...exhibit.blocks);
+    shownCount = index + 1;
+  }
+  return { record, blocks: [...blocks, ...buildTextIfNotEmpty(formatReplyText(effects.slice(shownCount)))] };
+}
+
+/** Returns what an effect shows besides words. */
+async function showExhibit(
+  record: InterviewRecord,
+  effect: InterviewEffect,
+  context: InterviewContext,
+): Promise<ReplyContent> {
+  const problem = requireInterviewProblem(record);
+  switch (effect.type) {
+    case 'show-design-brief': {
+      const task = await findRevealedTask(record.state, problem);
+      return { record, blocks: task ? buildDesignTaskBlocks(task) : [] };
+    }
+    case 'show-fault-run':
+      return showFaultRun(record, problem, effect.stopAtFault, context);
+    case 'say':
+    case 'start-stage':
+    case 'judge-design':
+      return { record, blocks: [] };
+  }
 }
 
 interface InterviewMoveResult {
   readonly record: InterviewRecord;
-  readonly replyText: string;
+  readonly effects: readonly InterviewEffect[];
   readonly candidateMessage: string | undefined;
   /** The reply to the last prediction, if the design was judged right after it. */
   readonly textBeforeVerdict?: string;
@@ -273,10 +312,14 @@ export async function applyAndSaveMove(
   }
   const result = await applyOneMove(id, move, context, event);
   const { design } = result.record.state;
-  if (!result.replyText.endsWith(VERDICT_TEXT) || design === undefined) return result;
+  if (!shouldJudgeDesign(result.effects) || design === undefined) return result;
   const submission = { type: 'enter-design', text: design, shouldSubmit: true } as const;
   const judged = await applyOneMove(id, submission, context, `${event} judged`);
-  return { ...judged, candidateMessage: result.candidateMessage, textBeforeVerdict: result.replyText };
+  return {
+    ...judged,
+    candidateMessage: result.candidateMessage,
+    textBeforeVerdict: formatReplyText(result.effects),
+  };
 }
 
 interface SavedMove extends Pick<InterviewMoveResult, 'record' | 'buildDesignBlocks'> {
@@ -297,11 +340,7 @@ async function applyOneMove(
   return {
     record,
     buildDesignBlocks,
-    replyText: lines
-      .filter(({ speaker }) => speaker === 'interviewer')
-      .slice(ownLineCount)
-      .map(({ text }) => text)
-      .join('\n\n'),
+    effects: listReplyEffects(lines.filter(({ speaker }) => speaker === 'interviewer').slice(ownLineCount)),
     candidateMessage: lines.find(({ speaker }) => speaker === 'candidate')?.text,
   };
 }
@@ -346,14 +385,11 @@ async function saveNewMove(
         if (isSkipped(state)) return { state, lines: [] };
         const transition = getTransition(state);
         if (!transition) throw new StaleStateError(state);
-        const { interview, replyText } = transition;
+        const { interview, effects } = transition;
         return {
           state: interview,
           ...(isInterviewOver(interview) && { scorecard: scoreInterview(interview, problem) }),
-          lines: [
-            ...toTranscriptLines(move, context),
-            ...(replyText === '' ? [] : [{ speaker: 'interviewer' as const, text: replyText, at: now }]),
-          ],
+          lines: [...toTranscriptLines(move, context), ...toReplyLines(effects, now)],
         };
       })
       .catch((error) => (error instanceof StaleStateError ? save(error.state) : Promise.reject(error)));
@@ -467,7 +503,7 @@ async function recordAndDebounceReply(
 }
 
 const toReply = async (result: InterviewMoveResult, context: InterviewContext): Promise<Reply> =>
-  result.replyText === '' ? EMPTY_REPLY : reply(...(await buildReplyBlocks(result, context)));
+  result.effects.length === 0 ? EMPTY_REPLY : reply(...(await buildReplyBlocks(result, context)));
 
 async function isFirstMessage(id: number, { store, learner }: InterviewContext): Promise<boolean> {
   const ownLines = (await store.interviews.getTranscript(id)).filter((line) => line.learner === learner.id);

@@ -40,6 +40,9 @@ export async function exportLearnerData(
   for (const [name, table] of Object.entries(allTables(database)))
     if (!specialTables.includes(table)) data[name] ??= await readOwnedRows(database, table, id);
   data.interviews = data.interviews?.map(omitAnswerKeys) ?? [];
+  // A reply's effects repeat its text.
+  data.transcriptLines =
+    data.transcriptLines?.map((row) => omit(row as { effects: unknown }, ['effects'])) ?? [];
   // Someone who knows both a token and its hash could guess `WEB_TOKEN`, which is the hash's key, offline.
   data.guestSessions =
     data.guestSessions?.map((row) => omit(row as { tokenHash: string }, ['tokenHash'])) ?? [];

@@ -2,6 +2,7 @@
 
 import type { Probe } from '@quorum/judge/probes';
 import type { Problem } from '../../../content/problems/index.ts';
+import { say } from '../effects.ts';
 import {
   type ChoiceQuestion,
   getQuestionKey,
@@ -59,7 +60,7 @@ export function getOpenCheck(interview: InterviewState, problem: Problem): OpenK
       title,
       ...grade,
     }),
-    replyText: `${LEAD_INS[grade.outcome]} ${grade.feedback}`,
+    effects: say(`${LEAD_INS[grade.outcome]} ${grade.feedback}`),
   });
 
   const variant = findOpenEstimate(interview, problem);
@@ -88,7 +89,7 @@ export function getOpenCheck(interview: InterviewState, problem: Problem): OpenK
             ...interview,
             openQuestion: { ...openQuestion, unclearAnswer: { message, options } },
           };
-          return { interview: asking, replyText: formatOpenQuestion(asking, problem), isStillOpen: true };
+          return { interview: asking, effects: say(formatOpenQuestion(asking, problem)), isStillOpen: true };
         }
         const answer = cleanQuote(message);
         const [only, ...others] = reading.options;

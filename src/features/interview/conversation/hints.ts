@@ -1,5 +1,6 @@
 import { InvalidInputError } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
+import { say } from '../effects.ts';
 import type { InterviewState } from '../interview.ts';
 import { CREDIT_BY_HINT_COUNT } from '../rubric.ts';
 import { findRubricPoint } from '../stages.ts';
@@ -36,6 +37,8 @@ export function giveHint(interview: InterviewState, problem: Problem): Interview
       ...(open ? interview : openQuestion(interview, { kind: 'point', point: point.id })),
       hints: { ...hints, [point.id]: count },
     },
-    replyText: `**Hint ${count} of ${MAX_HINTS_PER_POINT}:** ${hint}\n*You can still earn ${100 * (CREDIT_BY_HINT_COUNT[count] ?? 0)}% of the credit for this point.*`,
+    effects: say(
+      `**Hint ${count} of ${MAX_HINTS_PER_POINT}:** ${hint}\n*You can still earn ${100 * (CREDIT_BY_HINT_COUNT[count] ?? 0)}% of the credit for this point.*`,
+    ),
   };
 }

@@ -2,6 +2,7 @@
 
 import { joinWithAnd } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
+import { say } from '../effects.ts';
 import {
   asksForDesign,
   canDeferQuestion,
@@ -45,13 +46,13 @@ export function formatRevisionRequest(interview: InterviewState): string {
   return `How would you repair it? ${instruction} You can submit until the wrap-up.`;
 }
 
-/** Replies to all messages since the last reply. The reply text is empty if there were none. */
+/** Replies to all messages since the last reply. There are no effects if there were none. */
 export function respondToCandidateMessages(
   { pendingMessages, ...interview }: InterviewState,
   problem: Problem,
   now: number,
 ): InterviewTransition {
-  if (!pendingMessages) return { interview, replyText: '' };
+  if (!pendingMessages) return { interview, effects: [] };
   const detected = detectIntent(pendingMessages.text);
   // "I don't know the scale. How many users are there?" asks for a fact instead of giving up.
   const intent = detected === 'unsure' && pendingMessages.answers.length > 0 ? undefined : detected;
@@ -66,12 +67,12 @@ export function respondToCandidateMessages(
   const graded = isAboutSomethingElse
     ? undefined
     : getOpenCheck(interview, problem)?.grade(pendingMessages.text);
-  if (graded?.isStillOpen) return { interview: graded.interview, replyText: graded.replyText };
+  if (graded?.isStillOpen) return { interview: graded.interview, effects: graded.effects };
   if (graded) return continueWith(graded, (state) => askNextQuestion(state, problem, now));
 
   const asksForFacts = pendingMessages.answers.length > 0 && (intent === undefined || intent === 'done');
   const replyText = asksForFacts ? formatFactAnswers(pendingMessages) : '';
-  return continueWith({ interview, replyText }, () =>
+  return continueWith({ interview, effects: say(replyText) }, () =>
     intent
       ? handleIntent(interview, problem, intent, now)
       : handleAnswer(interview, problem, pendingMessages, now),
@@ -91,10 +92,11 @@ function handleAnswer(
   if (stage === 'clarify' && answers.length > 0)
     return {
       interview: { ...interview, openQuestion: undefined, reminderCount: undefined },
-      replyText: ASK_MORE_TEXT,
+      effects: say(ASK_MORE_TEXT),
     };
   const credited = /\d/.test(text) ? listCreditedEstimates(interview) : '';
-  if (stage === 'clarify' && credited !== '') return { interview, replyText: `${credited} ${ASK_MORE_TEXT}` };
+  if (stage === 'clarify' && credited !== '')
+    return { interview, effects: say(`${credited} ${ASK_MORE_TEXT}`) };
   if (isOnlyQuestions) return repeatQuestion(interview, problem, 'Let’s get back to where we were.');
   if (answers.length === 0 && countWords(text) <= MAX_QUESTION_WORDS && containsQuestion(text))
     return remind(interview, problem, now, UNKNOWN_QUESTION_REPLY);
@@ -144,12 +146,12 @@ function remind(
 ): InterviewTransition {
   const reminderCount = (interview.reminderCount ?? 0) + 1;
   if (reminderCount > MAX_REMINDERS)
-    return continueWith({ interview, replyText: 'I can’t use that here, so let’s go on.' }, (state) =>
+    return continueWith({ interview, effects: say('I can’t use that here, so let’s go on.') }, (state) =>
       skipQuestion(state, problem, now, ''),
     );
   const warning =
     reminderCount === MAX_REMINDERS ? ' If I can’t use your next message either, I’ll move on.' : '';
-  return { interview: { ...interview, reminderCount }, replyText: `${reminder}${warning}` };
+  return { interview: { ...interview, reminderCount }, effects: say(`${reminder}${warning}`) };
 }
 
 function handleIntent(
@@ -178,19 +180,26 @@ function handleIntent(
   }
 }
 
+/**
+ * Words the question that the candidate has yet to answer. A conductor is about to ask something of their own, so this
+ * is empty if it would be the stage's opening question.
+ */
+export const formatPendingQuestion = (interview: InterviewState, problem: Problem): string =>
+  interview.isHandingOver && !interview.openQuestion ? '' : formatOpenQuestion(interview, problem);
+
 const repeatQuestion = (
   interview: InterviewState,
   problem: Problem,
   leadIn: string,
 ): InterviewTransition => ({
   interview,
-  replyText: `${leadIn}\n${formatOpenQuestion(interview, problem)}`,
+  effects: say(`${leadIn}\n${formatPendingQuestion(interview, problem)}`.trimEnd()),
 });
 
 function rephraseQuestion(interview: InterviewState, problem: Problem): InterviewTransition {
   const rephrased = formatOpenQuestion(interview, problem, true);
   if (rephrased !== formatOpenQuestion(interview, problem))
-    return { interview, replyText: `Let me put it another way. ${rephrased}` };
+    return { interview, effects: say(`Let me put it another way. ${rephrased}`) };
   return repeatQuestion(
     interview,
     problem,
@@ -204,7 +213,7 @@ function deferQuestion(interview: InterviewState, problem: Problem, now: number)
   const { stage, openQuestion, deferred } = interview;
   if (stage === 'clarify')
     return continueWith(
-      { interview, replyText: 'Sure. You can ask about the requirements at any time.' },
+      { interview, effects: say('Sure. You can ask about the requirements at any time.') },
       (state) => advanceStage(state, problem, now),
     );
   if (!canDeferQuestion(interview))
@@ -212,7 +221,7 @@ function deferQuestion(interview: InterviewState, problem: Problem, now: number)
   return continueWith(
     {
       interview: { ...interview, deferred: [...deferred, { stage, openQuestion }] },
-      replyText: 'Sure. We’ll come back to it before we wrap up.',
+      effects: say('Sure. We’ll come back to it before we wrap up.'),
     },
     (state) => (openQuestion ? askNextQuestion(state, problem, now) : advanceStage(state, problem, now)),
   );
@@ -260,8 +269,9 @@ function skipQuestion(
   now: number,
   replyText: string,
 ): InterviewTransition {
-  return continueWith(getOpenCheck(interview, problem)?.skip() ?? { interview, replyText }, (state) =>
-    askNextQuestion(state, problem, now),
+  return continueWith(
+    getOpenCheck(interview, problem)?.skip() ?? { interview, effects: say(replyText) },
+    (state) => askNextQuestion(state, problem, now),
   );
 }
 
@@ -275,11 +285,11 @@ export function askNextQuestion(
   if (interview.openQuestion?.kind === 'prediction')
     return continueWith(revealFaultRun(interview), (state) => ({
       interview: state,
-      replyText: formatOpenQuestion(state, problem),
+      effects: say(formatPendingQuestion(state, problem)),
     }));
   // The predictions before a verdict are asked without a break, so that no conductor can hint at it.
   if (interview.isHandingOver && !interview.isVerdictHeld)
-    return { interview: { ...interview, openQuestion: undefined }, replyText: '' };
+    return { interview: { ...interview, openQuestion: undefined }, effects: [] };
   const chosen = chooseNextQuestion(interview, problem);
   if (chosen) return askQuestion(interview, problem, chosen);
   if (interview.isVerdictHeld) return releaseVerdict(interview);
@@ -287,10 +297,11 @@ export function askNextQuestion(
   return continueWith(
     {
       interview: { ...interview, finishedStages: [...new Set([...finishedStages, stage])] },
-      replyText:
+      effects: say(
         hasRunOutOfChecks(interview, problem) && !finishedStages.includes(stage)
           ? 'You’ve seen my other questions for this section, so I’m scoring it without them.'
           : '',
+      ),
     },
     (state) => advanceStage(state, problem, now),
   );

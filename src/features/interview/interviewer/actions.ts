@@ -13,6 +13,7 @@ import { countWords } from '../conversation/intents.ts';
 import { chooseNextQuestion } from '../conversation/next-question.ts';
 import { cleanQuote } from '../conversation/record-message.ts';
 import { askNextQuestion } from '../conversation/respond.ts';
+import type { InterviewEffect } from '../effects.ts';
 import { getInterviewTimeLeft, type InterviewState, isPointChecked, isPractice } from '../interview.ts';
 import { checkEstimateJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
@@ -27,7 +28,7 @@ import { formatBrief, formatFacts, formatSectionGuide } from './brief.ts';
 export interface RefereeSession {
   interview: InterviewState;
   /** What Quorum itself has to tell the candidate, such as a check's question. */
-  announcement?: string;
+  announcement?: readonly InterviewEffect[];
   readonly problem: Problem;
   readonly transcript: readonly TranscriptLine[];
 }
@@ -195,9 +196,9 @@ function assertCanAnnounce({ interview, problem, announcement }: RefereeSession)
 }
 
 /** In a scored interview, the model is not shown the question, so it can't give the answer away in the same turn. */
-function announce(session: RefereeSession, { interview, replyText }: InterviewTransition): string {
+function announce(session: RefereeSession, { interview, effects }: InterviewTransition): string {
   session.interview = interview;
-  session.announcement = replyText;
+  session.announcement = effects;
   return isPractice(interview)
     ? 'Show the candidate the text below. Keep figures, briefs and checks unchanged, but you may tie a section’s opening question to what they said.'
     : 'Quorum will ask its question right after your message. Respond briefly to what the candidate said, and ask nothing yourself.';

@@ -3,7 +3,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { omit, pick } from 'es-toolkit/object';
 import type { Problem } from '../../../content/problems/index.ts';
 import { getOpenCheck } from '../conversation/grade-answer.ts';
-import { formatOpenQuestion } from '../conversation/questions.ts';
 import { asksForDesign, type InterviewState, isInterviewOver } from '../interview.ts';
 import { applyMoveJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
@@ -28,7 +27,7 @@ export const canInterviewerSpeak = (interview: InterviewState, problem: Problem)
 /**
  * Records and grades the candidate's move, and stops where the bot would ask its next question.
  *
- * @returns The reply holds only what code has to say, such as a check's result. It is empty after ordinary prose.
+ * @returns The effects hold only what code has to say, such as a check's result. There are none after ordinary prose.
  */
 export async function applyCandidateTurn(
   before: InterviewState,
@@ -44,18 +43,10 @@ export async function applyCandidateTurn(
     const interview =
       move.type === 'answer' ? (await apply(before, { ...move, type: 'partial-answer' })).interview : before;
     const openQuestion = asksForDesign(interview.openQuestion) ? interview.openQuestion : undefined;
-    return { interview: { ...interview, openQuestion, pendingMessages: undefined }, replyText: '' };
+    return { interview: { ...interview, openQuestion, pendingMessages: undefined }, effects: [] };
   }
   const result = await apply({ ...before, isHandingOver: true }, move);
-  const interview = omit(result.interview, ['isHandingOver']);
-  // The interviewer is about to ask something, so the section's stock question would be a second one.
-  const isStockQuestionUnwanted = !interview.openQuestion && interview.stage === before.stage;
-  return {
-    interview,
-    replyText: isStockQuestionUnwanted
-      ? result.replyText.replace(formatOpenQuestion(interview, problem), '').trim()
-      : result.replyText,
-  };
+  return { ...result, interview: omit(result.interview, ['isHandingOver']) };
 }
 
 /** The fields that the timekeeper changes, which it may do while a model is writing. */

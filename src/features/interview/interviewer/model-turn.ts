@@ -2,6 +2,7 @@
  * Gives the operator's language model its turns. A turn works on a copy of the interview, which is saved only if the
  * model finishes. Otherwise the bot answers the same move as it would without a model.
  */
+
 import { toPlainText } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import type {
@@ -10,12 +11,13 @@ import type {
   ModelTurnResult,
 } from '../../../infra/llm/interviewer-model.ts';
 import { buildDesignTaskBlocks, findRevealedTask } from '../design/task.ts';
+import { formatReplyText, say, shouldJudgeDesign } from '../effects.ts';
 import { type InterviewState, isInterviewOver, isPractice } from '../interview.ts';
 import { applyMoveJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewMove } from '../state-machine.ts';
 import type { InterviewRecord, TranscriptLine } from '../store/interviews.ts';
-import { type InterviewTransition, VERDICT_TEXT } from '../transitions.ts';
+import type { InterviewTransition } from '../transitions.ts';
 import { INTERVIEWER_ACTIONS, type RefereeSession } from './actions.ts';
 import {
   DEBRIEF_INSTRUCTIONS,
@@ -59,7 +61,7 @@ export async function conductTurn(
   if (!model || !canInterviewerSpeak(graded.interview, problem) || graded.interview.stage !== state.stage)
     return graded;
   // The model gets its turn once the design has been judged.
-  if (graded.replyText.endsWith(VERDICT_TEXT)) return graded;
+  if (shouldJudgeDesign(graded.effects)) return graded;
 
   const unsaved: TranscriptLine[] =
     move.type === 'answer' ? [{ speaker: 'candidate', text: move.message, at: now }] : [];
@@ -68,10 +70,11 @@ export async function conductTurn(
     problem,
     transcript: [...(await context.store.interviews.getTranscript(id)), ...unsaved],
   };
+  const gradedText = formatReplyText(graded.effects);
   const news =
     move.type === 'enter-design'
-      ? `The candidate submitted a design. ${move.note} ${graded.replyText}`
-      : graded.replyText;
+      ? `The candidate submitted a design. ${move.note} ${gradedText}`
+      : gradedText;
   // The brief is already in the instructions.
   const actionNames = Object.keys(INTERVIEWER_ACTIONS).filter((name) => name !== 'get_brief');
   const { text, failure } = await requestTurn(
@@ -81,25 +84,24 @@ export async function conductTurn(
     { actionNames, report: { justToldTheCandidate: news || undefined } },
     context,
   );
-  // The model has seen this sentence in the transcript, and a reply that ends with it submits the candidate's design.
-  if (failure || text.endsWith(VERDICT_TEXT))
+  if (failure)
     return recordFailure(
       await context.workers.run(applyMoveJob, { state, problemId: problem.id, move, now }),
-      failure ?? 'looping',
+      failure,
     );
   return {
     interview: session.interview,
-    replyText: [graded.replyText, text, session.announcement].filter(Boolean).join('\n\n'),
+    effects: [...graded.effects, ...say(text), ...(session.announcement ?? [])],
   };
 }
 
 function recordFailure(fallback: InterviewTransition, failure: ModelTurnFailure): InterviewTransition {
-  const { interview, replyText } = fallback;
+  const { interview, effects } = fallback;
   const { modelReview } = interview;
   if (!modelReview) return fallback;
   return {
     interview: { ...interview, modelReview: { ...modelReview, failures: modelReview.failures + 1 } },
-    replyText: modelReview.failures === 0 ? `${FALLBACK_NOTICES[failure]}\n\n${replyText}` : replyText,
+    effects: modelReview.failures === 0 ? [...say(FALLBACK_NOTICES[failure]), ...effects] : effects,
   };
 }
 

@@ -1,6 +1,6 @@
 /** Storage for mock interviews, including their state, transcript and final scorecard. */
 
-import { and, desc, eq, isNull, lt, max, type SQL, sql } from 'drizzle-orm';
+import { and, desc, eq, isNull, lt, max, sql } from 'drizzle-orm';
 import { omit } from 'es-toolkit';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { upgradeChannelRef } from '../../../chat/legacy-events.ts';
@@ -25,6 +25,7 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
+import { formatReplyText, type InterviewEffect } from '../effects.ts';
 import { type InterviewState, isInterviewOver } from '../interview.ts';
 import type {
   InterviewerBallot,
@@ -34,7 +35,12 @@ import type {
   RubricLevelsByDimension,
 } from '../participants.ts';
 import type { Scorecard } from '../score.ts';
-import { upgradeBallot, upgradeInterviewState, upgradeScorecard } from './legacy-interviews.ts';
+import {
+  upgradeBallot,
+  upgradeInterviewState,
+  upgradeReplyText,
+  upgradeScorecard,
+} from './legacy-interviews.ts';
 
 export interface InterviewRecord {
   readonly id: number;
@@ -60,7 +66,20 @@ export interface TranscriptLine {
   readonly at: number;
   /** The learner id of a human interviewer. Their lines are deleted when they are erased. */
   readonly learner?: number;
+  /**
+   * The effects that the bot's reply came from, so that a request which runs again after a crash can perform them. They
+   * are read only with the lines of one event.
+   */
+  readonly effects?: readonly InterviewEffect[];
 }
+
+/** Returns the line that records the bot's reply, or none if there are no effects. */
+export const toReplyLines = (effects: readonly InterviewEffect[], at: number): TranscriptLine[] =>
+  effects.length === 0 ? [] : [{ speaker: 'interviewer', text: formatReplyText(effects), effects, at }];
+
+/** Returns the effects of the bot's reply, given its lines. */
+export const listReplyEffects = (lines: readonly TranscriptLine[]): InterviewEffect[] =>
+  lines.flatMap(({ text, effects }) => effects ?? upgradeReplyText(text));
 
 /** The result of a move. It must depend only on the stored state, so that the transaction can be retried. */
 interface InterviewUpdate {
@@ -108,6 +127,7 @@ export const interviewTables = defineTables((schema) => {
       learner: defineLearnerForeignKey(schema).notNull(),
       speaker: text('by').$type<'candidate' | 'interviewer'>().notNull(),
       text: text('words').notNull(),
+      effects: json<readonly InterviewEffect[]>(),
       /** The key of the event that contained this line, or that this line answers. */
       event: text().notNull(),
       at: integer().notNull(),
@@ -174,24 +194,28 @@ export function createInterviewRepository(database: Database) {
       .limit(sql.placeholder('limit')),
   );
 
-  const selectLines = (db: DatabaseConnection, condition?: SQL) =>
+  const lineColumns = {
+    speaker: transcriptLines.speaker,
+    text: transcriptLines.text,
+    at: transcriptLines.at,
+    learner: transcriptLines.learner,
+  };
+  const isInInterview = equalsPlaceholder(transcriptLines.interview, 'id');
+  const selectTranscript = prepareQuery((db) =>
+    db.select(lineColumns).from(transcriptLines).where(isInInterview).orderBy(transcriptLines.position),
+  );
+  const selectLinesOfEvent = prepareQuery((db) =>
     db
-      .select({
-        speaker: transcriptLines.speaker,
-        text: transcriptLines.text,
-        at: transcriptLines.at,
-        learner: transcriptLines.learner,
-      })
+      .select({ ...lineColumns, effects: transcriptLines.effects })
       .from(transcriptLines)
-      .where(and(equalsPlaceholder(transcriptLines.interview, 'id'), condition))
-      .orderBy(transcriptLines.position);
-  const selectTranscript = prepareQuery(selectLines);
-  const selectLinesOfEvent = prepareQuery((db) => selectLines(db, equalsPlaceholder(transcriptLines.event)));
+      .where(and(isInInterview, equalsPlaceholder(transcriptLines.event)))
+      .orderBy(transcriptLines.position),
+  );
   const selectLastPosition = prepareQuery((db) =>
     db
       .select({ position: max(transcriptLines.position) })
       .from(transcriptLines)
-      .where(equalsPlaceholder(transcriptLines.interview, 'id')),
+      .where(isInInterview),
   );
   const insertLine = prepareQuery((db) =>
     db
@@ -204,6 +228,7 @@ export function createInterviewRepository(database: Database) {
           'learner',
           'speaker',
           'text',
+          'effects',
           'event',
           'at',
         ),
@@ -243,6 +268,7 @@ export function createInterviewRepository(database: Database) {
       lines.map((line, index) =>
         insertLine(tx, {
           ...line,
+          effects: line.effects ?? null,
           interview: interview.id,
           position: lastPosition + 1 + index,
           event,
@@ -295,7 +321,7 @@ export function createInterviewRepository(database: Database) {
         ]);
         if (!row) return undefined;
         const interview = toInterview(row);
-        if (existingLines.length > 0) return { record: interview, lines: existingLines };
+        if (existingLines.length > 0) return { record: interview, lines: existingLines.map(omitNulls) };
         const { state, scorecard, lines } = decide(interview);
         const changes = { state, ...(scorecard && { scorecard }) };
         await update(tx, id, { ...changes, isOver: isInterviewOver(state) });
@@ -319,8 +345,8 @@ export function createInterviewRepository(database: Database) {
     getTranscript: (id: number): Promise<readonly TranscriptLine[]> =>
       database.read((db) => selectTranscript(db, { id })),
     /** Returns the lines that `applyUpdate` saved for an event, which are none if it has not been applied. */
-    listLinesOfEvent: (id: number, event: string): Promise<readonly TranscriptLine[]> =>
-      database.read((db) => selectLinesOfEvent(db, { id, event })),
+    listLinesOfEvent: async (id: number, event: string): Promise<readonly TranscriptLine[]> =>
+      (await database.read((db) => selectLinesOfEvent(db, { id, event }))).map(omitNulls),
     /** Returns all unfinished interviews. */
     listActive: (): Promise<readonly InterviewRecord[]> =>
       readInterviews((db) =>

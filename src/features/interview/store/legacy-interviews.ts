@@ -3,6 +3,7 @@
 import { renameLegacyFields } from '@quorum/util';
 import { getProblemCatalog, INTERVIEW_STAGE_IDS } from '../../../content/problems/index.ts';
 import type { BehavioralRoundState } from '../behavioral/round.ts';
+import { type InterviewEffect, say } from '../effects.ts';
 import { createInterviewState, type InterviewState, type OpenInterviewQuestion } from '../interview.ts';
 import type { InterviewerBallot } from '../participants.ts';
 import type { Scorecard } from '../score.ts';
@@ -125,6 +126,25 @@ function upgradeKeywordEraState(stored: KeywordEraState): InterviewState {
     ...(openPoint !== undefined && { openQuestion: { kind: 'point', point: openPoint } }),
     ...((openKind === 'principle' || openKind === 'twist') && { openQuestion: { kind: openKind } }),
   };
+}
+
+/** Earlier versions stored only a reply's text, in which each of these sentences stood for the effect that follows it. */
+const EFFECT_SENTENCES: Readonly<Record<string, InterviewEffect>> = {
+  'Now let’s see what the judge says.': { type: 'judge-design' },
+  'Here is what the judge will require of the design.': { type: 'show-design-brief' },
+  'Now I’m going to inject a fault.': { type: 'show-fault-run', stopAtFault: true },
+  'Here is what happened.': { type: 'show-fault-run', stopAtFault: false },
+};
+
+/** Recovers the effects of a reply that an earlier version saved, but was stopped before it could send. */
+export function upgradeReplyText(text: string): InterviewEffect[] {
+  for (const [sentence, effect] of Object.entries(EFFECT_SENTENCES)) {
+    const end = text.indexOf(sentence) + sentence.length;
+    const rest = text.slice(end).trim();
+    if (text.includes(sentence) && (effect.type !== 'judge-design' || rest === ''))
+      return [...say(text.slice(0, end)), effect, ...say(rest)];
+  }
+  return say(text);
 }
 
 export const upgradeScorecard = (stored: Scorecard): Scorecard =>

@@ -1,5 +1,5 @@
 /** Plays each script twice, with and without crashes, and expects the same replies and the same stored data. */
-import { memoize } from 'es-toolkit';
+import { memoize, omit } from 'es-toolkit';
 import { afterEach, expect, it, vi } from 'vitest';
 import { createBot } from '../../../../src/bot/index.ts';
 import { type ChatEvent, type Reply, toPlainText } from '../../../../src/chat/index.ts';
@@ -64,10 +64,21 @@ async function handleWithCrashes(site: TestApp, event: ChatEvent) {
   }
 }
 
+/** Stores replies as earlier versions did, with their text alone. */
+function stopSavingEffects({ store: { interviews } }: TestApp): void {
+  const { applyUpdate } = interviews;
+  interviews.applyUpdate = (id, event, decide) =>
+    applyUpdate(id, event, (record) => {
+      const update = decide(record);
+      return { ...update, lines: update.lines.map((line) => omit(line, ['effects'])) };
+    });
+}
+
 type Script = (ana: TestUser, ben: TestUser) => Promise<unknown>;
 
-async function play(script: Script, hasCrashes: boolean) {
+async function play(script: Script, hasCrashes: boolean, prepare?: (site: TestApp) => void) {
   const site = await openSite();
+  prepare?.(site);
   const replies: string[] = [];
   async function handle(event: ChatEvent) {
     const reply = await (hasCrashes ? handleWithCrashes(site, event) : site.bot.handle(event));
@@ -131,6 +142,13 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
 
 it.each(Object.entries(SCRIPTS))('recovers from a crash at any step of %s', async (_name, script) => {
   expect(await play(script, true)).toEqual(await play(script, false));
+});
+
+it('shows the brief and judges a held design if an earlier version saved the reply', async () => {
+  const script = SCRIPTS['a typed design whose verdict is held until the end']!;
+  const result = await play(script, false, stopSavingEffects);
+  expect(result).toEqual(await play(script, false));
+  expect(result.records[0]!.state.submissions).toHaveLength(1);
 });
 
 it.each(['payments', 'behavioral'])(

@@ -15,7 +15,6 @@ import {
 } from '../../../../src/features/interview/interview.ts';
 import { getVerifiedScore } from '../../../../src/features/interview/score.ts';
 import { findRubricPoint, listExpectedPoints } from '../../../../src/features/interview/stages.ts';
-import { VERDICT_TEXT } from '../../../../src/features/interview/transitions.ts';
 import {
   createInterviewerModel,
   type InterviewerModel,
@@ -169,11 +168,13 @@ describe('an interview that a language model conducts', () => {
   });
 
   it('cannot submit a design by repeating Quorum’s announcement of a verdict', async () => {
-    const { model } = await startModel([`I see. ${VERDICT_TEXT}`]);
+    const imitation = 'I see. Now let’s see what the judge says.';
+    const { model } = await startModel([imitation]);
     const ana = await startAt('design', model);
     await ana.fill('Enter design', { text: await getListedDesign(problem.id, 'rejected'), next: ['check'] });
-    expect(await writeInThread(ana, VAGUE_ANSWER)).toContain('didn’t finish its turn');
-    expect((await loadState(ana)).probes).toBeUndefined();
+    expect(await writeInThread(ana, VAGUE_ANSWER)).toContain(imitation);
+    const { probes, submissions } = await loadState(ana);
+    expect([probes, submissions]).toEqual([undefined, []]);
   });
 
   it('has no rubric to hand over and no marks to give, even if it obeys the candidate', async () => {

@@ -13,6 +13,7 @@ import {
   formatOpenQuestion,
   getChoiceQuestion,
 } from '../../../../src/features/interview/conversation/questions.ts';
+import { formatReplyText } from '../../../../src/features/interview/effects.ts';
 import {
   createInterviewState,
   getInterviewTimeLeft,
@@ -75,15 +76,16 @@ const pressRightOption = (interview: InterviewState): InterviewMove => ({
 });
 
 /** Applies the steps in order, one minute apart. */
-function play(initial: InterviewState, ...steps: Step[]): InterviewTransition {
-  return steps.reduce<InterviewTransition>(
+function play(initial: InterviewState, ...steps: Step[]): InterviewTransition & { replyText: string } {
+  const transition = steps.reduce<InterviewTransition>(
     ({ interview }, step) => {
       const move = typeof step === 'function' ? step(interview) : step;
       const now = interview.lastSeenAt + MINUTE_MS;
       return applyInterviewMove(interview, problem, typeof move === 'string' ? say(move) : move, now);
     },
-    { interview: initial, replyText: '' },
+    { interview: initial, effects: [] },
   );
+  return { ...transition, replyText: formatReplyText(transition.effects) };
 }
 
 const startAt = (stage: InterviewStageId, level: InterviewLevel = 3) =>
@@ -441,7 +443,7 @@ it('stops the timer during a pause and allows extensions', () => {
     stageMs: 8 * MINUTE_MS,
     totalMs: 48 * MINUTE_MS,
   });
-  expect(applyInterviewTick(longer, 502 * MINUTE_MS).replyText).toBe('');
+  expect(applyInterviewTick(longer, 502 * MINUTE_MS).effects).toEqual([]);
 });
 
 it('always replies, never repeats a graded check and keeps the score in range, whatever the candidate does', () => {

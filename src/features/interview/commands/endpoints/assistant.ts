@@ -28,7 +28,7 @@ import { saveDebrief } from '../../interviewer/model-turn.ts';
 import { scoreInterview } from '../../score.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
 import { INTERVIEW_STAGES } from '../../stages.ts';
-import type { InterviewRecord } from '../../store/interviews.ts';
+import { type InterviewRecord, toReplyLines } from '../../store/interviews.ts';
 import {
   applyAndSaveMove,
   buildReplyContent,
@@ -172,18 +172,18 @@ const adaptAction = (action: InterviewerAction): AssistantAction => ({
       transcript: await interviews.getTranscript(id),
     };
     const result = await action.run(input, session, context);
-    const { interview, announcement: replyText = '' } = session;
+    const { interview, announcement: effects = [] } = session;
     if (interview === before) return result;
     const saved = await interviews.applyUpdate(id, context.eventKey, ({ state: stored }) => {
-      const state = rebaseTurn({ interview, replyText }, before, stored)?.interview;
+      const state = rebaseTurn({ interview, effects }, before, stored)?.interview;
       if (!state) throw new UserError('The interview changed during this call. Please try it again.');
       return {
         state,
         ...(isInterviewOver(state) && { scorecard: scoreInterview(state, problem) }),
-        lines: replyText === '' ? [] : [{ speaker: 'interviewer', text: replyText, at: context.now() }],
+        lines: toReplyLines(effects, context.now()),
       };
     });
-    const { blocks } = await buildReplyContent({ record: saved?.record ?? record, replyText }, context);
+    const { blocks } = await buildReplyContent({ record: saved?.record ?? record, effects }, context);
     return `${result}\n\n${formatBlocks(blocks)}`.trim();
   },
 });

@@ -5,6 +5,7 @@ import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
 import { footnote, heading, type MessageBlock, type Reply, reply, text } from '../../../../chat/index.ts';
 import type { MeetingIdArgs } from '../../actions.ts';
 import { chooseInterviewProblem, chooseInterviewSetup, startInterview } from '../../commands/start.ts';
+import { formatReplyText } from '../../effects.ts';
 import { createInterviewState, isInterviewOver } from '../../interview.ts';
 import { assignInterviewRoles } from '../../participants.ts';
 import type { InterviewContext } from '../../services.ts';
@@ -81,7 +82,7 @@ async function startPairInterview(
   const learner = { id: candidate.learner };
   const chosenProblem = await chooseInterviewProblem({ level }, { ...context, learner });
   const at = now();
-  const { interview, replyText } = applyInterviewMove(
+  const { interview, effects } = applyInterviewMove(
     createInterviewState(chooseInterviewSetup(chosenProblem, { level, format: 'pair' }, context), at),
     chosenProblem,
     { type: 'begin' },
@@ -90,7 +91,7 @@ async function startPairInterview(
   const record = await store.interviews.create(
     { learner: learner.id, channelRef, state: interview, at },
     eventKey,
-    [{ speaker: 'interviewer', text: `${chosenProblem.prompt}\n\n${replyText}`, at }],
+    [{ speaker: 'interviewer', text: `${chosenProblem.prompt}\n\n${formatReplyText(effects)}`, at }],
   );
   if (!record) {
     const active = await store.interviews.findActive(learner.id);
