@@ -1,2 +1,3 @@
 export { judgeDesign } from './judge.ts';
+export { stressDesign } from './stress/index.ts';
 export { listWhatIfs } from './what-ifs.ts';

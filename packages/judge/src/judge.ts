@@ -9,6 +9,7 @@
  *   capacity/    Test 3: the peak load and the bill fit.
  *   load/        Tests 4 and 5: latency targets and deadlines are met (`index.ts`), and failures survived (`faults.ts`).
  *   verdict.ts   The result.
+ *   stress/      What the models of tests 3 to 5 say at more traffic, or with servers killed.
  *   outline.ts   What a design does, whatever its names and layout, by which copies are recognized.
  *   forms/       The menus with which the web app edits a design.
  *   probes.ts    Questions about a design, which an interviewer asks before and after the verdict.
@@ -19,7 +20,7 @@ import { type CapacityResult, testCapacity } from './capacity/index.ts';
 import { findLostRecord } from './capacity/retention.ts';
 import { sampleVisit, type VisitSample } from './capacity/sample.ts';
 import { type Catalog, getCatalog } from './catalog.ts';
-import { traceLineage } from './lineage.ts';
+import { type Lineage, traceLineage } from './lineage.ts';
 import { testFaults } from './load/faults.ts';
 import { testLoad } from './load/index.ts';
 import { readFlowDesign } from './notation/read.ts';
@@ -28,7 +29,7 @@ import { testPaths } from './paths.ts';
 import { createBrief } from './problem/brief.ts';
 import type { Specification } from './problem/specification.ts';
 import { describeViolation } from './races/counterexample.ts';
-import { compileProgram } from './races/program.ts';
+import { compileProgram, type Program } from './races/program.ts';
 import { searchForViolation } from './races/search.ts';
 import { isUndecidable } from './races/sequential.ts';
 import { createSearchBudget } from './races/state.ts';
@@ -59,6 +60,17 @@ function* runTests(
       const { violation } = searchForViolation(program, specification.scenarios, budget);
       return { failure: violation && describeViolation(violation) };
     });
+  yield* runTrafficTests(program, lineage, catalog, shouldStop);
+}
+
+/** Yields the results of Capacity, Load and Faults, as far as the problem has them. */
+export function* runTrafficTests(
+  program: Program,
+  lineage: Lineage,
+  catalog: Catalog,
+  shouldStop?: () => boolean,
+): Generator<TestResult> {
+  const { specification, design } = program;
   if (specification.traffic.length === 0) return;
 
   let visits: VisitSample[] = [];

@@ -29,6 +29,12 @@ export const DESIGN_MISTAKES = [
 ] as const;
 export type DesignMistake = (typeof DESIGN_MISTAKES)[number];
 
+/**
+ * The largest multiple of the peak that the judge speaks about. Beyond it, limits that the judge doesn't know
+ * would come first, such as the quotas of an account.
+ */
+export const MAX_TRAFFIC = 100;
+
 export interface Verdict {
   readonly verdict: 'accepted' | 'rejected' | 'not-judged';
   readonly judgeVersion: number;

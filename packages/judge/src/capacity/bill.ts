@@ -35,12 +35,16 @@ export const BILLED_PRICES = {
   stream: ['msk.brokers', 'msk.in', 'msk.storage', 'kinesis.shards', 'kinesis.puts'],
 } as const satisfies Record<ComponentType, readonly AwsPriceId[]>;
 
+const sumBytesPerSecond = (demand: Demand, stream: Component) =>
+  sumBy(listUses(demand), ({ step }) => (step.send?.queue === stream ? step.perSecond * step.send.bytes : 0));
+
 function listUsage(
   design: FlowDesign,
   demand: Demand,
   component: Component,
   catalog: Catalog,
   peakToAverage: number,
+  sizedFor: Demand,
 ): Partial<Record<(typeof BILLED_PRICES)[ComponentType][number], number>> {
   const secondsAtPeak = (HOURS_PER_MONTH * 3600) / peakToAverage;
   const gigabytes =
@@ -60,7 +64,9 @@ function listUsage(
   const sends = listUses(demand).filter(({ step }) => step.send?.queue === component);
   switch (component.type) {
     case 'service':
-      return { 'ec2.m7g.vcpu': countInstances(demand, component, catalog) * VCPUS.service * HOURS_PER_MONTH };
+      return {
+        'ec2.m7g.vcpu': countInstances(sizedFor, component, catalog) * VCPUS.service * HOURS_PER_MONTH,
+      };
     case 'postgres':
       return {
         'rds.postgresql.m6g.vcpu': serverHours * getSize(component, 'vcpus'),
@@ -100,13 +106,12 @@ function listUsage(
           'kinesis.shards': getSize(component, 'partitions') * HOURS_PER_MONTH,
           'kinesis.puts': sumBy(sends, ({ step }) => step.perSecond) * secondsAtPeak,
         };
-      const bytesPerSecond = sumBy(sends, ({ step }) => step.perSecond * (step.send?.bytes ?? 0));
       const brokers = Math.max(
         3,
         getSize(component, 'partitions') / PARTITIONS_PER_BROKER,
-        bytesPerSecond / 1e6 / BROKER_MB_PER_SECOND,
+        sumBytesPerSecond(sizedFor, component) / 1e6 / BROKER_MB_PER_SECOND,
       );
-      const writtenGb = (bytesPerSecond * secondsAtPeak) / GB;
+      const writtenGb = (sumBytesPerSecond(demand, component) * secondsAtPeak) / GB;
       return {
         'msk.brokers': Math.ceil(brokers) * HOURS_PER_MONTH,
         'msk.in': writtenGb,
@@ -118,15 +123,20 @@ function listUsage(
   }
 }
 
-/** Returns the monthly bill, with a line for each price. */
+/**
+ * Returns the monthly bill, with a line for each price.
+ *
+ * @param sizedFor The demand from which the judge derives the sizes that the design leaves open.
+ */
 export function estimateComponentCost(
   design: FlowDesign,
   demand: Demand,
   component: Component,
   catalog: Catalog,
   peakToAverage: number,
+  sizedFor = demand,
 ): MonthlyCostEstimate {
-  const usage = Object.entries(listUsage(design, demand, component, catalog, peakToAverage)) as [
+  const usage = Object.entries(listUsage(design, demand, component, catalog, peakToAverage, sizedFor)) as [
     AwsPriceId,
     number,
   ][];

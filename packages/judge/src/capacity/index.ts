@@ -7,16 +7,20 @@ import { findStore, getComponent, getTable } from '../notation/names.ts';
 import { flattenStatements, type Statement } from '../notation/syntax.ts';
 import { describeBudget, describeDeadline } from '../problem/brief.ts';
 import type { Program } from '../races/program.ts';
-import type { ComponentUsage, TestFailure, Verdict } from '../verdict.ts';
+import { type ComponentUsage, MAX_TRAFFIC, type TestFailure, type Verdict } from '../verdict.ts';
 import { estimateComponentCost } from './bill.ts';
 import type { Demand, FlowDemand } from './demand.ts';
-import { countInstances, formatAmount, getUtilization, listResources, type Resource } from './resources.ts';
+import {
+  countInstances,
+  formatAmount,
+  getComponentUtilization,
+  getUtilization,
+  listResources,
+  type Resource,
+} from './resources.ts';
 
 /** An explanation lists this many of the largest parts. */
 const MAX_PARTS = 3;
-
-/** Far beyond the peak, limits that the judge doesn't know would come first, such as the quotas of an account. */
-const MAX_HEADROOM = 100;
 
 export interface CapacityResult extends Pick<Verdict, 'monthlyCost' | 'headroom' | 'components'> {
   readonly failure?: TestFailure;
@@ -51,8 +55,13 @@ export function describeOverload(
 }
 
 /** The work of one visit can't finish sooner than its calls take, or than the store could do it with nothing else to do. */
-function findMissedDeadline({ design }: Program, demand: Demand, catalog: Catalog): TestFailure | undefined {
-  for (const flow of demand.flows) {
+export function findMissedDeadline(
+  { design }: Program,
+  demand: Demand,
+  catalog: Catalog,
+  flows = demand.flows,
+): TestFailure | undefined {
+  for (const flow of flows) {
     const { name, perSecond, deadlineSeconds } = flow.traffic;
     if (!deadlineSeconds) continue;
     const reject = (seconds: number, text: string): TestFailure => ({
@@ -92,7 +101,7 @@ function findMissedDeadline({ design }: Program, demand: Demand, catalog: Catalo
 }
 
 /** A sample has one visit, so a cache that a flow fills by hand always misses in it, and its load would be overstated. */
-function findHandWrittenCache({ design }: Program): FlowDemand['flow'] | undefined {
+export function findHandWrittenCache({ design }: Program): FlowDemand['flow'] | undefined {
   return design.flows.find(({ trigger, statements }) => {
     const all = flattenStatements(statements);
     const reads = all.filter((one) => one.verb === 'select').map(({ table }) => getTable(design, table).name);
@@ -109,7 +118,6 @@ export function testCapacity(program: Program, demand: Demand, catalog: Catalog)
     estimateComponentCost(design, demand, component, catalog, specification.peakToAverage),
   );
   const components = design.components.map((component, index): ComponentUsage => {
-    const own = resources.filter(({ owner }) => owner === component.name).map(getUtilization);
     const size =
       component.type === 'service'
         ? { instances: countInstances(demand, component, catalog) }
@@ -118,12 +126,12 @@ export function testCapacity(program: Program, demand: Demand, catalog: Catalog)
       name: component.name,
       description: describeComponent({ ...component, size }),
       monthlyCost: Math.round(bills[index]?.dollars ?? 0),
-      utilization: own.length > 0 ? Math.max(...own) : null,
+      utilization: getComponentUtilization(resources, component.name),
     };
   });
   const monthlyCost = sumBy(components, (component) => component.monthlyCost);
   const busiest = maxBy(
-    resources.filter((resource) => !resource.isStorage && getUtilization(resource) >= 1 / MAX_HEADROOM),
+    resources.filter((resource) => !resource.isStorage && getUtilization(resource) >= 1 / MAX_TRAFFIC),
     getUtilization,
   );
   const headroom = busiest

@@ -25,6 +25,8 @@ export interface Part {
   /** The work that it comes from. Stored data has no flow, and what a whole run holds has no step. */
   readonly flow?: FlowDemand;
   readonly step?: StepDemand;
+  /** The executions per second that arrive at the resource. Stored data has none. */
+  readonly perSecond?: number;
   /** How long one execution keeps one of the resource's servers. */
   readonly holdMs?: number;
   /** The share (0 to 1) of the executions that need the resource, if only a hot key or a cache miss does. */
@@ -47,6 +49,12 @@ export interface Resource {
 
 export const getUtilization = ({ parts, capacity }: Resource): number =>
   sumBy(parts, ({ amount }) => amount) / capacity;
+
+/** Returns the utilization of a component's scarcest resource, or null if it has no fixed limit. */
+export function getComponentUtilization(resources: readonly Resource[], name: string): number | null {
+  const own = resources.filter(({ owner }) => owner === name).map(getUtilization);
+  return own.length > 0 ? Math.max(...own) : null;
+}
 
 export const formatAmount = (amount: number): string =>
   amount.toLocaleString('en-US', { maximumSignificantDigits: amount < 10 ? 2 : 3 });
@@ -80,7 +88,7 @@ function toPart(
   use: Use & { readonly access?: Access },
   amount: number,
   arithmetic: string,
-  queueing?: Pick<Part, 'holdMs' | 'share'>,
+  queueing?: Pick<Part, 'perSecond' | 'holdMs' | 'share'>,
 ): Part {
   const { flow, step } = use;
   const description = `${describeUse(use)}, for ${flow.traffic.name}: ${arithmetic}`;
@@ -128,11 +136,16 @@ function listCpuResources(demand: Demand, store: Component, catalog: Catalog): R
         shards > 1
           ? `, over ${formatAmount(shards)} ${store.type === 'cassandra' ? 'replica sets' : 'shards'}${hotKey}`
           : '';
+      const shardPerSecond = hottest + (perSecond - hottest) / shards;
       return toPart(
         use,
-        ((hottest + (perSecond - hottest) / shards) * cpuMs) / 1000,
+        (shardPerSecond * cpuMs) / 1000,
         `${describeExecutions(use.access)}, at ${formatAmount(cpuMs)} ms of CPU${spread}`,
-        { holdMs: cpuMs / Math.max(keys, use.access.shards), share: perSecond / use.step.perSecond },
+        {
+          perSecond: shardPerSecond,
+          holdMs: cpuMs / Math.max(keys, use.access.shards),
+          share: perSecond / use.step.perSecond,
+        },
       );
     }),
   }));
@@ -150,7 +163,11 @@ function listHotKeyResources(demand: Demand, store: Component, catalog: Catalog)
             use,
             hottestRowPerSecond * lockMs,
             `${formatRequestRate(hottestRowPerSecond)} on one row, each locking it for ${formatAmount(lockMs)} ms`,
-            { holdMs: lockMs, share: hottestRowPerSecond / use.step.perSecond },
+            {
+              perSecond: hottestRowPerSecond,
+              holdMs: lockMs,
+              share: hottestRowPerSecond / use.step.perSecond,
+            },
           );
         });
         return [
@@ -185,7 +202,10 @@ function listHotKeyResources(demand: Demand, store: Component, catalog: Catalog)
                 use,
                 hottestPartitionPerSecond * units,
                 `${formatRequestRate(hottestPartitionPerSecond)} on one key${units === 1 ? '' : `, at ${formatAmount(units)} units each`}`,
-                { share: hottestPartitionPerSecond / use.step.perSecond },
+                {
+                  perSecond: hottestPartitionPerSecond,
+                  share: hottestPartitionPerSecond / use.step.perSecond,
+                },
               );
             }),
         })),
@@ -246,7 +266,11 @@ function listQueueResources(demand: Demand, queue: Component, catalog: Catalog):
   );
   const { name: owner, type } = queue;
   if (type === 'queue') {
-    const parts = sends.map((send) => toPart(send, send.hottestKeyPerSecond, 'the messages with one key'));
+    const parts = sends.map((send) =>
+      toPart(send, send.hottestKeyPerSecond, 'the messages with one key', {
+        perSecond: send.hottestKeyPerSecond,
+      }),
+    );
     const largest = maxBy(sends, ({ bytes }) => bytes);
     const message: Resource = {
       owner,
@@ -285,6 +309,7 @@ function listQueueResources(demand: Demand, queue: Component, catalog: Catalog):
         send,
         perSecond * getWeight(bytes),
         `${formatRequestRate(step.perSecond)} of ${formatAmount(bytes)} bytes over ${formatCountWithNoun(partitions, 'partition')}${hotKey}`,
+        { perSecond },
       );
     }),
   });
@@ -323,7 +348,14 @@ function listServiceResources(
         const perSecond = flow.runsPerSecond * getShareReachingService(flow);
         const description = `\`${flow.flow.text}\`, for ${flow.traffic.name}: ${formatRequestRate(perSecond)} at ${formatAmount(getMs(flow))} ms each`;
         const holdMs = getMs(flow);
-        return { amount: (perSecond * holdMs) / 1000, line: flow.flow.line, description, flow, holdMs };
+        return {
+          amount: (perSecond * holdMs) / 1000,
+          line: flow.flow.line,
+          description,
+          flow,
+          perSecond,
+          holdMs,
+        };
       }),
   });
   return [
@@ -366,6 +398,7 @@ function listSerialResources(demand: Demand, catalog: Catalog): Resource[] {
         line: flow.flow.line,
         description,
         flow,
+        perSecond: flow.serialRunsPerSecond,
         holdMs: ms,
         share,
       };
@@ -380,7 +413,11 @@ function listThirdPartyResources(demand: Demand): Resource[] {
     name: `\`${owner}\``,
     unit: 'calls per second',
     capacity: uses[0]?.step.call?.limitPerSecond ?? Infinity,
-    parts: uses.map((use) => toPart(use, use.step.perSecond, formatRequestRate(use.step.perSecond))),
+    parts: uses.map((use) =>
+      toPart(use, use.step.perSecond, formatRequestRate(use.step.perSecond), {
+        perSecond: use.step.perSecond,
+      }),
+    ),
   }));
 }
 
@@ -395,7 +432,7 @@ function listEgressResources({ flows }: Demand): Resource[] {
       if (!access || access.isWrite) return [];
       const perSecond = step.perSecond * share;
       const arithmetic = `${formatRequestRate(perSecond)} reach \`${flow.flow.service}\`, at ${formatAmount(access.bytes)} bytes each`;
-      return toPart({ flow, step }, (8 * perSecond * access.bytes) / GB, arithmetic, { share });
+      return toPart({ flow, step }, (8 * perSecond * access.bytes) / GB, arithmetic, { perSecond, share });
     });
     return { name: `the Region's bandwidth for ${name}`, unit: 'Gbps', capacity: maxEgressGbps, parts };
   });
@@ -408,7 +445,11 @@ function listDatabaseReadResources(design: FlowDesign, demand: Demand): Resource
     .filter(({ type }) => type !== 'redis' && STORE_TYPES.some((one) => one === type))
     .flatMap((store) => listAccesses(demand, store))
     .filter(({ access }) => !access.isWrite)
-    .map((use) => toPart(use, use.access.perSecond * use.access.keys, describeExecutions(use.access)));
+    .map((use) =>
+      toPart(use, use.access.perSecond * use.access.keys, describeExecutions(use.access), {
+        perSecond: use.access.perSecond,
+      }),
+    );
   return [{ name: 'the database', unit: 'reads per second', capacity, parts }];
 }
 

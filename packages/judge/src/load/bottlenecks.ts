@@ -17,10 +17,10 @@ const MIN_SHARE = 0.01;
  */
 export type Bottleneck<Kind extends Queue = Queue> = Kind & { readonly resource: Resource };
 
-const isOperation = ({ flow }: Part) => flow?.flow.trigger.kind === 'operation';
+export const isOperation = ({ flow }: Part) => flow?.flow.trigger.kind === 'operation';
 
 /** A part without a step, such as a lease, belongs to the whole run. */
-const isOnRoute = (route: Route, { flow, step }: Part) =>
+export const isOnRoute = (route: Route, { flow, step }: Part) =>
   step
     ? route.steps.includes(step)
     : flow === route.last || (flow?.traffic === route.last.traffic && isInSameQueue(route, { flow }));
@@ -29,7 +29,7 @@ const isOnRoute = (route: Route, { flow, step }: Part) =>
 const isInSameQueue = (route: Route, { flow }: Pick<Part, 'flow'>) =>
   route.consumers.some((consumer) => consumer === flow?.flow);
 
-/** At the peak, nothing is overloaded, but requests that arrive close together still wait for one another. */
+/** Even where nothing is overloaded, requests that arrive close together wait for one another. */
 export function findSteadyBottleneck(
   route: Route,
   resources: readonly Resource[],
@@ -41,7 +41,7 @@ export function findSteadyBottleneck(
       ({ holdMs = 0 }) => holdMs,
     );
     const utilization = getUtilization(resource);
-    if (!servers || !own?.holdMs || utilization === 0) return [];
+    if (!servers || !own?.holdMs || utilization === 0 || utilization > 1) return [];
     const meanHoldMs =
       sumBy(parts, ({ amount }) => amount) /
       sumBy(parts, ({ amount, holdMs }) => (holdMs ? amount / holdMs : 0));

@@ -5,7 +5,7 @@
 
 import { formatDesignSeconds } from '@quorum/util';
 import { maxBy } from 'es-toolkit';
-import { type Demand, estimateDemand } from '../capacity/demand.ts';
+import { type Demand, estimateDemand, type FlowDemand, type StepDemand } from '../capacity/demand.ts';
 import { describeOverload } from '../capacity/index.ts';
 import { getUtilization, listResources } from '../capacity/resources.ts';
 import type { VisitSample } from '../capacity/sample.ts';
@@ -13,6 +13,7 @@ import { type Catalog, describeComponent, getSize } from '../catalog.ts';
 import type { Lineage } from '../lineage.ts';
 import { findTable } from '../notation/names.ts';
 import {
+  type Cache,
   type Component,
   type Flow,
   type FlowDesign,
@@ -39,50 +40,62 @@ const describeLoss = (component: Component): CounterexampleStep => ({
   line: component.line,
 });
 
-/** The other types of store keep several copies by themselves, and a store that holds only caches just misses. */
-function findOnlyCopy(design: FlowDesign, store: Component): TestFailure | undefined {
-  if (store.type !== 'postgres' && store.type !== 'redis') return undefined;
-  if (getSize(store, 'standby') + getSize(store, 'replicas') > 0) return undefined;
-  for (const flow of design.flows) {
-    const uses = [
-      ...(flow.forEachRow ? [{ table: flow.forEachRow.table, line: flow.line }] : []),
-      ...flattenStatements(flow.statements).filter(isTableStatement),
-    ];
-    for (const { table: name, line } of uses) {
-      const table = findTable(design, name);
-      if (table?.store !== store.name) continue;
-      return {
-        headline: `When a server of \`${store.name}\` fails, \`${flow.text}\` stops working and does not recover.`,
-        counterexample: [
-          describeLoss(store),
-          { text: `No other server has its rows of \`${table.name}\`.`, line: table.line },
-          { text: `\`${flow.text}\` needs them.`, line },
-        ],
-      };
-    }
+/** The other types of store keep several copies by themselves. */
+export const hasOneCopy = (store: Component): boolean =>
+  (store.type === 'postgres' || store.type === 'redis') &&
+  getSize(store, 'standby') + getSize(store, 'replicas') === 0;
+
+function findOnlyCopy(design: FlowDesign, store: Component, flow: Flow): TestFailure | undefined {
+  if (!hasOneCopy(store)) return undefined;
+  const uses = [
+    ...(flow.forEachRow ? [{ table: flow.forEachRow.table, line: flow.line }] : []),
+    ...flattenStatements(flow.statements).filter(isTableStatement),
+  ];
+  for (const { table: name, line } of uses) {
+    // This looks behind caches, because a store that holds only caches just misses.
+    const table = findTable(design, name);
+    if (table?.store !== store.name) continue;
+    return {
+      headline: `When a server of \`${store.name}\` fails, \`${flow.text}\` stops working and does not recover.`,
+      counterexample: [
+        describeLoss(store),
+        { text: `No other server has its rows of \`${table.name}\`.`, line: table.line },
+        { text: `\`${flow.text}\` needs them.`, line },
+      ],
+    };
   }
   return undefined;
 }
 
-function findOnlyInstance(design: FlowDesign, service: Component): TestFailure | undefined {
-  const flow = design.flows.find((one) => one.service === service.name);
-  if (!flow || service.size.instances !== 1) return undefined;
+function findOnlyInstance(service: Component, flow: Flow): TestFailure | undefined {
+  if (flow.service !== service.name || service.size.instances !== 1) return undefined;
   return {
     headline: `When the only instance of \`${service.name}\` fails, \`${flow.text}\` stops working.`,
     counterexample: [describeLoss(service), { text: `Nothing else runs \`${flow.text}\`.`, line: flow.line }],
   };
 }
 
-/** The other instances take over the work of a lost one. When the last read replica is lost, the primary does. */
+/** Says why a flow stops for good when one server of a component fails, if it does. */
+export const findStoppage = (design: FlowDesign, component: Component, flow: Flow): TestFailure | undefined =>
+  findOnlyCopy(design, component, flow) ?? findOnlyInstance(component, flow);
+
+/**
+ * Returns what is left to serve requests after one server fails, which is the same component if nothing changes. The
+ * other instances take over the work of a lost one. When the last read replica is lost, the primary does.
+ */
+export function removeServer(component: Component): Component {
+  const sizeName = component.type === 'service' ? 'instances' : 'replicas';
+  const count = component.size[sizeName];
+  return count ? { ...component, size: { ...component.size, [sizeName]: count - 1 } } : component;
+}
+
 function findOverloadedSurvivors(
   design: FlowDesign,
   component: Component,
   findOverload: OverloadFinder,
 ): TestFailure | undefined {
-  const sizeName = component.type === 'service' ? 'instances' : 'replicas';
-  const count = component.size[sizeName];
-  if (!count) return undefined;
-  const smaller = { ...component, size: { ...component.size, [sizeName]: count - 1 } };
+  const smaller = removeServer(component);
+  if (smaller === component) return undefined;
   const overload = findOverload({
     components: design.components.map((one) => (one === component ? smaller : one)),
   });
@@ -100,8 +113,7 @@ export const loseServerOf = (
   component: Component,
   findOverload: OverloadFinder,
 ): TestFailure | undefined =>
-  findOnlyCopy(design, component) ??
-  findOnlyInstance(design, component) ??
+  design.flows.map((flow) => findStoppage(design, component, flow)).find(Boolean) ??
   findOverloadedSurvivors(design, component, findOverload);
 
 function loseServer(design: FlowDesign, findOverload: OverloadFinder): TestFailure | undefined {
@@ -122,17 +134,22 @@ function hasFallback({ statements }: Flow, call: Statement): boolean {
   return fallback !== undefined && (reply?.status ?? 'ok') === 'ok';
 }
 
+/** Returns the call to a third party without which an operation cannot reply `ok`, if it has one. */
+export const findBlockingCall = ({ flow, steps }: FlowDemand, party: string): StepDemand | undefined =>
+  steps.find(
+    ({ call, statement, isAfterReply }) =>
+      call?.party === party && !isAfterReply && !hasFallback(flow, statement),
+  );
+
 /** Background work only has to wait for the third party, because deadlines pause during an outage. */
 function failThirdParty(
   { flows }: Demand,
   { party, operations }: Extract<Fault, { kind: 'outage' }>,
 ): TestFailure | undefined {
-  for (const { flow, steps } of flows) {
+  for (const demand of flows) {
+    const { flow } = demand;
     if (flow.trigger.kind !== 'operation' || !operations.includes(flow.trigger.operation)) continue;
-    const step = steps.find(
-      ({ call, statement, isAfterReply }) =>
-        call?.party === party && !isAfterReply && !hasFallback(flow, statement),
-    );
+    const step = findBlockingCall(demand, party);
     if (!step) continue;
     const { text, line } = step.statement;
     return {
@@ -147,18 +164,22 @@ function failThirdParty(
 }
 
 /**
- * A cache whose entries last for T seconds holds as many entries as it has misses in T seconds. So if the source can
- * carry the misses of such a cache, it can also fill an empty one that far within T, and otherwise it can't.
+ * Returns a cache as it is this many seconds after it started empty. A cache whose entries last for T seconds holds as
+ * many entries as it has misses in T seconds. So if the source can carry the misses of such a cache, it can also fill an
+ * empty one that far within T, and otherwise it can't.
  */
+export const warmUpCache = (cache: Cache, seconds: number): Cache => ({
+  ...cache,
+  ttlSeconds: Math.min(cache.ttlSeconds, seconds),
+});
+
 function emptyCaches(
   design: FlowDesign,
   seconds: number,
   findOverload: OverloadFinder,
 ): TestFailure | undefined {
   const slowest = maxBy(design.caches, ({ ttlSeconds }) => ttlSeconds);
-  const overload = findOverload({
-    caches: design.caches.map((cache) => ({ ...cache, ttlSeconds: Math.min(cache.ttlSeconds, seconds) })),
-  });
+  const overload = findOverload({ caches: design.caches.map((cache) => warmUpCache(cache, seconds)) });
   const duration = formatDesignSeconds(seconds);
   return (
     overload && {

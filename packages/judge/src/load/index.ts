@@ -76,6 +76,14 @@ function* listTrials(
   }
 }
 
+/** Simulates a route once for each seed, and returns each run's 99th percentile in milliseconds. */
+export const simulateP99s = (route: Route, bottleneck: Bottleneck | undefined): number[] =>
+  SEEDS.map((seed) => simulateP99(route.delays, bottleneck, seed));
+
+/** Whether every run misses the target by more than noise could explain. */
+export const isClearMiss = ({ targetMs }: Route, p99sMs: readonly number[]): boolean =>
+  Math.min(...p99sMs) > targetMs * REJECTION_MARGIN;
+
 function explainDelays(route: Route, p99Ms: number): CounterexampleStep[] {
   const longest = orderBy(
     route.delays.map((delay) => ({ ...delay, ms: simulateP99([delay], undefined, 1) })),
@@ -110,7 +118,7 @@ function describeMiss(trial: Trial, p99sMs: readonly number[]): TestFailure {
   const [lowest, highest] = [Math.min(...p99sMs), Math.max(...p99sMs)];
   const subject = `${spike ? 'In a spike' : 'At the peak'}, \`${last.flow.text}\` ${isReply ? 'replies' : 'finishes'} after`;
   const counterexample = bottleneck ? explainWait(trial, bottleneck) : explainDelays(route, lowest);
-  if (lowest > targetMs * REJECTION_MARGIN) {
+  if (isClearMiss(route, p99sMs)) {
     const headline = `${subject} ${formatDesignDuration(median(p99sMs))} at p99, for ${last.traffic.name}.`;
     return { headline, requirement, counterexample };
   }
@@ -131,7 +139,7 @@ export function testLoad(
     if (shouldStop?.())
       return { isUndecided: true, headline: 'The simulation ran out of time.', counterexample: [] };
     const { route, bottleneck } = trial;
-    const p99sMs = SEEDS.map((seed) => simulateP99(route.delays, bottleneck, seed));
+    const p99sMs = simulateP99s(route, bottleneck);
     if (p99sMs.every((ms) => ms <= route.targetMs)) continue;
     const failure = describeMiss(trial, p99sMs);
     if (!failure.isUndecided) return failure;

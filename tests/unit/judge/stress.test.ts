@@ -1,0 +1,62 @@
+import { judgeDesign, stressDesign } from '@quorum/judge';
+import { getFollowUp } from '@quorum/judge/problem';
+import { type StressResult, TRAFFIC_STOPS } from '@quorum/judge/stress-report';
+import { describe, expect, it } from 'vitest';
+import { loadAllJudgedProblems } from '../../support/judge.ts';
+import { sampleSweep } from '../../support/sweep.ts';
+
+const listStatuses = ({ flows }: StressResult) => flows.map(({ status }) => status);
+const isBroken = (result: StressResult) =>
+  result.overloads.length > 0 || result.components.some(({ isDown }) => isDown);
+
+describe.each(sampleSweep(await loadAllJudgedProblems(), 8))('the stress test on $id', (problem) => {
+  it.each(problem.designs)('agrees with the verdict on $folder/$name', ({ folder, text }) => {
+    const specification =
+      (folder === 'follow-up' && getFollowUp(problem.specification)) || problem.specification;
+    const stress = (traffic: number, ...killed: string[]) =>
+      stressDesign(specification, text, { traffic, killed });
+    const verdict = judgeDesign(specification, text);
+    if (verdict.test === 'Paths') return expect(() => stress(1)).toThrow(verdict.headline);
+
+    const peak = stress(1);
+    // More traffic never changes a size, and never gives a result that JSON can't carry.
+    for (const traffic of sampleSweep(TRAFFIC_STOPS.toReversed(), 1)) {
+      const result = stress(traffic);
+      expect(JSON.parse(JSON.stringify(result))).toEqual(result);
+      expect(result.components.map(({ description }) => description)).toEqual(
+        peak.components.map(({ description }) => description),
+      );
+    }
+    if (verdict.test === 'Races') return;
+
+    expect(peak.failedTest).toEqual(verdict.test && { test: verdict.test, headline: verdict.headline });
+    for (const { utilization, ...usage } of verdict.components)
+      expect(peak.components).toContainEqual(
+        expect.objectContaining(utilization === null ? usage : { ...usage, utilization }),
+      );
+    if (verdict.monthlyCost !== null) expect(peak.monthlyCost).toBe(verdict.monthlyCost);
+
+    if (verdict.passedTests.includes('Capacity')) expect(peak.overloads).toEqual([]);
+    if (verdict.passedTests.includes('Load')) expect(listStatuses(peak)).toEqual(peak.flows.map(() => 'ok'));
+    if (verdict.test === 'Capacity' && verdict.mistake === 'overload') {
+      expect(verdict.headline.toLowerCase()).toContain(peak.overloads[0]!.resource.toLowerCase());
+      expect(listStatuses(peak).join()).toMatch(/failing|behind/);
+    }
+    if (verdict.headline.startsWith('At the peak')) expect(listStatuses(peak)).toContain('slow');
+
+    if (!verdict.passedTests.includes('Load')) return;
+    const faultMistakes = specification.faults.flatMap((fault) => {
+      if (fault.kind !== 'outage')
+        return verdict.components.some(({ name }) => isBroken(stress(1, name)))
+          ? ['lost-server', 'cold-cache']
+          : [];
+      if (!peak.components.some(({ name }) => name === fault.party)) return [];
+      const failing = stress(1, fault.party).flows.filter(({ status }) => status === 'failing');
+      return fault.operations.some((name) => failing.some(({ trigger }) => trigger.split(/[ ,]/)[1] === name))
+        ? ['outage']
+        : [];
+    });
+    if (verdict.test === 'Faults') expect(faultMistakes).toContain(verdict.mistake);
+    else expect(faultMistakes).toEqual([]);
+  });
+});
