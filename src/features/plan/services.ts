@@ -3,7 +3,7 @@ import type { RequestContext } from '../../bot/command.ts';
 import type { DesignLibrary } from '../../design/examples/library.ts';
 import type { CourseServices } from '../course/index.ts';
 import type { DailyServices } from '../daily/index.ts';
-import type { DesignRepository, DesignSubmissionRepository } from '../design/index.ts';
+import type { DesignSubmissionRepository } from '../design/index.ts';
 import type { ExamServices } from '../exam/index.ts';
 import type { InterviewServices } from '../interview/index.ts';
 import type { LearningService } from '../practice/index.ts';
@@ -12,7 +12,6 @@ import type { LearningService } from '../practice/index.ts';
 export interface PlanSources {
   readonly store: CourseServices['store'] &
     Pick<InterviewServices['store'], 'interviews' | 'behavioralRounds' | 'meetings'> & {
-      readonly designs: DesignRepository;
       readonly designSubmissions: DesignSubmissionRepository;
     };
   readonly scenarios: ScenarioRegistry;

@@ -34,7 +34,6 @@ const NO_HISTORY: StudyHistory = {
   cards: [],
   answers: [],
   hiddenQuestionIds: new Set(),
-  designRuns: [],
   acceptedDesigns: [],
   unacceptedDesigns: [],
   exerciseAttempts: [],
