@@ -82,13 +82,7 @@ async function comparePresets(baseline: string): Promise<BenchmarkResult[]> {
 
 async function compareOtherOutputs(baseline: string): Promise<BenchmarkResult[]> {
   const descriptions = await listDescribeCommands(baseline);
-  const [library] = await runBatch(baseline, 'design', ['--list']);
-  // Every commit accepts `holds`, whereas older ones would silently run the first design for `working`.
-  const designs = (library?.output.match(/^\S+/gm) ?? []).flatMap((id) => [`run ${id}`, `run ${id}:holds`]);
-  return [
-    await compareOutputs(baseline, 'scenario descriptions', 'simulate', descriptions, 'json'),
-    await compareOutputs(baseline, 'reference designs', 'design', designs, 'json'),
-  ];
+  return [await compareOutputs(baseline, 'scenario descriptions', 'simulate', descriptions, 'json')];
 }
 
 async function compareOutputs(

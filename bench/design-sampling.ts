@@ -1,4 +1,3 @@
-import { loadDesignLibrary } from '../src/design/examples/library.ts';
 import type { Design, DesignFault } from '../src/design/model/design.ts';
 import type { DesignRunMetrics } from '../src/design/simulation/metrics.ts';
 import { findRootCauseBottleneck } from '../src/design/verdict/bottleneck.ts';
@@ -12,27 +11,19 @@ import { SAMPLING_CASES } from './design-sampling-cases.ts';
 import type { BenchmarkResult } from './result.ts';
 
 const SEED_COUNT = 20;
-/** Before sampling existed, this was the highest rate that the lab accepted. */
-const MAX_FULL_RATE = 100_000;
 /** A design that is light enough to run in full is sampled with this weight, so that it tests the method too. */
 const FORCED_WEIGHT = 2;
 const MAX_RELATIVE_ERROR = 0.05;
 const MAX_ERROR_RATE_DIFFERENCE = 0.01;
 
-/** Compares sampled runs with full simulations, on the stress cases and on every reference design. */
+/** Compares sampled runs with full simulations on the stress cases. */
 export function benchmarkDesignSampling(filter = /./, seeds = SEED_COUNT): BenchmarkResult[] {
-  const references = loadDesignLibrary()
-    .references.flatMap(({ id, first, working }) => [
-      { name: `${id}, first design`, design: first.design, faults: [] },
-      { name: `${id}, working design`, design: working.design, faults: [] },
-    ])
-    .filter(({ design }) => getTotalRequestRate(design) <= MAX_FULL_RATE);
   const stressCases = SAMPLING_CASES.map(({ name, text, faults = [] }) => ({
     name,
     design: parseRunnableDesign(text).design,
     faults,
   }));
-  return [...stressCases, ...references]
+  return stressCases
     .filter(({ name }) => filter.test(name))
     .map(({ name, design, faults }) => {
       const result = compareWithFullSimulation(name, design, faults, seeds);

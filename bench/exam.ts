@@ -11,7 +11,6 @@ import {
   createQuestionGeneratorRegistry,
   isGeneratedQuestionId,
 } from '../src/content/questions/generated.ts';
-import { loadDesignLibrary } from '../src/design/examples/library.ts';
 import {
   type AbilityEstimate,
   computeAbilityMeanAndError,
@@ -148,10 +147,9 @@ function findLengthReachingGoal(getMetric: (index: number) => number, goal: numb
 }
 
 export async function loadExamItemPool(): Promise<ExamItem[]> {
-  const { references } = loadDesignLibrary();
   return buildExamItemPool({
     bank: await loadQuestionBank(join(projectRoot, 'questions')),
-    generators: createQuestionGeneratorRegistry(await loadScenarios(), async () => undefined, references),
+    generators: createQuestionGeneratorRegistry(await loadScenarios(), async () => undefined),
   });
 }
 

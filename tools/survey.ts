@@ -9,12 +9,9 @@ import { generateRunQuestion } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
 import {
   createQuestionGeneratorRegistry,
-  DESIGN_PSEUDO_SCENARIO_ID,
   type RunBasedQuestion,
 } from '../src/content/questions/generated.ts';
 import { getQuestionKindHandler } from '../src/content/questions/question.ts';
-import { generateReferenceDesignQuestion } from '../src/design/examples/generated-questions.ts';
-import { loadDesignLibrary } from '../src/design/examples/library.ts';
 import surveyed from '../src/features/exam/generators.json' with { type: 'json' };
 import { loadScenarios, projectRoot } from '../src/infra/content-loader.ts';
 
@@ -39,14 +36,8 @@ function getMemorizableAnswer(question: RunBasedQuestion): string {
 }
 
 const scenarios = await loadScenarios();
-const designs = loadDesignLibrary();
-const generators = createQuestionGeneratorRegistry(
-  scenarios,
-  async (scenario, id, seed) =>
-    scenario === DESIGN_PSEUDO_SCENARIO_ID
-      ? generateReferenceDesignQuestion(designs.get(id), seed)
-      : generateRunQuestion(scenarios.get(scenario), id, seed),
-  designs.references,
+const generators = createQuestionGeneratorRegistry(scenarios, async (scenario, id, seed) =>
+  generateRunQuestion(scenarios.get(scenario), id, seed),
 );
 
 async function surveyGenerator(id: string) {

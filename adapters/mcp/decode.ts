@@ -37,7 +37,7 @@ export function decodeMcpCommandCall({ command }: McpCommandTool, args: object):
   return { ...createMcpEventBase(), kind: 'command', ...command, options, files };
 }
 
-/** Decodes a command that is written as in chat, such as `/design limit ticket-sales`. */
+/** Decodes a command that is written as in chat, such as `/design help`. */
 export function decodeMcpCommandLine({
   line: text,
   ...upload

@@ -7,7 +7,7 @@
  * supports elicitation.
  */
 import { McpServer, type ServerContext, type Transport } from '@modelcontextprotocol/server';
-import { serveStdio } from '@modelcontextprotocol/server/stdio';
+import { StdioServerTransport, serveStdio } from '@modelcontextprotocol/server/stdio';
 import { mapValues } from 'es-toolkit/object';
 import { z } from 'zod';
 import type { AppLogger, AssistantEndpointSpec, Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
@@ -32,6 +32,7 @@ import {
   MCP_SERVER_INSTRUCTIONS,
   type McpCommandTool,
 } from './register.ts';
+import { redirectRemovedTools } from './removed-tools.ts';
 
 export interface McpAdapterOptions {
   readonly bot: Bot;
@@ -49,7 +50,7 @@ export function startMcpAdapter({
   bot,
   log,
   version,
-  transport,
+  transport = new StdioServerTransport(),
   timeoutMs = MCP_LIMITS.callTimeoutMs,
 }: McpAdapterOptions): PlatformAdapter {
   const conversation = new McpConversation(bot, log, timeoutMs);
@@ -58,6 +59,7 @@ export function startMcpAdapter({
     transport,
     onerror: (error) => log.warn({ error: error.name }, 'MCP transport error'),
   });
+  redirectRemovedTools(transport);
   return {
     ...conversation.mailbox.outbox,
     isReady: () => true,

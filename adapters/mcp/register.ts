@@ -9,7 +9,7 @@ import { formatFieldHint } from '../../src/chat/platforms.ts';
 import { MCP_LIMITS } from './limits.ts';
 
 export const MCP_SERVER_INSTRUCTIONS = `Quorum helps one user prepare for distributed systems interviews. It runs real protocols, designs, and code in a deterministic simulator. Run them instead of guessing, and report check results, numbers, and seeds exactly as returned.
-When a result mentions a command such as /design run, use the matching tool (design_run) if there is one, and the command tool otherwise. Each result ends with the calls you can make next.
+When a result mentions a command such as /design submit, use the matching tool (design_submit) if there is one, and the command tool otherwise. Each result ends with the calls you can make next.
 Questions, interviews, and exams are for the user. Show them, pass along the user's own answer unchanged, and never answer on their behalf.`;
 
 const strictObject = <S extends z.ZodRawShape>(shape: S) =>
@@ -32,7 +32,7 @@ const uploadSchema = strictObject({
 export type McpUpload = z.infer<typeof uploadSchema>;
 
 export interface McpCommandTool {
-  /** The tool's name, such as `simulate` or `design_run`. */
+  /** The tool's name, such as `simulate` or `design_submit`. */
   readonly tool: string;
   readonly command: { readonly name: string; readonly subcommand?: string };
   readonly description: string;
@@ -131,7 +131,7 @@ const READ_ONLY_ANNOTATIONS = { readOnlyHint: true, openWorldHint: false };
 export const MCP_INTERACTION_TOOLS = {
   command: {
     description:
-      'Run any other command, written as in chat: "/design limit ticket-sales", "/mock end", "/assess start" (the exam), "/daily now" or "/settings interview=2030-05-14". "/help" lists the commands, and "/help design" explains one.',
+      'Run any other command, written as in chat: "/design help", "/mock end", "/assess start" (the exam), "/daily now" or "/settings interview=2030-05-14". "/help" lists the commands, and "/help design" explains one.',
     inputSchema: strictObject({
       line: z
         .string()
@@ -171,7 +171,7 @@ export const MCP_INTERACTION_TOOLS = {
   },
   suggest: {
     description:
-      'List up to 25 values for a tool’s option, such as scenarios, presets, topics, exercises, or designs.',
+      'List up to 25 values for a tool’s option, such as scenarios, presets, topics, exercises, or problems.',
     inputSchema: strictObject({
       tool: z.string(),
       option: z.string(),

@@ -26,7 +26,7 @@ export async function measureAcksBesideAttack(): Promise<number[]> {
     while (discord.commands('guild').length === 0) await sleep(PAUSE_MS);
     const [mallory, ana] = [discord.person('Mallory'), discord.person('Ana')];
     const measureAck = async () => {
-      await ana.command('/design check design="users: client, 10/s; api: service; users -> api"');
+      await ana.command('/design submit problem=payments design="db: postgres"');
       const interaction = requireDefined([...discord.world.interactions.values()].at(-1), 'the command');
       // The test server refuses an acknowledgment after Discord's three seconds.
       await Promise.race([
@@ -40,8 +40,8 @@ export async function measureAcksBesideAttack(): Promise<number[]> {
     const latenciesMs: number[] = [];
     for (const { build } of COSTLY_INPUTS) {
       const line = build(MAX_LENGTH.option).replaceAll('\n', ';').replace(/["“=]/g, '');
-      await mallory.command(`/design check design="${line || 'a'}"`);
-      await mallory.command('/design run', {
+      await mallory.command(`/design submit problem=payments design="${line || 'a'}"`);
+      await mallory.command('/design submit payments', {
         files: { file: { name: 'design.txt', bytes: Buffer.from(build(MAX_LENGTH.design)) } },
       });
       latenciesMs.push(await measureAck());

@@ -2,11 +2,7 @@
 import { flushCompileCache } from 'node:module';
 import { formatVirtualDuration, RunAbortedError } from '@quorum/sim';
 import { createQuestionJobHandlers } from '../content/questions/worker.ts';
-import {
-  DesignTrialTimeoutError,
-  designJobHandlers,
-  generateDesignQuestion,
-} from '../features/design/worker.ts';
+import { DesignTrialTimeoutError, designJobHandlers } from '../features/design/worker.ts';
 import { examJobHandlers } from '../features/exam/worker.ts';
 import { exerciseJobHandlers } from '../features/exercises/worker.ts';
 import { interviewJobHandlers } from '../features/interview/worker.ts';
@@ -47,7 +43,7 @@ export default createWorkerJobDispatcher(
   [
     ...renderJobHandlers,
     ...createRunJobHandlers(simulations),
-    ...createQuestionJobHandlers(simulations, generateDesignQuestion),
+    ...createQuestionJobHandlers(simulations),
     ...createRoundJobHandlers(simulations),
     ...designJobHandlers,
     ...examJobHandlers,

@@ -6,13 +6,13 @@ import { createBot } from '../bot/index.ts';
 import { loadHomeChannels } from '../bot/visibility.ts';
 import { withWelcomeMessage } from '../bot/welcome.ts';
 import type { AppLogger, Bot } from '../chat/adapter.ts';
+import { getProblemCatalog } from '../content/problems/index.ts';
 import {
   createQuestionGeneratorRegistry,
   createWorkerQuestionGenerator,
   loadQuestionBank,
 } from '../content/questions/index.ts';
 import { loadRecordingLibrary } from '../content/recordings/index.ts';
-import { loadDesignLibrary } from '../design/examples/library.ts';
 import { createGuestSessions } from '../features/account/index.ts';
 import { subscribeToDesignCacheUpdates } from '../features/design/index.ts';
 import { createReadinessSource, createStudyPlanAdvisor } from '../features/plan/index.ts';
@@ -72,8 +72,7 @@ export async function createAppCore(
   ]);
   const bank = await loadQuestionBank(join(projectRoot, 'questions'));
   for (const problem of bank.loadErrors) log.warn({ problem }, 'skipped an invalid question');
-  const designs = loadDesignLibrary();
-  for (const problem of designs.errors) log.warn({ problem }, 'skipped an invalid reference design');
+  for (const problem of getProblemCatalog().errors) log.warn({ problem }, 'skipped an invalid problem');
   for (const problem of loadRecordingLibrary().loadErrors)
     log.warn({ problem }, 'skipped an invalid recording');
   const cluster = await openAppCluster(databaseUrl, log, { now }).catch(throwDatabaseConfigError);
@@ -81,25 +80,20 @@ export async function createAppCore(
   const learning = createLearningService({
     store,
     bank,
-    generators: createQuestionGeneratorRegistry(
-      scenarios,
-      createWorkerQuestionGenerator(workers),
-      designs.references,
-    ),
+    generators: createQuestionGeneratorRegistry(scenarios, createWorkerQuestionGenerator(workers)),
     onTrainingError: (err) => log.warn({ err }, 'failed to train the review model; keeping the previous one'),
   });
   const logModelFailure = (why: string) =>
     log.warn({ model: model?.modelName, why }, 'the language model request failed');
   const services: AppServices = {
     cluster,
-    designs,
     store,
     scenarios,
     workers,
     grading: createGradingService(CHAT_GRADING_LIMITS, (view) => workers.run(timelineViewRenderJob, view)),
     learning,
-    readiness: createReadinessSource({ store, scenarios, learning, designs }),
-    planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning, designs }),
+    readiness: createReadinessSource({ store, scenarios, learning }),
+    planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning }),
     onDesignSubmitted: createWeekSubmissionListener({ store, workers }),
     ...(model && { model: createLanguageModelClient(model, now, logModelFailure) }),
     ...(interviewer && {

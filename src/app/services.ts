@@ -3,7 +3,6 @@ import type { Outbox } from '../chat/adapter.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
 import type { GuestSessions } from '../chat/guest-sessions.ts';
 import type { Platform } from '../chat/index.ts';
-import type { DesignLibrary } from '../design/examples/library.ts';
 import type { AccountServices } from '../features/account/index.ts';
 import type { CourseServices, StudyPlanAdvisor } from '../features/course/index.ts';
 import type { DailyServices, ReminderPlanSource } from '../features/daily/index.ts';
@@ -54,8 +53,6 @@ export interface AppServices {
   /** Enters submissions to the judge in the problem of the week. */
   readonly onDesignSubmitted?: SubmissionListener;
   readonly readiness: ReadinessSource;
-  /** The reference designs. */
-  readonly designs: DesignLibrary;
   /** An optional language model. Its judgments are always shown apart from verified results. */
   readonly model?: LanguageModel;
   /** The language model that conducts solo interviews. It is absent unless the operator has turned that on. */

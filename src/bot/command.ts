@@ -53,6 +53,11 @@ export interface Command<in Services = unknown> {
    */
   readonly subcommands?: Readonly<Record<string, Subcommand<Services>>>;
   readonly defaultSubcommand?: string;
+  /**
+   * The subcommands and actions that no longer exist, each with the one line that points to its replacement. They are
+   * never listed, but old messages and cached registrations still send them.
+   */
+  readonly removed?: Readonly<Record<'subcommands' | 'actions', ReadonlyMap<string, string>>>;
   /** Handlers for the buttons, selects and forms whose action id starts with `<command>:<action>`. */
   readonly actions?: Readonly<Record<string, BoundAction<Services>>>;
   /** The JSON endpoints of the command's views in the web app. Create these with `defineEndpoints`. */
@@ -332,6 +337,7 @@ export function defineCommandGroup<Services>(definition: {
   isGroupActivity?: true;
   subcommands: Readonly<Record<string, Subcommand<NoInfer<Services>>>>;
   defaultSubcommand?: string;
+  removed?: Command['removed'];
   actions?: Record<string, BoundAction<NoInfer<Services>>>;
   endpoints?: Command<NoInfer<Services>>['endpoints'];
   onThreadMessage?: Command<NoInfer<Services>>['onThreadMessage'];

@@ -13,10 +13,9 @@ export const judgedProblemArgs = z.object({ problemId: z.string(), part: z.liter
 
 export const crossFeatureActions = {
   design: defineActions('design', {
+    /** Shows a run of a saved design, such as a lesson's figure. Like `proof`, it never shows the design's text. */
     open: z.object({ designId: z.string() }),
     proof: z.object({ questionId: z.string() }),
-    /** A select supplies the problem as its value instead. */
-    problem: z.object({ problemId: z.string().optional() }),
   }),
   judge: defineActions('design', {
     /** Shows a problem that can be submitted to the judge. A select supplies the problem as its value instead. */

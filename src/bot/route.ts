@@ -182,7 +182,9 @@ function routeInteraction(
     id.command === savedReplyCommand.name ? (savedReplyCommand as Command) : commands.get(id.command);
   const action = command?.actions?.[id.name];
   if (!command || !action?.policy)
-    return rejectWith('This button has expired. Please run the command again.');
+    return rejectWith(
+      command?.removed?.actions.get(id.name) ?? 'This button has expired. Please run the command again.',
+    );
   const submitted = event.kind === 'submit';
   const { definition } = action;
   const args = (submitted ? definition : (definition.opener ?? definition)).parse(id.segments);
@@ -255,13 +257,15 @@ interface SubcommandSelection {
  * rejected.
  */
 function selectSubcommand(
-  { name, defaultSubcommand: fallback }: Command,
+  { name, defaultSubcommand: fallback, removed }: Command,
   subcommands: NonNullable<Command['subcommands']>,
   subcommandName: string | undefined,
   line: string,
 ): SubcommandSelection | { readonly errorBlocks: readonly MessageBlock[] } {
-  if (subcommandName !== undefined) return { subcommand: subcommandName, remainingText: line };
   const firstToken = readFirstToken(line);
+  const replacement = removed?.subcommands.get(subcommandName ?? firstToken);
+  if (replacement !== undefined) return rejectWith(replacement);
+  if (subcommandName !== undefined) return { subcommand: subcommandName, remainingText: line };
   if (Object.hasOwn(subcommands, firstToken))
     return { subcommand: firstToken, remainingText: line.trimStart().slice(firstToken.length) };
   const names = Object.keys(subcommands);

@@ -2,31 +2,20 @@ import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
 import { formatJudgeNotationHelp } from '@quorum/judge/notation';
 import { formatTitledHeadline } from '@quorum/sim';
-import { formatCountWithNoun } from '@quorum/util';
+import { getProblemCatalog } from '../content/problems/index.ts';
 import { simulateAndBuildDesignView } from '../design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../design/diagram/svg.ts';
-import { applyDesignSettingOverrides } from '../design/edit/variants.ts';
-import { loadDesignLibrary } from '../design/examples/library.ts';
 import { DESIGN_FAULT_OPTIONS } from '../design/model/fault-description.ts';
-import type { DesignRunConfig } from '../design/model/run-config.ts';
-import { formatDesign } from '../design/text/format.ts';
-import { getDesignHelp } from '../design/text/help-topics.ts';
 import { importDrawing, NOT_A_DRAWING_MESSAGE } from '../design/text/import/drawing.ts';
 import { detectDrawingFormat } from '../design/text/import/formats.ts';
 import { describeProposal, formatProposalAsDesign } from '../design/text/import/proposal-text.ts';
-import { summarizeDesignInterpretation } from '../design/text/interpretation.ts';
-import { formatDesignAsMermaid } from '../design/text/mermaid/write.ts';
-import {
-  type DesignLabRequest,
-  type DesignReport,
-  formatDesignIssue,
-  parseAndCheckDesign,
-} from '../design/verdict/evaluate.ts';
+import { type DesignReport, formatDesignIssue, parseAndCheckDesign } from '../design/verdict/evaluate.ts';
 import { parseDesignFault } from '../design/verdict/fault-input.ts';
-import { describeDesignReport, formatFixLine, formatTargetLine } from '../design/verdict/report-text.ts';
+import { describeDesignReport, formatTargetLine } from '../design/verdict/report-text.ts';
 import { convertSvgToPng } from '../infra/render/render.ts';
 import {
   createChoiceOption,
+  createDeprecatedAlias,
   createIntegerOption,
   describeReadError,
   EXIT_FAILURE,
@@ -38,14 +27,18 @@ import {
 import { addJudgeCommands } from './design-judge.ts';
 
 const DETAILS = `
-judge, starter, brief and hint belong to the judge, whose notation \`help judge\` explains.
-The other commands run the sandbox, where a design can be a file, - for standard input, or a problem
-from the library. For example, uber is that problem's first design, which fails under load, and
-uber:working is its working design. A file can also be an Excalidraw, draw.io or Mermaid drawing.
 Exit status: 0 accepted, or all SLOs were met; 1 rejected or not judged, or an SLO was missed or is
 undetermined; 2 bad input.`;
 
-const DESIGN_DESCRIPTION = 'a file, -, or a library problem';
+const STRESS_ADVICE = 'Use `quorum design stress PROBLEM FILE --traffic 10x --kill NAME`.';
+const ADVICE_BY_REMOVED_SUBCOMMAND = {
+  break: STRESS_ADVICE,
+  limit: STRESS_ADVICE,
+  compare: STRESS_ADVICE,
+  check: 'Use `quorum design judge PROBLEM FILE`.',
+  show: 'Use `quorum design judge PROBLEM FILE`.',
+};
+
 const FORMATS = ['text', 'json', 'svg', 'png'] as const;
 
 /** Adds the options that all `design` subcommands share. */
@@ -70,7 +63,7 @@ function defineOptions(command: Command) {
     .addOption(createChoiceOption('--format <format>', 'output format', FORMATS).default('text' as const))
     .option('--out <file>', 'write to a file instead of stdout')
     .option('--light', 'use the light theme for images')
-    .option('--list', 'list the library problems');
+    .addOption(createDeprecatedAlias('--list'));
 }
 
 type Options = ReturnType<ReturnType<typeof defineOptions>['opts']>;
@@ -80,82 +73,16 @@ export function configureCliCommand(command: Command): void {
     .configureHelp({ showGlobalOptions: true })
     .addHelpText('afterAll', DETAILS)
     .hook('preAction', enterCallerDirectory);
-  const loadConfig = (name: string): DesignRunConfig => {
-    const { seed, seconds } = design.opts();
-    return { text: readDesignText(name), seed, faults: [], ...(seconds !== undefined && { seconds }) };
-  };
-
   addJudgeCommands(design, () => design.opts());
   design
     .command('run')
-    .description('Run a design under load and report its SLOs, bottleneck, and suggested fixes')
-    .argument('<design>', DESIGN_DESCRIPTION)
-    .action((name) =>
-      runAndReport({ kind: 'run', runConfig: loadConfig(name), shouldFindFixes: true }, design.opts()),
-    );
-  design
-    .command('check')
-    .description('Review a design for problems without running it')
-    .argument('<design>', DESIGN_DESCRIPTION)
-    .action((name) => checkDesign(readDesignText(name), design.opts()));
-  design
-    .command('break')
-    .description('Run a design under load and inject a fault partway through')
-    .argument('<design>', DESIGN_DESCRIPTION)
+    .description("For authors: simulate a lesson's or a question's design under load")
+    .argument('<file>', 'the design, or - for standard input')
     .option(
-      '--how <fault:component>',
-      `the fault, such as kill:orders or traffic (${DESIGN_FAULT_OPTIONS.map((fault) => fault.value).join(', ')})`,
+      '--fault <fault:component:seconds>',
+      `a fault as a question states it, such as kill:orders or traffic (${DESIGN_FAULT_OPTIONS.map((fault) => fault.value).join(', ')})`,
     )
-    .option('--at <seconds>', 'when the fault starts (default: a third of the run)')
-    .option('--for <seconds>', 'how long it lasts (default: a third of the run)')
-    .action((name, options) => {
-      const config = loadConfig(name);
-      const [kind = '', component = '', duration = options.for] = (options.how ?? '').split(':');
-      const fault = parseDesignFault(
-        parseAndCheckDesign(config.text).design,
-        kind,
-        component,
-        duration,
-        options.at,
-      );
-      return runAndReport(
-        { kind: 'run', runConfig: { ...config, faults: [fault] }, shouldFindFixes: true },
-        design.opts(),
-      );
-    });
-  design
-    .command('compare')
-    .description('Run two designs with the same traffic')
-    .argument('<design>', DESIGN_DESCRIPTION)
-    .argument('[other]', 'the design to compare with')
-    .option('--set <change>', "compare with a modified copy instead, such as 'seats: 20 connections'")
-    .action((name, otherName, { set }) => {
-      const config = loadConfig(name);
-      let otherRunConfig: DesignRunConfig;
-      if (otherName !== undefined && set === undefined) otherRunConfig = loadConfig(otherName);
-      else if (otherName === undefined && set !== undefined)
-        otherRunConfig = { ...config, text: applyDesignSettingOverrides(config.text, set) };
-      else throw new UsageError('compare needs two designs, or one design and --set.');
-      return runAndReport({ kind: 'compare', runConfig: config, otherRunConfig }, design.opts());
-    });
-  design
-    .command('limit')
-    .description('Find the maximum throughput at which a design meets its SLOs')
-    .argument('<design>', DESIGN_DESCRIPTION)
-    .action((name) => runAndReport({ kind: 'load-test', runConfig: loadConfig(name) }, design.opts()));
-  design
-    .command('show')
-    .description('Print a design as text, with what was assumed, and as a Mermaid diagram')
-    .argument('<design>', DESIGN_DESCRIPTION)
-    .action((name) => {
-      const { design: parsed, diagnostics } = parseAndCheckDesign(readDesignText(name));
-      // The diagnostics are comments, so that the first part of the output is still a valid design.
-      const text = [
-        formatDesign(parsed),
-        ...diagnostics.map((diagnostic) => `// ${formatDesignIssue(diagnostic)}`),
-      ];
-      writeOutput(`${text.join('\n')}\n\n${formatDesignAsMermaid(parsed)}`, design.opts().out);
-    });
+    .action((file, { fault }) => runAndReport(readDesignText(file), fault, design.opts()));
   design
     .command('import')
     .description('Convert an Excalidraw, draw.io or Mermaid drawing to a design that you can correct and run')
@@ -165,68 +92,54 @@ export function configureCliCommand(command: Command): void {
   design
     .command('help')
     .description('Explain the design notation')
-    .argument(
-      '[topic...]',
-      'a component type, a setting, calls, slos, diagrams or judge (default: an overview)',
-    )
-    .action((words) => {
-      if (words[0]?.toLowerCase() === 'judge')
-        return writeOutput(formatJudgeNotationHelp(), design.opts().out);
-      const { title, example, markdown } = getDesignHelp(words.join(' '));
-      const paragraphs = [`Design notation: ${title}`, example, markdown.replaceAll('**', '')];
-      writeOutput(paragraphs.filter((one) => one !== undefined).join('\n\n'), design.opts().out);
-    });
+    // Earlier versions needed the topic `judge` here.
+    .allowExcessArguments()
+    .action(() => writeOutput(formatJudgeNotationHelp(), design.opts().out));
+
+  for (const [name, advice] of Object.entries(ADVICE_BY_REMOVED_SUBCOMMAND))
+    design
+      .command(name, { hidden: true })
+      .helpOption(false)
+      .allowUnknownOption()
+      .allowExcessArguments()
+      .action(() => {
+        throw new UsageError(`design ${name} was removed. ${advice}`);
+      });
 
   // This action runs only when no subcommand matched.
-  design.allowExcessArguments().action(({ list, out }) => {
-    if (!list)
-      parseChoice(
-        design.args[0] ?? '',
-        'The subcommand',
-        design.commands.map((verb) => verb.name()),
-      );
-    const lines = loadDesignLibrary().references.map(
-      (problem) => `${problem.id.padEnd(20)} ${problem.title}`,
+  design.allowExcessArguments().action(({ list }) => {
+    if (list) throw new UsageError('--list was removed. Use `quorum design brief` to list the problems.');
+    parseChoice(
+      design.args[0] ?? '',
+      'The subcommand',
+      design.commands.map((verb) => verb.name()).filter((name) => !(name in ADVICE_BY_REMOVED_SUBCOMMAND)),
     );
-    writeOutput(lines.join('\n'), out);
   });
 }
 
-async function runAndReport(request: DesignLabRequest, { format, out, light }: Options): Promise<void> {
-  const { view, reports } = simulateAndBuildDesignView(request);
+async function runAndReport(
+  text: string,
+  fault: string | undefined,
+  { seed, seconds, format, out, light }: Options,
+): Promise<void> {
+  const [kind = '', component = '', duration] = fault?.split(':') ?? [];
+  const faults =
+    fault === undefined
+      ? []
+      : [parseDesignFault(parseAndCheckDesign(text).design, kind, component, duration)];
+  const runConfig = { text, seed, faults, ...(seconds !== undefined && { seconds }) };
+  const { view, reports } = simulateAndBuildDesignView({ kind: 'run', runConfig, shouldFindFixes: false });
+  const [report] = reports;
   if (format === 'svg' || format === 'png') {
     const svg = await renderDesignSvg(view, light ? 'light' : 'dark');
     writeOutput(format === 'svg' ? svg : (await convertSvgToPng(svg)).bytes, out);
   } else if (format === 'json') writeOutput(JSON.stringify(reports, null, 1), out);
-  else writeOutput(reports.map(formatReport).join('\n\nCompared with\n\n'), out);
-  // A load test always ends by missing a target, so that is not a failure.
-  if (
-    reports.some((report) =>
-      request.kind === 'load-test' ? report.isLimitUndetermined : report.verdict?.isMet === false,
-    )
-  )
-    process.exitCode = EXIT_FAILURE;
-}
-
-function checkDesign(text: string, { format, out }: Options): void {
-  const { design, diagnostics, problems } = parseAndCheckDesign(text);
-  const problemCount = problems.length + diagnostics.filter(({ kind }) => kind === 'unrecognized').length;
-  writeOutput(
-    format === 'json'
-      ? JSON.stringify({ title: design.title, problems, diagnostics }, null, 1)
-      : [
-          `${design.title}: ${problemCount === 0 ? 'no problems found' : formatCountWithNoun(problemCount, 'problem')}`,
-          `Interpreted as: ${summarizeDesignInterpretation(design)}`,
-          ...problems.map((problem) => `⚠ ${formatDesignIssue(problem)}`),
-          ...diagnostics.map((diagnostic) => `  ${formatDesignIssue(diagnostic)}`),
-        ].join('\n'),
-    out,
-  );
-  if (problemCount > 0) process.exitCode = EXIT_FAILURE;
+  else writeOutput(formatReport(report), out);
+  if (report.verdict?.isMet === false) process.exitCode = EXIT_FAILURE;
 }
 
 function formatReport(report: DesignReport): string {
-  const { load, targets, cost, fixSummary, fixes, warnings } = describeDesignReport(report);
+  const { load, targets, cost, warnings } = describeDesignReport(report);
   return [
     formatTitledHeadline(report),
     load,
@@ -235,8 +148,6 @@ function formatReport(report: DesignReport): string {
     ...cost.lines.map((line) => `  ${line}`),
     `  ${cost.total} per month. ${cost.note}`,
     ...cost.sources.map(({ source, accessedOn }) => `  Source: ${source}, ${accessedOn}`),
-    ...(fixSummary === undefined ? [] : ['', fixSummary]),
-    ...fixes.map((fix) => `  ${formatFixLine(fix)}`),
     ...warnings,
     ...[...report.problems, ...report.diagnostics].map(formatDesignIssue),
     ...report.defaultedSettings.map((line) => `Defaults for ${line}`),
@@ -262,21 +173,17 @@ function convertDrawing(source: string, pageIndex: number): string {
   return formatProposalAsDesign(proposal);
 }
 
-/**
- * Reads a file or a library problem. A file comes first, because it may share its name with an alias such as `cache`.
- *
- * @throws UsageError if `name` is neither.
- */
+/** @throws UsageError if the file cannot be read. */
 function readSource(name: string): string {
   try {
     return readFileSync(name === '-' ? 0 : name, 'utf8');
   } catch (error) {
-    const { findDesignText, suggestId } = loadDesignLibrary();
-    const text = findDesignText(name);
-    if (text !== undefined) return text;
-    const suggestion = suggestId(name);
+    // Earlier versions had example designs, which were named after their problems.
+    const problem = getProblemCatalog().find(name.replace(/:(?:first|working|holds)$/, ''));
     throw new UsageError(
-      `Cannot read ${name}: ${describeReadError(error)}.${suggestion ? ` Did you mean ${suggestion}?` : ''} Specify a file, - for standard input, or a problem from --list.`,
+      problem
+        ? `The example designs were removed. Use \`quorum design starter ${problem.id}\`, and then \`quorum design judge\` or \`quorum design stress\`.`
+        : `Cannot read ${name}: ${describeReadError(error)}. Specify a file, or - for standard input.`,
     );
   }
 }

@@ -2,9 +2,8 @@
  * The unsubmitted work that follows a learner's account. The server and the browser share these types and limits.
  *
  * A draft is named after what it is for: `judge/<problem>`, `judge/<problem>/follow-up`,
- * `judge/<problem>/from-memory`, `design/scratch`, `design/saved/<id>`,
- * `exercise/<id>/<language>` or `whiteboard/interview/<id>`. Only the last is ever shown to other
- * people, in the interview's room.
+ * `judge/<problem>/from-memory`, `exercise/<id>/<language>` or `whiteboard/interview/<id>`. Only the last is ever
+ * shown to other people, in the interview's room.
  *
  * A save names the versions that it replaces. Two editors that didn't see each other's changes therefore leave two
  * versions, like siblings in Dynamo, and the learner chooses between them. Nothing is ever merged or overwritten.
@@ -19,6 +18,13 @@ export const getProblemDraftName = (target: {
 
 export const getExerciseDraftName = (exerciseId: string, language: string): string =>
   `exercise/${exerciseId}/${language}`;
+
+/**
+ * Whether a draft was written in the free-form workspace of earlier versions, and can now only be read. Those are named
+ * `design/scratch`, `design/saved/<id>` and `problem/<problem>`.
+ */
+export const isRetiredDraftName = (name: string): boolean =>
+  /^(design\/scratch$|design\/saved\/|problem\/)/.test(name);
 
 /** Whether a form in chat opens with this draft. */
 export const isEditableInChat = (name: string): boolean =>

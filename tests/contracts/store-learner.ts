@@ -122,7 +122,7 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
       const id = await store.designs.save({ text: 'shop: service', seed: 1, faults: [] }, ben, TEST_NOON_MS);
       await store.accountLinks.issueCode(ben, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS);
       await store.accountLinks.redeemCode(ana, 'AAAA', TEST_NOON_MS, replay, getLocalDate);
-      expect((await store.designs.findLatest(ana))?.id).toBe(id);
+      expect(await store.designs.listRuns(ana, 1)).toMatchObject([{ id }]);
     });
 
     it('merges any two learners into the state that their combined log implies', async () => {

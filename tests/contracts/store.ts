@@ -111,10 +111,9 @@ export function describeStoreContract(subject: StoreUnderTest): void {
         const other = await store.designs.save({ ...designConfig, seed: 2 }, ana.id, TEST_NOON_MS + 2);
         const reopened = await fixture.reopen();
         expect(await reopened.designs.get(id.toUpperCase())).toEqual(designConfig);
-        expect(await reopened.designs.findLatest(ana.id)).toEqual({
-          id: other,
-          runConfig: { ...designConfig, seed: 2 },
-        });
+        expect(await reopened.designs.listRuns(ana.id, 1)).toEqual([
+          { id: other, text: designConfig.text, at: TEST_NOON_MS + 2 },
+        ]);
         expect((await reopened.learners.exportData(ana.id)).designs).toHaveLength(2);
         await reopened.learners.erase(ana.id);
         expect(await reopened.designs.get(other)).toBeUndefined();

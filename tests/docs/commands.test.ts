@@ -131,7 +131,6 @@ const PREREQUISITES: readonly (readonly [command: RegExp, prerequisite: string])
 /** A page may use a command's name to refer to a feature. These names can't be run without an argument. */
 const EXAMPLES: Readonly<Record<string, string>> = {
   '/daily post': '/daily post at=09:00',
-  '/design compare': '/design compare ticket-sales hotel-booking',
   '/privacy': '/privacy export',
 };
 

@@ -55,7 +55,7 @@ export async function createExamFixture() {
   const learning = createLearningService({
     store,
     bank,
-    generators: createQuestionGeneratorRegistry(scenarios, generateStubQuestion, services.designs.references),
+    generators: createQuestionGeneratorRegistry(scenarios, generateStubQuestion),
   });
   const views: ExamImageView[] = [];
   Object.assign(services, { scenarios, learning, issuer, random: createRandomStream(1, 'hall') });

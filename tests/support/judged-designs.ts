@@ -17,7 +17,7 @@ on receipts:
 
 export const RIGHT_DESIGN = LOST_CHARGE_DESIGN.replace('else return ok', 'on conflict do nothing');
 
-const SANDBOX_DESIGN = 'buyers: client, 10/s\nshop: service\nbuyers -> shop';
+const ARROW_DESIGN = 'buyers: client, 10/s\nshop: service\nbuyers -> shop';
 
 /** Each has the kind of mistake, the text, and what the verdict must say. */
 export const BAD_DESIGNS: readonly (readonly [string, string, RegExp])[] = [
@@ -41,7 +41,7 @@ export const BAD_DESIGNS: readonly (readonly [string, string, RegExp])[] = [
     RIGHT_DESIGN.replace('  call unlock\n', '  call unlock\n'.repeat(200)),
     /at most 100 statements/,
   ],
-  ['a sandbox design', SANDBOX_DESIGN, /sandbox.*design run/],
+  ['arrows', ARROW_DESIGN, /A design has no arrows/],
 ];
 
 /** A right design that matches none of the listed ones. It costs $2,336 a month with 4 vCPUs, $2,800 with 8 and $3,729 with 16. */

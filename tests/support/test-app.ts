@@ -15,7 +15,6 @@ import {
 } from '../../src/chat/index.ts';
 import { createQuestionBank } from '../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../src/content/questions/parse.ts';
-import { loadDesignLibrary } from '../../src/design/examples/library.ts';
 import { createReadinessSource, createStudyPlanAdvisor } from '../../src/features/plan/index.ts';
 import { createLearningService, type LearningService } from '../../src/features/practice/learning.ts';
 import { createWeekSubmissionListener } from '../../src/features/week/index.ts';
@@ -63,7 +62,6 @@ export async function createTestApp(
     bank: sampleBank,
     onTrainingError: (error) => errors.push(String(error)),
   });
-  const designs = loadDesignLibrary();
   const services: AppServices = {
     store,
     scenarios,
@@ -73,10 +71,9 @@ export async function createTestApp(
     random: () => 0.5,
     outbox,
     grading: createGradingService(),
-    designs,
     onDesignSubmitted: createWeekSubmissionListener({ store, workers }),
-    readiness: createReadinessSource({ store, scenarios, learning, designs }),
-    planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning, designs }),
+    readiness: createReadinessSource({ store, scenarios, learning }),
+    planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning }),
   };
   return {
     bot: createBot(commands, services, createErrorCollectingLog(errors), sleep),

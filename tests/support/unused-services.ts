@@ -1,10 +1,8 @@
 import type { AppServices } from '../../src/app/services.ts';
-import { loadDesignLibrary } from '../../src/design/examples/library.ts';
 import { createGradingService } from '../../src/grader/index.ts';
 
-/** Placeholder services for a bot that does not use designs, study plans or grading. */
+/** Placeholder services for a bot that does not use study plans or grading. */
 export const unusedServices = {
-  designs: loadDesignLibrary(),
   planAdvisor: { recommendNextTask: async () => undefined, listOpenTasks: async () => undefined },
   readiness: { measure: async () => ({ target: 'SDE II', areas: [], caveat: '' }) },
   grading: createGradingService(),

@@ -2,9 +2,9 @@ import type { ScenarioRegistry } from '@quorum/sim';
 import { chooseRunsToCompare, extendRunPastReaction, generateRunQuestion, summarizeRun } from '@quorum/sim';
 import { memoize } from 'es-toolkit';
 import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
-import { buildDesignViewResult, simulateAndBuildDesignView } from '../../src/design/diagram/lab-response.ts';
+import { simulateAndBuildDesignView } from '../../src/design/diagram/lab-response.ts';
 import type { DesignLabRequest } from '../../src/design/verdict/evaluate.ts';
-import { designJob, designViewJob, sequenceRenderJob } from '../../src/features/design/jobs.ts';
+import { designJob, sequenceRenderJob } from '../../src/features/design/jobs.ts';
 import { designTextJobHandlers } from '../../src/features/design/text-handlers.ts';
 import { examImageJob } from '../../src/features/exam/jobs.ts';
 import { examTextJobHandlers } from '../../src/features/exam/text-handlers.ts';
@@ -99,13 +99,6 @@ const runDesignJob = (request: DesignLabRequest) => ({
   ...structuredClone(simulateDesignOnce(request)),
 });
 
-/** Turns off the search for fixes, which takes seconds on a large design, for a test that doesn't read them. */
-export function skipDesignFixSearch(workers: FakeWorkers): void {
-  workers.stub(designJob, (request) =>
-    runDesignJob(request.kind === 'run' ? { ...request, shouldFindFixes: false } : request),
-  );
-}
-
 /** Stubs every job so that simulations really run but each image is a single pixel. */
 export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): FakeWorkers {
   const picture = PIXEL_PICTURE;
@@ -133,7 +126,6 @@ export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): 
     .stub(sequenceRenderJob, () => picture)
     .stub(recordingImageJob, () => ({ picture, alt: '', source: '', verdict: '' }))
     .stub(designJob, runDesignJob)
-    .stub(designViewJob, (request) => buildDesignViewResult(request))
     .stub(questionGenerationJob, ({ scenarioId, generatorId, seed }) =>
       generateRunQuestion(scenarios.get(scenarioId), generatorId, seed),
     );

@@ -25,12 +25,8 @@ import { loadCurriculum } from '../../src/content/lessons/curriculum.ts';
 import { loadGlossary } from '../../src/content/lessons/glossary.ts';
 import { loadQuestionBank, type QuestionBank } from '../../src/content/questions/bank.ts';
 import { ESTIMATION_LESSON_ID } from '../../src/content/questions/estimation.ts';
-import {
-  createQuestionGeneratorRegistry,
-  DESIGN_PSEUDO_SCENARIO_ID,
-} from '../../src/content/questions/generated.ts';
+import { createQuestionGeneratorRegistry } from '../../src/content/questions/generated.ts';
 import type { Question } from '../../src/content/questions/question.ts';
-import { loadDesignLibrary } from '../../src/design/examples/library.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../../src/infra/content-loader.ts';
 import { compareBlindAnswers, formatBlindReviewSheet } from './blind-review.ts';
 import { formatConceptCoverage } from './concepts.ts';
@@ -170,8 +166,7 @@ async function checkQuestions(bank: QuestionBank, questions: readonly Question[]
     new Set(questions.map((q) => q.id)),
   );
   if (questions === bank.questions) {
-    const { references } = loadDesignLibrary();
-    const { all } = createQuestionGeneratorRegistry(scenarios, async () => undefined, references);
+    const { all } = createQuestionGeneratorRegistry(scenarios, async () => undefined);
     const guessableItems: MultipleChoiceItem[] = JSON.parse(
       readFileSync(join(projectRoot, 'tests/fixtures/guessable-questions.json'), 'utf8'),
     );
@@ -196,7 +191,7 @@ async function checkQuestions(bank: QuestionBank, questions: readonly Question[]
         crossValidateGuesser(guessableItems.filter((item) => item.kind === 'choice')),
       ),
       '',
-      formatGeneratorCounts([...scenarios.ids, DESIGN_PSEUDO_SCENARIO_ID, ESTIMATION_LESSON_ID], all),
+      formatGeneratorCounts([...scenarios.ids, ESTIMATION_LESSON_ID], all),
       ...courseReport.lines,
       ...catalogReport.lines,
     );

@@ -35,10 +35,11 @@ const listNames = ({ id, aliases, title }: Problem): string[] =>
 export function loadProblemCatalog(folder = join(projectRoot, 'content/problems')): ProblemCatalog {
   const problems: Problem[] = [];
   const errors: string[] = [];
-  const readFile = (path: string) => {
-    if (existsSync(join(folder, path))) return readFileSync(join(folder, path), 'utf8');
+  const requireFile = (path: string) => {
+    if (existsSync(join(folder, path))) return join(folder, path);
     throw new ContentFileError(`content/problems/${path}`, 1, 'this file is missing');
   };
+  const readFile = (path: string) => readFileSync(requireFile(path), 'utf8');
   const getCommonQuestions = memoize(() =>
     parseYamlContent(
       readFile('common-questions.yaml'),
@@ -56,6 +57,8 @@ export function loadProblemCatalog(folder = join(projectRoot, 'content/problems'
       problemHeaderSchema,
       'a problem',
     );
+    // These are parsed on first use, but an unfinished problem must not be offered.
+    for (const name of ['facts.yaml', 'rubric.yaml', 'answer.md']) requireFile(`${id}/${name}`);
     const getFactSheet = memoize(() =>
       buildFactSheet(readYaml('facts.yaml', factSheetSchema), getCommonQuestions()),
     );
@@ -68,7 +71,6 @@ export function loadProblemCatalog(folder = join(projectRoot, 'content/problems'
         .slice(endLineIndex + 1)
         .join('\n')
         .trim(),
-      designsMarkdown: readFile(`${id}/designs.md`),
       get factSheet() {
         return getFactSheet();
       },

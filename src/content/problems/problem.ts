@@ -14,7 +14,7 @@ export const problemHeaderSchema = z.strictObject({
   level: levelSchema,
   /** Other names that find this problem, including ids that it had before. */
   aliases: z.array(slugSchema, 'a list of names, such as [bitly, tinyurl]'),
-  /** The requests per second that all clients send together at the peak. Both sandbox examples run at this load. */
+  /** The requests per second that all clients send together at the peak. */
   peakRate: z.number('the peak load in requests per second, such as 20000').positive(),
   /** The places where candidates report having been asked this problem. */
   reportedIn: z.array(z.string(), 'a list of places where this question was reported').default([]),
@@ -36,8 +36,6 @@ export interface Problem extends Readonly<z.output<typeof problemHeaderSchema>> 
   readonly id: string;
   /** The question as an interviewer would ask it, in Markdown. */
   readonly prompt: string;
-  /** The contents of `designs.md`, which the design lab parses. */
-  readonly designsMarkdown: string;
   readonly factSheet: FactSheet;
   readonly rubric: Rubric;
   readonly modelAnswer: ModelAnswer;

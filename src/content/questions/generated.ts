@@ -55,19 +55,9 @@ export const isGeneratedQuestionId = (id: string): boolean => id.startsWith(QUES
 export const toReviewCardId = (instanceId: string): string =>
   isGeneratedQuestionId(instanceId) ? instanceId.replace(/#\d+$/, '') : instanceId;
 
-/** Questions about reference designs use this in place of a scenario id. */
-export const DESIGN_PSEUDO_SCENARIO_ID = 'design';
-
-const PSEUDO_SCENARIO_FILES: Readonly<Record<string, string>> = {
-  [DESIGN_PSEUDO_SCENARIO_ID]: 'src/design/examples/generated-questions.ts',
-  [ESTIMATION_LESSON_ID]: 'src/content/questions/estimation.ts',
-};
-
-/** `designs` lists the reference designs to ask about, each with its level. */
 export function createQuestionGeneratorRegistry(
   sims: ScenarioRegistry,
   generate: GenerateQuestionFunction,
-  designs: readonly { readonly generatorId: string; readonly level: number }[] = [],
 ): QuestionGeneratorRegistry {
   const scenarioGenerators: readonly QuestionGeneratorInfo[] = sims.ids.flatMap((scenario) =>
     [...(sims.get(scenario).questionGenerators ?? []), ...(sims.get(scenario).calculations ?? [])].map(
@@ -82,12 +72,6 @@ export function createQuestionGeneratorRegistry(
   );
   const all: readonly QuestionGeneratorInfo[] = [
     ...scenarioGenerators,
-    ...designs.map(({ generatorId, level }) => ({
-      id: formatQuestionGeneratorId(DESIGN_PSEUDO_SCENARIO_ID, generatorId),
-      scenarioId: DESIGN_PSEUDO_SCENARIO_ID,
-      topic: 'design',
-      level: level as QuestionLevel,
-    })),
     ...ESTIMATION_DRILLS.map(({ id, level }) => ({
       id: formatQuestionGeneratorId(ESTIMATION_LESSON_ID, id),
       scenarioId: ESTIMATION_LESSON_ID,
@@ -160,6 +144,7 @@ function toQuestion(
     sources: sources.slice(0, 2),
     expectations: [],
     ...(moment && { moment }),
-    file: PSEUDO_SCENARIO_FILES[scenarioId] ?? `scenarios/${scenarioId}`,
+    file:
+      scenarioId === ESTIMATION_LESSON_ID ? 'src/content/questions/estimation.ts' : `scenarios/${scenarioId}`,
   };
 }

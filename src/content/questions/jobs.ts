@@ -4,9 +4,8 @@ import type { JobRunner, WorkerJobDescriptor } from '../../infra/workers/job.ts'
 import type { GenerateQuestionFunction } from './generated.ts';
 
 export interface QuestionGenerationInput {
-  /** A scenario id, or `DESIGN_PSEUDO_SCENARIO_ID` for a question about a reference design. */
   readonly scenarioId: string;
-  /** The id of one of the scenario's generators, or of the reference design. */
+  /** The id of one of the scenario's generators. */
   readonly generatorId: string;
   readonly seed: number;
 }

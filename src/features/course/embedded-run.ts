@@ -163,7 +163,7 @@ export async function runAndRenderLessonDesign(
     const action = crossFeatureActions.design.open.id({ designId: await saveDesign(runConfig, context) });
     return {
       blocks: [buildDesignImageBlock(report.title, result), text(formatDesignCaption(report))],
-      openButtons: [{ action, label: 'Open in the design lab' }],
+      openButtons: [{ action, label: 'Change the traffic' }],
     };
   } catch (error) {
     return explainMissingDiagram(error);

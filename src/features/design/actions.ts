@@ -2,30 +2,11 @@ import { z } from 'zod';
 import { defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
 import { crossFeatureActions, judgedProblemArgs } from '../../bot/links.ts';
 
-const designArgs = z.object({ designId: z.string() });
-
 export const designActions = {
   ...crossFeatureActions.design,
   ...defineActions('design', {
-    beside: designArgs.extend({ otherDesignId: z.string() }),
-    limit: designArgs,
-    text: designArgs,
-    cost: designArgs,
-    assumed: designArgs,
-    break: designArgs,
-    check: designArgs,
-    /** Applies the parser's suggested corrections, and then runs, reviews or load-tests the result. */
-    correct: designArgs.extend({ next: z.enum(['open', 'check', 'limit']) }),
-    /**
-     * Without a design, the form starts with an example. With `interpreted`, it shows how the design was read
-     * instead of the text as it was written.
-     */
-    change: designArgs.extend({ view: z.literal('interpreted') }).partial(),
-    /** A select supplies the topic as its value instead. */
-    help: z.object({ topic: z.string().optional() }),
-    against: designArgs,
-    /** Buttons in older messages call the working design `holds`. */
-    try: z.object({ problemId: z.string(), variant: z.enum(['first', 'working', 'holds']) }),
+    /** Opens one of the learner's earlier designs. A select supplies its id or its draft's name. */
+    saved: noArgs,
   }),
 };
 
@@ -43,7 +24,7 @@ export const judgeActions = {
       listedPath: z.string().optional(),
     }),
     /** Submits a design that the learner `authorId` pasted into a message. */
-    pasted: designArgs.extend({ problemId: z.string(), authorId: integerArg }),
+    pasted: z.object({ designId: z.string(), problemId: z.string(), authorId: integerArg }),
     hint: judgedProblemArgs.extend({ index: integerArg }),
     history: judgedProblemArgs,
     /** A select supplies the id of the submission. */

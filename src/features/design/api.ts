@@ -25,6 +25,25 @@ export type SandboxApi = {
   'design/run': { input: { text: string; experiment: DesignExperiment }; output: DesignRunResult };
 };
 
+/** Reads what learners saved in the free-form workspace of earlier versions. Nothing runs or changes it. */
+export type SavedDesignsApi = {
+  /** Anyone who has a design's id may read it. There is no `design` if the id is unknown or its author erased it. */
+  'design/open': {
+    input: { id: string };
+    /** `faults` describes the faults that were saved with the design. */
+    output: { design?: { text: string; faults: readonly string[] } };
+  };
+  'design/list': {
+    input: Record<string, never>;
+    output: {
+      /** The user's own designs, most recent first. `ranAt` is in epoch milliseconds. */
+      saved: readonly { id: string; title: string; ranAt: number }[];
+      /** The names of the user's drafts from that workspace, which `settings/draft` reads. */
+      draftNames: readonly string[];
+    };
+  };
+};
+
 /** A follow-up that is still locked is refused. So are submissions, hints and answers during an interview on the problem. */
 export type JudgeApi = {
   /** Lists the tutorials in teaching order, and then the problems that have a specification, by level. */

@@ -1,15 +1,14 @@
 /**
- * The design lab (`/design`) lets a learner submit a design for a problem to the judge, and run, break, compare and
- * save designs in the sandbox. The notations, the judge, the simulator and the diagrams
- * are in `src/design`, which has its own reading guide.
+ * `/design` lets a learner submit a design for a problem to the judge, which is in `packages/judge`. It also shows the
+ * read-only runs behind lesson figures and question proofs, and the designs that earlier versions saved.
  *
  * Reading order:
- * 1. `commands/index.ts` defines the subcommands and buttons, and `commands/replies.ts` answers them.
- *    `commands/submit.ts` and `commands/judge-replies.ts` do the same for the judge.
- * 2. `jobs.ts` declares the work that leaves the main thread. `worker.ts` simulates, and `text-handlers.ts` parses.
- * 3. `design-cache.ts` saves and loads designs by their short id, through `store/designs.ts`.
- * 4. `judge/submissions.ts` handles submissions by the rules in `judge/rules.ts`, and `judge/verdicts.ts` runs the judge.
- * 5. `api.ts` describes the web app's views, which `commands/endpoints.ts` and `commands/judge-endpoints.ts` serve.
+ * 1. `commands/index.ts` defines the subcommands and buttons. `commands/submit.ts` and `commands/judge-replies.ts` answer
+ *    those of the judge, and `commands/removed.ts` those that no longer exist.
+ * 2. `judge/submissions.ts` handles submissions by the rules in `judge/rules.ts`, and `judge/verdicts.ts` runs the judge.
+ * 3. `jobs.ts` declares the work that leaves the main thread. `worker.ts` draws, and `text-handlers.ts` parses and judges.
+ * 4. `design-cache.ts` keeps the designs that buttons and forms refer to by a short id, through `store/designs.ts`.
+ * 5. `api.ts` describes the web app's views, which `commands/judge-endpoints.ts` serves.
  */
 
 export type { DesignSubmission } from './api.ts';

@@ -2,7 +2,6 @@ import type { RequestContext } from '../../bot/command.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { MessageBlock } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
-import type { DesignLibrary } from '../../design/examples/library.ts';
 import type { DraftRepository, LearnerRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { DesignSubmission } from './api.ts';
@@ -36,8 +35,6 @@ export type SubmissionListener = (
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface DesignServices {
   readonly store: DesignStore;
-  /** The reference designs. */
-  readonly designs: DesignLibrary;
   readonly workers: WorkerPool;
   readonly learning: { readonly bank: QuestionBank };
   readonly onDesignSubmitted?: SubmissionListener;

@@ -1,9 +1,6 @@
-import type { GeneratedQuestion } from '@quorum/sim';
-import { buildDesignViewResult, simulateAndBuildDesignView } from '../../design/diagram/lab-response.ts';
+import { simulateAndBuildDesignView } from '../../design/diagram/lab-response.ts';
 import { layoutSequence } from '../../design/diagram/sequence-layout.ts';
 import { renderDesignSvg } from '../../design/diagram/svg.ts';
-import { generateReferenceDesignQuestion } from '../../design/examples/generated-questions.ts';
-import { type DesignLibrary, loadDesignLibrary } from '../../design/examples/library.ts';
 import {
   type DesignLabRequest,
   type DesignRunOptions,
@@ -11,7 +8,7 @@ import {
 } from '../../design/verdict/evaluate.ts';
 import { convertSvgToImage, convertSvgToPng, renderLayoutSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
-import { designJob, designViewJob, sequenceRenderJob } from './jobs.ts';
+import { designJob, sequenceRenderJob } from './jobs.ts';
 import { designTextJobHandlers } from './text-handlers.ts';
 
 export { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
@@ -25,10 +22,6 @@ export const designJobHandlers: readonly JobHandler[] = [
     assertReadable(request, budget);
     const { view, ...result } = simulateAndBuildDesignView(request, toLimits(budget));
     return { picture: await convertSvgToImage(await renderDesignSvg(view, request.theme)), ...result };
-  }),
-  defineJobHandler(designViewJob, (request, budget) => {
-    assertReadable(request, budget);
-    return buildDesignViewResult(request, toLimits(budget));
   }),
   defineJobHandler(sequenceRenderJob, async (view) =>
     convertSvgToPng(await renderLayoutSvg(layoutSequence(view), view.theme)),
@@ -46,12 +39,4 @@ function toLimits({ cpuMs, wallClockMs, isExhausted, hasUsed }: JobBudget): Desi
   if (cpuMs <= SHORT_BUDGET_MS) return { shouldAbort: isExhausted };
   // The search for fixes stops halfway through the budget, so that a slow design still gets an answer.
   return { shouldAbort: isExhausted, shouldStopSearch: () => hasUsed(cpuMs / 2, wallClockMs / 4) };
-}
-
-let library: DesignLibrary | undefined;
-
-/** Generates a question about a reference design, or returns `undefined` if the design or the seed yields none. */
-export function generateDesignQuestion(designId: string, seed: number): GeneratedQuestion | undefined {
-  library ??= loadDesignLibrary();
-  return generateReferenceDesignQuestion(library.get(designId), seed);
 }

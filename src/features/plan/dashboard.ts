@@ -3,7 +3,7 @@
 import { stripMarkdown } from '@quorum/util';
 import { chunk } from 'es-toolkit/array';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
+import { getProblemCatalog, INTERVIEW_LEVELS } from '../../content/problems/index.ts';
 import { listExerciseMetadata } from '../../grader/library.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { describeReminder } from '../daily/index.ts';
@@ -110,7 +110,7 @@ async function listQuizScores({ store, learner, learning }: PlanContext): Promis
   });
 }
 
-async function listInterviewScores({ store, learner, designs }: PlanContext): Promise<RecentScore[]> {
+async function listInterviewScores({ store, learner }: PlanContext): Promise<RecentScore[]> {
   const interviews = await store.interviews.listByLearner(learner.id, 2 * MAX_SCORES_PER_KIND);
   return interviews
     .filter(({ scorecard }) => scorecard !== undefined)
@@ -118,7 +118,7 @@ async function listInterviewScores({ store, learner, designs }: PlanContext): Pr
       const score = getVerifiedScore(scorecard);
       return {
         kind: 'interview',
-        title: `Interview: ${designs.get(state.problem)?.title ?? state.problem}`,
+        title: `Interview: ${getProblemCatalog().find(state.problem)?.title ?? state.problem}`,
         result: score === undefined ? 'Finished' : `${score} of 100`,
         at,
         path: `/interviews/${id}`,

@@ -1,6 +1,5 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
-import type { DesignLibrary } from '../../design/examples/library.ts';
 import type { CourseServices } from '../course/index.ts';
 import type { DailyServices } from '../daily/index.ts';
 import type { DesignSubmissionRepository } from '../design/index.ts';
@@ -16,7 +15,6 @@ export interface PlanSources {
     };
   readonly scenarios: ScenarioRegistry;
   readonly learning: LearningService;
-  readonly designs: DesignLibrary;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

@@ -17,7 +17,6 @@ import {
   getResultText,
 } from '../../support/mcp-client.ts';
 import { QUORUM_MAIN } from '../../support/process.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 describeAdapterContract({
   name: 'an assistant',
@@ -89,7 +88,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
   it('offers at most 21 tools, the most useful first, and keeps its data separate from the chat bot', async () => {
     const { tools } = await client.listTools();
     expect(tools.length).toBeLessThanOrEqual(21);
-    expect(tools.slice(0, 2).map(({ name }) => name)).toEqual(['simulate', 'design_run']);
+    expect(tools.slice(0, 2).map(({ name }) => name)).toEqual(['simulate', 'design_submit']);
     expect(readdirSync(join(cwd, 'data'))).toEqual(['assistant']);
     const presets = await call('suggest', {
       tool: 'simulate',
@@ -122,15 +121,20 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
   it('accepts the examples in its own tool descriptions', async () => {
     const { tools } = await client.listTools();
     const getDescription = (tool: string) => tools.find(({ name }) => name === tool)!.description!;
-    for (const tool of sampleSweep(['simulate', 'design_break'], 1))
-      expect((await call(tool, JSON.parse(/\{.*\}/.exec(getDescription(tool))![0]))).isError).toBe(false);
-    const design = getDescription('design_run').split('\n').slice(1, -1).join('\n');
-    expect(getResultText(await call('design_run', { design }))).toContain('both SLOs met');
-    const prose = await call('design_run', {
-      design: 'A gateway in front of 4 Lambda functions and DynamoDB',
-    });
-    expect(getResultText(prose)).toContain(design);
+    expect((await call('simulate', JSON.parse(/\{.*\}/.exec(getDescription('simulate'))![0]))).isError).toBe(
+      false,
+    );
   });
+
+  it.each(['design_run', 'design_break'])(
+    'answers the removed tool %s with its replacement',
+    async (tool) => {
+      expect((await client.listTools()).tools.map(({ name }) => name)).not.toContain(tool);
+      expect(getResultText(await call(tool, { design: 'ticket-sales' }))).toMatch(
+        /That command was removed\. Use `\/design stress`/,
+      );
+    },
+  );
 
   it('erases data only through the confirmation that it offered', async () => {
     const forged = await call('press', { action: 'privacy:erased' });

@@ -138,7 +138,7 @@ describe('a database created by 1566209', () => {
 
   it.each([
     { user: 'learner', action: 'simulate:step:7tfaj3s:9:', shows: 'simulate:fault:7tfaj3s:9' },
-    { user: 'learner', action: 'design:text:', shows: 'flowchart' },
+    { user: 'learner', action: 'design:text:', shows: '/design saved' },
     {
       user: 'learner',
       action: 'learn:read:raft:terms-and-votes',
@@ -218,7 +218,7 @@ describe('a database created by 02cd3e9b', () => {
 
   it.each([
     { saved: 'run', action: /^simulate:step:.*Key moment/, shows: 'simulate:fault:' },
-    { saved: 'design with a fault', action: 'design:text:', shows: 'flowchart' },
+    { saved: 'design with a fault', action: 'design:text:', shows: '/design saved' },
     { saved: 'exercise attempt', action: /^exercise:step:.*Key moment/, shows: ':15:Step' },
     {
       saved: 'open bug hunt',
@@ -235,10 +235,8 @@ describe('a database created by 02cd3e9b', () => {
     expect(await sendAndRead(signIn('learner'), '/exercise break')).toContain('✓ 1 move');
   });
 
-  it('opens a design that relied on guessing, with its text and an error', async () => {
-    expect(await sendAndRead(signIn('storyteller'), '/design run 6y678p0')).toMatch(
-      /Line 3.*4 boxes x 8 cores/,
-    );
+  it('shows the text of a design that relied on guessing', async () => {
+    expect(await sendAndRead(signIn('storyteller'), '/design saved 6y678p0')).toMatch(/4 boxes x 8 cores/);
   });
 
   it('accepts an answer to the daily question and a reply to the meeting invitation', async () => {

@@ -40,6 +40,10 @@ describe('quorum', () => {
     ['certificate', /Specify one of these commands: verify, issuer, rotate, revoke/],
     ['design rnu ticket-sale', /Did you mean run\?/],
     ['design run ticket-sale --how kill:shop', /Unknown option '--how'.*Available options: .*--seed/],
+    ['design break shop.design --how kill:shop', /design break was removed\. Use `quorum design stress /],
+    ['design check shop.design', /design check was removed\. Use `quorum design judge /],
+    ['design --list', /--list was removed\. Use `quorum design brief`/],
+    ['design run uber:working', /example designs were removed\. Use `quorum design starter ride-hailing`/],
     ['design starter paymnts', /Did you mean `payments`\?/],
     ['design judge payments missing.txt', /Cannot read missing.txt: no such file/],
     ['restore', /Missing required argument 'folder'\. Usage: quorum restore/],
@@ -140,16 +144,18 @@ describe('design', () => {
   });
 
   it('reports the results of a design and exits with status 1 if a target is missed', () => {
-    const [first, working] = ['notifications', 'push-notifications:working'].map((id) =>
-      runCliCommand('design', 'run', id, '--seconds', '20'),
+    const file = path.join(folder, 'shop.design');
+    writeFileSync(
+      file,
+      'people: client, 30/s\nshop: service, 2 instances, 5 ms\npeople -> shop\navailability 99%',
     );
-    expect(first).toMatchObject({
+    expect(runCliCommand('design', 'run', file, '--fault', 'kill:shop')).toMatchObject({
       status: 1,
-      text: expect.stringMatching(/Bottleneck: (?:the )?notifier[\s\S]*✗ Availability SLO \(99\.9%\)/),
+      text: expect.stringMatching(/Bottleneck: the shop service[\s\S]*✗ Availability SLO \(99%\)/),
     });
-    expect(working).toMatchObject({
+    expect(runCliCommand('design', 'run', file)).toMatchObject({
       status: 0,
-      text: expect.stringMatching(/✓ Durability SLO \(no data loss\)/),
+      text: expect.stringMatching(/✓ Availability SLO \(99%\)/),
     });
   });
 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
-import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
+import { listJudgedTitles } from '../../../src/content/problems/judged-targets.ts';
 import {
   createUpload,
   type TestChat,
@@ -13,7 +13,6 @@ import {
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
 import { BAD_DESIGNS, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { BotProcess } from '../../support/process.ts';
-import { expandReply } from '../../support/replies.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
@@ -57,70 +56,25 @@ const userFactories: Readonly<Record<string, () => TestChatUser>> = {
   'the web app': () => page.person('Ana'),
 };
 
-it.each(sampleSweep(['the web app', 'Discord', 'Slack'], 1))(
-  'runs a design that is uploaded through a form on %s',
-  async (platform) => {
-    const ana = userFactories[platform]!();
-    await ana.command('/design library');
-    const hasWriteButton = (m: VisibleMessage) => m.buttons.includes('Write your own');
-    await ana.press(
-      (await ana.waitForMessages((seen) => seen.some(hasWriteButton))).findLast(hasWriteButton)!,
-      'Write your own',
-    );
-    expect((await ana.getOpenForm())?.title).toBe('Design editor');
-    const file = createUpload(
-      'corner shop.design',
-      'Corner shop\npeople: client, 10/s\npeople -> shop\navailability 99%',
-    );
-    await ana.submit({}, { file });
-    const isRunResult = (m: VisibleMessage) => /Corner shop: SLO met/.test(m.text) && m.images.length > 0;
-    expect((await ana.waitForMessages((seen) => seen.some(isRunResult))).filter(isRunResult)).toHaveLength(1);
-  },
-);
-
 it.each(sampleSweep(['Slack', 'Discord'], 1))(
   'restores the typed text in the form after an invalid upload on %s',
   async (platform) => {
     const ana = userFactories[platform]!();
-    const waitForButton = async (label: string) => {
-      const hasButton = (m: VisibleMessage) => m.buttons.includes(label);
-      return (await ana.waitForMessages((seen) => seen.some(hasButton))).findLast(hasButton)!;
-    };
-    await ana.command('/design library');
-    await ana.press(await waitForButton('Write your own'), 'Write your own');
+    const readReply = createReplyReader(ana);
+    await ana.command('/design submit payments');
+    await ana.press(await readReply('Write design'), 'Write design');
     await ana.getOpenForm();
-    const design = 'Written twice\npeople: client, 10/s\npeople -> shop\navailability 99%';
-    await ana.submit({ design }, { file: createUpload('shop.txt', Uint8Array.of(0x89, 0x50, 0)) });
-    const errorMessage = await waitForButton('Back to form');
-    expect(errorMessage.text).toMatch(
-      /shop.txt.*is not a UTF-8 text file.*\.design, \.txt, \.md, \.mmd, \.excalidraw.*up to 500 kB/,
+    await ana.submit(
+      { design: RIGHT_DESIGN },
+      { file: createUpload('shop.txt', Uint8Array.of(0x89, 0x50, 0)) },
     );
-    expect(errorMessage.text).toContain('availability 99%');
+    const errorMessage = await readReply('Back to form');
+    expect(errorMessage.text).toMatch(/shop.txt.*is not a UTF-8 text file.*\.design, \.txt, \.md/);
+    expect(errorMessage.text).toContain('on conflict do nothing');
     await ana.press(errorMessage, 'Back to form');
     await ana.getOpenForm();
     await ana.submit({});
-    const isRunResult = (m: VisibleMessage) => m.text.includes('Written twice: SLO met');
-    expect((await ana.waitForMessages((seen) => seen.some(isRunResult))).filter(isRunResult)).toHaveLength(1);
-  },
-);
-
-it.each(sampleSweep(['Discord', 'Slack'], 1))(
-  'shows the longest help topic and keeps a long, rejected design on %s',
-  async (platform) => {
-    const ana = userFactories[platform]!();
-    const waitForMessage = async (matches: (message: VisibleMessage) => boolean) =>
-      (await ana.waitForMessages((seen) => seen.some(matches))).findLast(matches)!;
-    await ana.command('/design help calls');
-    await waitForMessage((m) => m.text.includes('deduplicates repeated requests'));
-    await ana.press(await waitForMessage((m) => m.buttons.includes('Syntax')), 'Write your own');
-    await ana.getOpenForm();
-    const chain = Array.from({ length: 200 }, (_, i) => `service ${i} -> service ${i + 1}`).join('\n');
-    await ana.submit({}, { file: createUpload('large.txt', chain) });
-    await ana.press(await waitForMessage((m) => /at most 100 components.* 201/.test(m.text)), 'Edit design');
-    await ana.getOpenForm();
-    // The text fills two boxes, and replacing only the second one leaves a design of a different size.
-    await ana.submit({ design2: 'one more -> service 0' });
-    await waitForMessage((m) => /has 1\d\d\b/.test(m.text));
+    expect((await readReply('Edit design')).text).toContain('Accepted');
   },
 );
 
@@ -181,85 +135,31 @@ describe.each(['Discord', 'Slack'])('the judge on %s', (platform) => {
   });
 });
 
-it('runs a design attached to a Discord command and rejects an image', async () => {
-  const ben = discord.person('Ben');
-  const hasMessageMatching = (pattern: RegExp) => (seen: readonly VisibleMessage[]) =>
-    seen.some((m) => pattern.test(m.text));
-  const file = createUpload('shop.txt', 'Small shop\npeople: client, 10/s\npeople -> shop');
-  await ben.command('/design check', { files: { file } });
-  await ben.waitForMessages(hasMessageMatching(/Small shop: design review/));
-  await ben.command('/design run', {
-    files: { file: createUpload('shop.txt', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0])) },
-  });
-  await ben.waitForMessages(hasMessageMatching(/is not a UTF-8 text file/));
-});
-
 it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
-  'offers the last problem in the library on %s',
+  'offers the last problem on %s',
   async (platform) => {
     const ana = userFactories[platform]!();
+    const readReply = createReplyReader(ana);
     // Discord allows 25 options in a select menu, so the last problem is in a second one.
-    const last = loadDesignLibrary().references.at(-1)!;
+    const last = (await listJudgedTitles()).at(-1)!;
     const earlierIds = (await ana.waitForMessages(() => true)).map(({ id }) => id);
     const isMenu = ({ id, buttons }: VisibleMessage) =>
-      !earlierIds.includes(id) && buttons.includes('Write your own');
-    await ana.command('/design library');
+      !earlierIds.includes(id) && buttons.includes('Notation help');
+    await ana.command('/design submit');
     await ana.choose((await ana.waitForMessages((all) => all.some(isMenu))).find(isMenu)!, [last.id]);
-    const hasPointer = ({ text }: VisibleMessage) => text.includes(`mock problems ${last.id}`);
-    expect((await ana.waitForMessages((all) => all.some(hasPointer))).some(hasPointer)).toBe(true);
+    await ana.waitForMessages((all) =>
+      all.some(({ id, buttons }) => !earlierIds.includes(id) && buttons.includes('Write design')),
+    );
+    expect((await readReply('Write design')).text).toContain('Status: Not started');
   },
 );
 
-/**
- * A reference design that is quick to simulate, and then those with the most components. Each names the component that
- * loses an instance and the call whose retries fix the failure.
- */
-const DESIGNS = [
-  { id: 'amazon-locker', component: 'locker service', call: 'kiosks -> locker service' },
-  { id: 'checkout', component: 'checkout', call: 'buyers -> checkout' },
-  { id: 'notifications', component: 'notifier', call: 'systems -> notifier' },
-  { id: 'news-feed', component: 'feed', call: 'readers -> feed' },
-];
-const CASES = sampleSweep(['Slack', 'Discord', 'the web app'], 1).flatMap((platform) =>
-  sampleSweep(DESIGNS, 1).map((design) => ({
-    platform,
-    ...design,
-  })),
-);
-
-it.each(CASES)(
-  'runs, breaks, fixes and compares $id on $platform',
-  async ({ platform, id, component, call }) => {
+it.each(['Slack', 'the web app'])(
+  'points from a removed command to its replacement on %s',
+  async (platform) => {
     const ana = userFactories[platform]!();
-    const { first, working } = loadDesignLibrary().get(id)!;
-    const waitForResult = async (pattern: string): Promise<VisibleMessage> => {
-      const isMatch = (m: VisibleMessage) =>
-        new RegExp(pattern, 's').test(m.text) && m.images.length > 0 && m.buttons.length > 0;
-      const seen = await ana.waitForMessages((all) => all.some(isMatch));
-      expect(seen.filter(isMatch), `${pattern} in: ${seen.at(-1)?.text}`).toHaveLength(1);
-      return seen.find(isMatch)!;
-    };
-    const { title } = working.design;
-    await ana.command(`/design run ${id} working`);
-    const runResult = await waitForResult(`${title}: [\\w ]+ SLOs met`);
-    expect((await expandReply(ana, runResult)).text).toContain('full model answer');
-
-    await ana.press(runResult, 'Inject a fault');
-    expect((await ana.getOpenForm())?.title).toBe('Inject a fault');
-    await ana.submit({ sort: 'kill-one', component, at: '15', for: '10' });
-    const failed = await waitForResult(`${title}: . of . SLOs missed.*At 15 s, ${component}`);
-
-    await ana.press(await expandReply(ana, failed), 'Compare designs');
-    await ana.getOpenForm();
-    await ana.submit({
-      design: working.text
-        .replace(`${call} ->`, `${call}\n${component} ->`)
-        .replace(call, `${call}: 8 retries, backoff 1 ms`),
-    });
-    await waitForResult(`${title}: before and after.*✗.*After[^✗]*$`);
-
-    await ana.command(`/design compare ${id} ${id} working`);
-    await waitForResult(`${first.design.title} vs. ${title}`);
+    await ana.command('/design limit url-shortener');
+    const isPointer = ({ text }: VisibleMessage) => /That command was removed.*design stress/.test(text);
+    expect((await ana.waitForMessages((all) => all.some(isPointer))).filter(isPointer)).toHaveLength(1);
   },
-  240_000,
 );

@@ -81,23 +81,19 @@ const platforms: [string, (bot: Bot) => Promise<TestWorkspace>][] = [['Discord',
 if (IS_FULL_SWEEP) platforms.push(['Slack', startSlack]);
 
 describe.each(platforms)('on %s', (_name, start) => {
-  it('welcomes a newcomer privately, and shows the details of a pasted design’s run on request', async () => {
+  it('welcomes a newcomer privately, and shows the details of a run on request', async () => {
     const { ana, ben } = await open(start);
     await ana.command('/leaderboard');
     expect((await see(ana, 'Welcome!')).private).toBe(true);
     await see(ben, 'No one is on the leaderboard');
     expect(await countVisible(ben, 'Welcome!')).toBe(0);
 
-    await ana.mention('\n```\nusers: client, 100/s\napi: service, 10 ms\nusers -> api\n```');
-    await ana.press(await see(ana, 'looks like a design'), 'Run design');
-    const run = await see(ben, 'design run');
-    expect(run).toMatchObject({
-      images: [{}],
-      buttons: ['Inject a fault', 'Load test', 'Edit design', 'Details'],
-    });
+    await ana.command('/simulate lock');
+    const run = await see(ben, 'simulate ');
+    expect(run).toMatchObject({ images: [{}], buttons: expect.arrayContaining(['Details']) });
     await ben.press(run, 'Details');
-    expect(await see(ben, 'Interpreted as')).toMatchObject({ private: true, images: [] });
-    expect(await countVisible(ana, 'Interpreted as')).toBe(0);
+    expect(await see(ben, 'Anyone can reopen')).toMatchObject({ private: true, images: [] });
+    expect(await countVisible(ana, 'Anyone can reopen')).toBe(0);
   });
 
   it('submits a pasted design to the judge with its indentation intact', async () => {

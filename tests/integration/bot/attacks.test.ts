@@ -24,7 +24,6 @@ import { ana, ben, PRIVATE_MARKER, studyGroupFlows } from '../../support/group-f
 import { createTestGuestSessions, signInAsGuest } from '../../support/guests.ts';
 import { createUnlistedDesign } from '../../support/judged-designs.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
-import { skipDesignFixSearch } from '../../support/workers.ts';
 
 /**
  * - `victim`: it concerns the victim's data, so every attacker must be refused.
@@ -79,7 +78,6 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'design/open': { id: '<sandbox>' },
     'design/problem': problem,
     'design/problems': NO_INPUT,
-    'design/run': { text: SANDBOX_DESIGN, experiment: { type: 'replay', id: '<sandbox>' } },
     'design/submit': { ...problem, text: 'db: postgres' },
     'exercise/java-support': NO_INPUT,
     'exercise/list': NO_INPUT,
@@ -137,6 +135,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['daily', 'stop stopped setup more', '1'],
     ['design', 'dispute', '1'],
     ['design', 'pasted', 'payments:<design>:<victim>'],
+    ['design', 'saved', '=<savedDesign>'],
     ['design', 'submission', '=1'],
     ['exercise', 'trace', '<attempt>'],
     ['mock', 'answer said draw drawing drawn hint next reveal pause resume extend forgive end', '1'],
@@ -178,15 +177,12 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['daily', 'later', ''],
     ['daily', 'messages', 'off'],
     ['daily', 'quiet', 'reminder'],
-    ['design', 'open limit text cost assumed break check change against', '<sandbox>'],
+    ['design', 'open', '<sandbox>'],
     ['design', 'proof', 'burst-wait'],
-    ['design', 'beside', '<sandbox>:<sandbox>'],
-    ['design', 'correct', '<sandbox>:check'],
-    ['design', 'help problems notation', ''],
-    ['design', 'problem brief recall answer history', 'payments'],
+    ['design', 'problems notation', ''],
+    ['design', 'brief recall answer history', 'payments'],
     ['design', 'answer', 'payments::confirmed'],
     ['design', 'hint', 'payments::0'],
-    ['design', 'try', 'payments:first'],
     ['design', 'write', 'payments::1:draft'],
     ['design', 'write', 'payments::1'],
     ['exercise', 'open list stage hint more java hand run', 'bulkhead'],
@@ -319,11 +315,14 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
     await callAsVictim('settings/save-draft', { name, version: 'first', replaces: [], text: design });
 
   // Anyone may open a design with its id, so the one whose buttons are replayed has no marker.
-  await group.perform(ana, `/design run ${SANDBOX_DESIGN}`);
-  await callAsVictim('design/run', {
-    text: `# ${PRIVATE_MARKER}\n${SANDBOX_DESIGN}`,
-    experiment: { type: 'run' },
-  });
+  const saveEarlierRun = async (text: string) =>
+    store.designs.save(
+      { text, seed: 1, faults: [] },
+      await group.getLearnerId(ana),
+      group.site.services.now(),
+    );
+  const sandbox = await saveEarlierRun(SANDBOX_DESIGN);
+  const savedDesign = await saveEarlierRun(`# ${PRIVATE_MARKER}\n${SANDBOX_DESIGN}`);
   await callAsVictim('plan/save', ENDPOINTS.anyone['plan/save']!);
   await signInAsGuest(group.site.services, ana.user, ana.channelRef);
   await group.earnPoints(ben);
@@ -350,7 +349,8 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
     design: findArgument('design:pasted', 3),
     details: findArgument('reply:details'),
     run: findArgument('simulate:step'),
-    sandbox: findArgument('design:break'),
+    sandbox,
+    savedDesign,
     share: findArgument('reply:share'),
   };
 }
@@ -406,7 +406,6 @@ const FORM_FIELDS_BY_ACTION: Record<string, object> = {
   'assess:name': { name: 'Forged' },
   'assess:rehearse': { design: '<examDesign>' },
   'assess:verify': { code: '<otherCertificate>' },
-  'design:break': { sort: 'kill', component: 'shop' },
   'mock:planned': { day: '2026-12-26', hour: '18' },
   'mock:wait': { workdays: ['19'] },
   'plan:book': { day: '2027-01-05', time: '18:00' },
@@ -469,6 +468,7 @@ async function attemptEndpoint(
 /** These requests show the victim her own data, which proves that the ids are real and a leak would be noticed. */
 const PROBES = [
   'mock:transcript:1',
+  'design:saved:=<savedDesign>',
   'design:submission:=1',
   'design/submission',
   'mock/room',
@@ -505,7 +505,6 @@ function enableAllFeatures({ site: { services } }: TestStudyGroup): void {
 
 it('lets no attacker read or change the victim’s data through any endpoint or action', async () => {
   const group = await TestStudyGroup.open();
-  skipDesignFixSearch(group.site.workers);
   // The Java sandbox's self-test takes seconds.
   group.site.services.grading.getJavaUnavailableReason = async () => 'Java is not installed.';
   const victimIds = await createVictim(group);

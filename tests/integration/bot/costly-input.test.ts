@@ -9,8 +9,7 @@ const eve = createGroupMember('Eve', {}, { platform: 'page', workspaceId: 'page'
 const DESIGN = 'users: client, 10/s; api: service; users -> api';
 
 it.each([
-  [[], `/design check ${DESIGN}`, {}],
-  [[], `/design break kill api ${DESIGN}`, {}],
+  [[], '/design submit payments\ndb: postgres', {}],
   [['/assess design'], 'assess:rehearse', { design: DESIGN }],
   [['/mock start checkout'], 'mock:said', { words: 'About 500 requests per second.' }],
   [['/mock start checkout', ...Array(4).fill('mock:next')], 'mock:drawn', { text: DESIGN }],

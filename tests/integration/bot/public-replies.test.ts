@@ -9,7 +9,6 @@ import { getGlossary } from '../../../src/features/course/course.ts';
 import { buildInterviewerGuide } from '../../../src/features/interview/commands/participants.ts';
 import { allCommands, allScenarios, createGroupMember, TestStudyGroup } from '../../support/group.ts';
 import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
-import { skipDesignFixSearch } from '../../support/workers.ts';
 
 const MAX_PUBLIC_CHARACTERS = 600;
 const MAX_PUBLIC_CONTROLS = 5;
@@ -28,12 +27,9 @@ const measure = (blocks: readonly MessageBlock[]) => ({
 /** `npm run test:full` on this file tries all content, and prints each command's largest reply. */
 it('keeps every public reply short', { timeout: 600_000 }, async () => {
   const group = await TestStudyGroup.open();
-  const { services, workers } = group.site;
-  if (!IS_FULL_SWEEP) skipDesignFixSearch(workers);
+  const { services } = group.site;
   for (const name of ['Cy', 'Di', 'Ed', 'Flo', 'Gil'])
     await group.earnPoints(createGroupMember(name, {}, { platform: 'discord' }));
-  const sketch =
-    'users: client, 200/s; api: service, 10 ms; db: database; users -> api; api -> db; p99 < 50 ms; huh?';
   const presets = allScenarios.ids.flatMap((id) =>
     Object.keys(allScenarios.get(id).presets).map((preset) => `${id} ${preset}`),
   );
@@ -44,14 +40,6 @@ it('keeps every public reply short', { timeout: 600_000 }, async () => {
       '/ask how do I bake bread?',
       ...sampleSweep(getGlossary(services).entries, 5).map(({ term }) => `/ask ${term}`),
     ],
-    'design run': sampleSweep([sketch, 'ticket-sales', 'ticket-sales:working'], 1).map(
-      (design) => `/design run ${design}`,
-    ),
-    'design break': [`/design break kill db ${sketch}`],
-    'design compare': [
-      { kind: 'command', name: 'design', subcommand: 'compare', options: { second: 'db: 2 connections' } },
-    ],
-    'design limit': [`/design limit ${sketch}`],
     leaderboard: ['/leaderboard'],
     'mock start': ['/mock start pair ticket-sales'],
     'mock end': ['/mock end'],
@@ -156,9 +144,9 @@ it.each([false, true])('shares a reply once after an abandoned attempt (posted: 
 });
 
 it.each([
-  ['users: client, 100/s\napi: service, 10 ms\nusers -> api', true],
-  ['What about this?\n```users: client\napi: service\nusers -> api```', true],
-  ['client -> load balancer -> api -> postgres', true],
+  ['on buy:\n  return ok', true],
+  ['What about this?\n```\non buy:\n  return ok\n```', true],
+  ['client -> load balancer -> api -> postgres', false],
   ['What does a -> b mean in the happens-before relation?', false],
   ['if a -> b and b -> c, does a -> c hold for vector clocks?', false],
   ['TCP -> UDP', false],
@@ -167,7 +155,7 @@ it.each([
 ])('decides whether %j is a design', async (message, isDesign) => {
   const group = await TestStudyGroup.open();
   const reply = await group.attempt(ana, message);
-  expect(toPlainText(reply!.blocks).includes('[Run design]')).toBe(isDesign);
+  expect(toPlainText(reply!.blocks).includes('looks like a design')).toBe(isDesign);
   expect(group.site.errors).toEqual([]);
 });
 

@@ -2,6 +2,7 @@ import { once } from 'es-toolkit';
 import fc from 'fast-check';
 import sharp from 'sharp';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
 import { buildDesignAltText, buildDesignComparisonAltText } from '../../../src/design/diagram/alt-text.ts';
 import { buildDesignComparisonView } from '../../../src/design/diagram/comparison.ts';
 import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
@@ -13,7 +14,7 @@ import {
 } from '../../../src/design/diagram/place/index.ts';
 import { renderDesignSvg } from '../../../src/design/diagram/svg.ts';
 import type { DesignRunView } from '../../../src/design/diagram/view.ts';
-import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
+import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import { configureFonts } from '../../../src/infra/render/fonts.ts';
 import type { ColorTheme } from '../../../src/infra/render/palette.ts';
 import { convertSvgToPng } from '../../../src/infra/render/render.ts';
@@ -31,6 +32,10 @@ import {
 } from '../../support/designs.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
 import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
+
+const proofs = (await loadQuestionBank('questions')).questions.flatMap(({ id, design }) =>
+  design ? { id, text: design.text } : [],
+);
 
 beforeAll(() => {
   configureFonts();
@@ -156,15 +161,10 @@ describe('design diagram', () => {
     },
   );
 
-  it.each(sampleSweep(loadDesignLibrary().references, 4))(
-    '$id: clips nothing in either reference design',
-    ({ first, working }) => {
-      for (const { design } of [first, working]) {
-        const sheet = layoutDesignRun(createFixtureView(runParsedDesign(design)));
-        expect([...findClippedLabels(sheet), ...findOverlappingLabels(sheet)]).toEqual([]);
-      }
-    },
-  );
+  it.each(sampleSweep(proofs, 8))('$id: clips nothing in the design that proves it', ({ text }) => {
+    const sheet = layoutDesignRun(createFixtureView(runParsedDesign(parseRunnableDesign(text).design)));
+    expect([...findClippedLabels(sheet), ...findOverlappingLabels(sheet)]).toEqual([]);
+  });
 
   it('marks the bottleneck and the affected components with icons', () => {
     const view = getTicketShopView();

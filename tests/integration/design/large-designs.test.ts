@@ -1,24 +1,29 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { InvalidInputError } from '@quorum/util';
+import { expect, it } from 'vitest';
 import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
 import { formatDesign } from '../../../src/design/text/format.ts';
-import design from '../../../src/features/design/commands/index.ts';
+import { parseDesign } from '../../../src/design/text/parse.ts';
+import { formatDesignIssue, simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
 import { runLargeShopDesign } from '../../support/designs.ts';
-import { createTestApp, type TestApp, TestUser } from '../../support/test-app.ts';
 
-/** These tests cover input from users who never read the notation or who try to break the parser. */
-let site: TestApp;
-let ana: TestUser;
-beforeEach(async () => {
-  site = await createTestApp('file::memory:', [design], () => 1_800_000_000_000);
-  ana = new TestUser(() => site, 'Ana');
-});
-afterEach(async () => {
-  expect(site.errors).toEqual([]);
-  await site.store.close();
-});
+/** These tests cover mistakes that an author can make in a design's text. */
 
-it('runs a sloppily typed design and reports the mistake on each line', async () => {
-  const reply = await ana.runCommand(`/design run Users 300 per sec
+/** Returns the message of a design that cannot run, or else the headline and the issues of its run. */
+function describeRun(text: string): string {
+  try {
+    const { report } = simulateAndEvaluateDesign({ text, seed: 1, faults: [] });
+    const issues = [...report.problems, ...report.diagnostics].map(formatDesignIssue);
+    return [`${report.title}: ${report.verdict?.description}`, report.headline, ...issues].join('\n');
+  } catch (error) {
+    if (error instanceof InvalidInputError) return error.message;
+    throw error;
+  }
+}
+
+const describeIssues = (text: string) => parseDesign(text).diagnostics.map(formatDesignIssue).join('\n');
+
+it('runs a sloppily typed design and reports the mistake on each line', () => {
+  const reply = describeRun(`Users 300 per sec
 Web server: 4 instances 20ms
 db: postgres, 40 conections
 Users > web server > db
@@ -31,16 +36,15 @@ p99 < 300ms`);
   expect(reply).toMatch(/Line 2: `4 instances 20ms`/);
 });
 
-it('reports all five unparsable lines and returns the text as it was typed', async () => {
+it('reports all five unparsable lines', () => {
   const designText =
     'users: client, 30 per fortnite\nweb: service, 4 instnces\ndb: database, 40 conections\nusers -> web -> db: timout 2 s\np99 below 300';
-  const reply = await ana.runCommand(`/design check ${designText}`);
+  const reply = describeIssues(designText);
   for (const line of [1, 2, 3, 4, 5]) expect(reply).toContain(`Line ${line}: `);
-  expect(ana.form('Edit design').fields[0]).toMatchObject({ value: designText });
 });
 
-it('suggests possible meanings for each number without a unit', async () => {
-  const reply = await ana.runCommand(`/design check people: client, 300
+it('suggests possible meanings for each number without a unit', () => {
+  const reply = describeIssues(`people: client, 300
 shop: service, 4 instances, 8
 db: database, 40
 people -> shop -> db: timeout 200
@@ -51,19 +55,16 @@ p99 below 300`);
   expect(reply).toMatch(/Line 5: .* 300 needs a unit/);
 });
 
-it('rejects a call cycle and suggests the line that would end it', async () => {
+it('rejects a call cycle and suggests the line that would end it', () => {
   const cyclic = 'people: client, 100/s\na: service\nb: service\npeople -> a -> b -> a';
-  const reply = await ana.runCommand(`/design run ${cyclic}`);
+  const reply = describeRun(cyclic);
   expect(reply).toMatch(/Line 4: a → b → a is an infinite loop\. .* `b -> a: 10%`/);
-  expect(ana.form('Edit design').fields[0]).toMatchObject({ value: cyclic });
-  expect(await ana.runCommand(`/design run ${cyclic.replace(' -> a', '')}\nb -> a: 10 %`)).toMatch(
-    /Availability was 100%/,
-  );
+  expect(describeRun(`${cyclic.replace(' -> a', '')}\nb -> a: 10 %`)).toMatch(/Availability was 100%/);
 });
 
-it('asks whether a billion requests per second has the right unit', async () => {
+it('asks whether a billion requests per second has the right unit', () => {
   for (const rate of ['10^9/s', '1 billion per second', '1000000000 rps'])
-    expect(await ana.runCommand(`/design run all: client, ${rate}\nshop: service\nall -> shop`)).toMatch(
+    expect(describeRun(`all: client, ${rate}\nshop: service\nall -> shop`)).toMatch(
       /1,000,000,000 requests per second .* limit of 100,000,000\. Check the unit/,
     );
 });

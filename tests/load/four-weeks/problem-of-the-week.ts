@@ -157,7 +157,7 @@ export function createWeeklyStoryline(simulation: Simulation): Storyline {
     await askAll(
       group,
       [organizer],
-      () => (client) => client.command('/design check ticket-sale'),
+      () => (client) => client.command('/simulate lock'),
       ({ buttons }) => buttons.length > 0,
     );
     const seconds = ((performance.now() - startedAt) / 1000).toFixed(1);

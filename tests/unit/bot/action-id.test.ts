@@ -5,7 +5,6 @@ import { getProblemCatalog } from '../../../src/content/problems/index.ts';
 import { settingsActions } from '../../../src/features/account/actions.ts';
 import { learnActions } from '../../../src/features/course/actions.ts';
 import { dailyActions } from '../../../src/features/daily/actions.ts';
-import { designActions } from '../../../src/features/design/actions.ts';
 import { examActions } from '../../../src/features/exam/actions.ts';
 import { exerciseActions } from '../../../src/features/exercises/actions.ts';
 import { mockInterviewActions } from '../../../src/features/interview/actions.ts';
@@ -116,8 +115,6 @@ it.each([
     },
   ],
   ['daily:more:3:keep', dailyActions.more, { scheduleId: 3, holidays: 'keep' }],
-  ['design:try:ticket-sale:holds', designActions.try, { problemId: 'ticket-sale', variant: 'holds' }],
-  ['design:try:chat:working', designActions.try, { problemId: 'chat', variant: 'working' }],
   ['assess:tap:4:12:Zm9vYg', examActions.tap, { attemptId: 4, questionNumber: 12, optionKey: 'Zm9vYg' }],
   [
     'exercise:move:same-token:m-7.1:1500:0',

@@ -8,7 +8,6 @@ import {
   listFormulaFigures,
   loadProblemCatalog,
 } from '../../../src/content/problems/index.ts';
-import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
 import { projectRoot } from '../../../src/infra/content-loader.ts';
 
 /** Copies one problem into a temporary catalog, and returns the catalog's folder. */
@@ -22,10 +21,9 @@ function copyProblem(): string {
 
 /** Reads every file, including those that are parsed on first access, and returns the first error. */
 function findFirstError(folder: string): string | undefined {
-  const { references, errors } = loadDesignLibrary(loadProblemCatalog(folder));
+  const { problems, errors } = loadProblemCatalog(folder);
   try {
-    for (const { problem, first, working } of references)
-      expect([problem.rubric, problem.modelAnswer, first.design, working.design]).not.toContain(undefined);
+    for (const problem of problems) expect([problem.rubric, problem.modelAnswer]).not.toContain(undefined);
   } catch (error) {
     return (error as Error).message;
   }
@@ -47,7 +45,6 @@ describe('an invalid problem', () => {
     ['problem.md', /peakRate: \d+/, 'peakRate: many', /requests per second/],
     ['facts.yaml', /unit: bytes/, 'unit: [bytes]', /figures\.\w+\.unit/],
     ['rubric.yaml', /weight: must/, 'weight: maybe', /must.*should.*misconception/],
-    ['designs.md', /p99 < .*/, 'what is this?', /what is this/],
   ])('is reported with the line in %s where %s became `%s`', (file, from, to, message) => {
     const { error, line } = editProblem(file, from, to);
     expect(error).toContain(`content/problems/url-shortener/${file}:${line}: `);
@@ -56,7 +53,6 @@ describe('an invalid problem', () => {
 
   it.each([
     ['answer.md', /## Data model/, '## Tables', '`## Data model` is missing'],
-    ['designs.md', /## Working design/, '', '`## Working design` is missing'],
     ['rubric.yaml', /formula: \w+/, 'formula: unicorns', 'has no `unicorns`'],
     ['rubric.yaml', /formerId: design\.2/, 'formerId: design.1', 'points with different former ids'],
   ])('is reported when in %s %s became `%s`', (file, from, to, message) => {
@@ -70,7 +66,7 @@ describe('an invalid problem', () => {
     cpSync(join(folder, 'url-shortener/problem.md'), join(folder, 'unfinished/problem.md'));
     expect(loadProblemCatalog(folder)).toMatchObject({
       problems: [{ id: 'url-shortener' }],
-      errors: ['content/problems/unfinished/designs.md:1: this file is missing'],
+      errors: ['content/problems/unfinished/facts.yaml:1: this file is missing'],
     });
   });
 });

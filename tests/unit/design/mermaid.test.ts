@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
 import { formatDesign } from '../../../src/design/text/format.ts';
-import { formatDesignAsMermaid } from '../../../src/design/text/mermaid/write.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 /** Each entry has a chart in a common style and the design that it should parse to. */
 const CHARTS: Readonly<Record<string, readonly [chart: string, design: string]>> = {
@@ -93,24 +90,3 @@ describe('importing a Mermaid flowchart', () => {
     ]);
   });
 });
-
-describe('exporting to Mermaid', () => {
-  const { references } = loadDesignLibrary();
-  it.each(sampleSweep(references, 6))('$id survives a round trip', ({ first, working }) => {
-    for (const { text, design } of [first, working]) {
-      const reparsed = parseDesign(formatDesignAsMermaid(design));
-      expect(reparsed.diagnostics.filter(({ kind }) => kind !== 'assumed')).toEqual([]);
-      expect(formatDesign(reparsed.design!).split('\n')).toEqual(expandChains(text));
-    }
-  });
-});
-
-/** Expands `a -> b -> c` into one line per arrow, as in a chart. */
-const expandChains = (text: string): readonly string[] =>
-  text.split('\n').flatMap((line) => {
-    const [, path = '', suffix = ''] = /^([^:]* -> [^:]*)(:.*)?$/.exec(line) ?? [];
-    const names = path.split(' -> ');
-    return path === ''
-      ? [line]
-      : names.slice(1).map((to, i) => `${names[i]} -> ${to}${i === names.length - 2 ? suffix : ''}`);
-  });

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { loadDesignLibrary } from '../../../src/design/examples/library.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
 import { runStaticDesignChecks } from '../../../src/design/verdict/static-checks.ts';
 
@@ -68,8 +67,4 @@ describe('static checks', () => {
       ),
     ).toEqual([]);
   });
-
-  it.each(loadDesignLibrary().references)('$id: the passing design has no problems', ({ working }) =>
-    expect(runStaticDesignChecks(working.design)).toEqual([]),
-  );
 });

@@ -39,7 +39,7 @@ import {
 } from '../judge/submissions.ts';
 import { buildBriefBlocks, buildVerdictBlocks } from '../judge/verdicts.ts';
 import type { DesignContext } from '../services.ts';
-import { buildOversizedDesignBlocks } from './rejected-designs.ts';
+import { createDesignFileBlock } from './design-file.ts';
 
 /** Slack's limit for the label of a select's option. */
 const MAX_OPTION_LENGTH = 75;
@@ -249,7 +249,12 @@ export async function buildSubmissionReply(
     ...(verdict.verdict === 'not-judged' && !hasMistakes ? buildSizingOnlyBlocks(target) : []),
     ...(isAccepted && status === 'solved-with-help' ? [text(SOLVED_WITH_HELP_EXPLANATION)] : []),
     ...(showsText && fitsInForm ? [code(submission.text)] : []),
-    ...(fitsInForm ? [] : buildOversizedDesignBlocks(submission.text)),
+    ...(fitsInForm
+      ? []
+      : [
+          text('Your design is too long for a form, so here it is as a file that you can edit and upload.'),
+          createDesignFileBlock(submission.text),
+        ]),
     footnote(
       `${formatTitle(target)} · ${PROBLEM_STATUS_LABELS[status]}${submission.isDisputed ? ' · You disputed this verdict.' : ''}`,
     ),
@@ -330,10 +335,10 @@ export async function buildAnswerReply(
   );
 }
 
-/** Explains one topic of the judge's notation, which is the first if `title` names none. */
+/** Explains one topic of the notation, which is the first if `title` names none. */
 export function buildNotationReply(title?: string): Reply {
   const shown = NOTATION_HELP.find((topic) => topic.title === title) ?? getElementOrThrow(NOTATION_HELP, 0);
-  return privateReply(heading(`The judge’s notation: ${shown.title}`), ...splitCodeBlocks(shown.markdown), {
+  return privateReply(heading(`Design notation: ${shown.title}`), ...splitCodeBlocks(shown.markdown), {
     kind: 'select',
     action: judgeActions.notation.id(),
     placeholder: 'Choose a topic',

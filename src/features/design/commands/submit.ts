@@ -13,7 +13,7 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { getFormDraft, hashDraftText, saveChatDraft } from '../../../bot/form-drafts.ts';
-import { readTextAttachment } from '../../../chat/attachments.ts';
+import { type FileConstraints, readTextAttachment } from '../../../chat/attachments.ts';
 import {
   buttons,
   code,
@@ -29,6 +29,7 @@ import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';
 import { MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
+import { loadDesign } from '../design-cache.ts';
 import { presentListedDesign, requireListedDesign } from '../judge/listed-designs.ts';
 import {
   disputeSubmission,
@@ -37,7 +38,6 @@ import {
   submitDesign,
 } from '../judge/submissions.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
-import { normalizeLines } from './forms.ts';
 import {
   buildAnswerReply,
   buildBriefReply,
@@ -51,7 +51,12 @@ import {
   createWriteButton,
   getInitialFormText,
 } from './judge-replies.ts';
-import { ACCEPTED_DESIGN_FILES, designFileOption, requireSavedDesign } from './resolve-design.ts';
+
+/** The accepted file types and size. A UTF-8 character takes at most four bytes. */
+const ACCEPTED_DESIGN_FILES: FileConstraints = {
+  endings: ['.design', '.txt', '.md', '.mmd'],
+  largest: 4 * MAX_DESIGN_LENGTH,
+};
 
 const submitInput = z.object({
   problem: z
@@ -60,7 +65,11 @@ const submitInput = z.object({
     .optional()
     .describe('A problem or tutorial, such as payments or payments:follow-up (default: list them)')
     .meta({ hasAutocomplete: true, takesWholeInput: true }),
-  file: designFileOption,
+  file: z
+    .string()
+    .optional()
+    .describe('The design as a text file')
+    .meta({ chat: 'file', accepts: ACCEPTED_DESIGN_FILES }),
   design: z
     .string()
     .max(MAX_DESIGN_LENGTH)
@@ -71,10 +80,10 @@ const submitInput = z.object({
 export const submitSubcommand = defineSubcommand<DesignServices, typeof submitInput>({
   summary: 'Submit a design for a problem to the judge, which accepts it or shows a counterexample',
   assistantTool: {
-    listOrder: 3,
+    listOrder: 2,
     writesData: true,
     usageGuide:
-      'Pass nothing to list the problems, only a problem to read it, or a problem and the user’s design to get a verdict, which is saved to their progress. The notation differs from that of design_run: pass /design help judge to the command tool.',
+      'Pass nothing to list the problems, only a problem to read it, or a problem and the user’s design to get a verdict, which is saved to their progress. For the notation, pass /design help to the command tool.',
   },
   private: true,
   policy: allowAll,
@@ -157,6 +166,15 @@ const buildDesignForm = (args: WriteArgs, draft: string): Form => ({
     { kind: 'file', name: 'file', label: 'Or upload a file', accepts: ACCEPTED_DESIGN_FILES },
   ],
 });
+
+/** Normalizes line endings, which differ between platforms. */
+const normalizeLines = (source: string): string =>
+  source
+    .trim()
+    .split(/[\r\n]/)
+    .map((line) => line.trimEnd())
+    .filter(Boolean)
+    .join('\n');
 
 async function handleDesignForm(
   interaction: ActionInteraction<WriteArgs>,
@@ -259,7 +277,9 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
       // The design is public, but a stray click must not replace an onlooker's draft or count as their attempt.
       if (args.authorId !== context.learner.id)
         throw new UserError('That is someone else’s design. Use `/design submit` to submit your own.');
-      return judgeAndReply(toTarget(args), (await requireSavedDesign(args.designId, context)).text, context);
+      const pasted = await loadDesign(args.designId, context);
+      if (!pasted) throw new UserError('That design is no longer available. Paste it again to submit it.');
+      return judgeAndReply(toTarget(args), pasted.text, context);
     },
   },
   hint: {

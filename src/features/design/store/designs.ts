@@ -49,14 +49,6 @@ export function createDesignRepository(database: Database) {
   const selectById = prepareQuery((db) =>
     db.select(columns).from(designs).where(equalsPlaceholder(designs.id)).limit(1),
   );
-  const selectLatest = prepareQuery((db) =>
-    db
-      .select(columns)
-      .from(designs)
-      .where(and(equalsPlaceholder(designs.learner), gt(designs.at, NEVER_RAN)))
-      .orderBy(desc(designs.at), designs.id)
-      .limit(1),
-  );
   const getJson = async (db: DatabaseConnection, id: string) =>
     (await fetchFirstRow(selectById(db, { id })))?.json;
 
@@ -64,7 +56,8 @@ export function createDesignRepository(database: Database) {
     /**
      * Saves a run config and returns its short id. Equal configs get the same id.
      *
-     * @param ranAtMs When the learner ran it. Omit it for a design that is only offered, such as a suggested fix.
+     * @param ranAtMs When the learner ran it, which only earlier versions recorded. It makes the design one of their
+     *   saved designs. Omit it for a design that is only kept for a button or a form.
      */
     save: (design: DesignRunConfig, learnerId: number, ranAtMs?: number): Promise<string> =>
       database.transaction(async (tx) => {
@@ -97,13 +90,6 @@ export function createDesignRepository(database: Database) {
           .limit(limit),
       );
       return rows.map(({ id, json, at }) => ({ id, text: parseStoredRunConfig(json).text, at }));
-    },
-    /** Returns the design that the learner ran most recently. */
-    async findLatest(
-      learnerId: number,
-    ): Promise<{ readonly id: string; readonly runConfig: DesignRunConfig } | undefined> {
-      const row = await database.read((db) => fetchFirstRow(selectLatest(db, { learner: learnerId })));
-      return row && { id: row.id, runConfig: parseStoredRunConfig(row.json) };
     },
   };
 }

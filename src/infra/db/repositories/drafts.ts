@@ -55,6 +55,13 @@ export function createDraftRepository(database: Database) {
     /** Returns a draft's versions, newest first. There is more than one only after conflicting edits. */
     listVersions: (learner: number, name: string): Promise<DraftVersion[]> =>
       database.read((db) => selectVersions(db, learner, name)),
+    /** Returns the names of a learner's drafts in alphabetical order. */
+    async listNames(learner: number): Promise<string[]> {
+      const rows = await database.read((db) =>
+        db.select({ name: drafts.name }).from(drafts).where(eq(drafts.learner, learner)),
+      );
+      return [...new Set(rows.map(({ name }) => name))].sort();
+    },
     /**
      * Saves a version in place of those that it replaces. Repeating a save changes nothing.
      *
@@ -79,7 +86,7 @@ export function createDraftRepository(database: Database) {
         const { versionsPerLearner, lengthPerLearner } = DRAFT_LIMITS;
         if (kept.length >= versionsPerLearner || sumBy(kept, (row) => row.size) + size > lengthPerLearner)
           throw new InvalidInputError(
-            `An account holds at most ${versionsPerLearner} drafts, with ${lengthPerLearner.toLocaleString('en-US')} characters in all. Reset the sandbox designs that you no longer need.`,
+            `An account holds at most ${versionsPerLearner} drafts, with ${lengthPerLearner.toLocaleString('en-US')} characters in all. Save them with \`/privacy export\`, and then delete them in your account dialog.`,
           );
         await tx.insert(drafts).values({ learner, name, version, at, size, text, whiteboard });
         return others;

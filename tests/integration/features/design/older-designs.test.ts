@@ -5,17 +5,13 @@ import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getInterviewDraftName } from '../../../../src/lib/drafts.ts';
-import { analyzeDesign } from '../../../../web/design/analysis.ts';
 import { loadOwnInterview, skipToStage, startMockInterview } from '../../../support/interviews.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const FREE_FORM =
   'Shop\nusers: client, 40/s\nweb: service, 4 boxes x 8 cores\nusers -> web\navailability 99%';
 const BOX_DRAWING = '+-------+    +-----+\n| Users |--->| API |\n+-------+    +-----+';
-const CASES = [
-  [FREE_FORM, 3, '`4 boxes x 8 cores`'],
-  [BOX_DRAWING, 1, 'Box drawings are not supported'],
-] as const;
+const CASES = [FREE_FORM, BOX_DRAWING];
 
 let site: TestApp;
 let ana: TestUser;
@@ -48,18 +44,12 @@ function callEndpoint(endpoint: string, input: object) {
   });
 }
 
-it.each(CASES)('opens a saved run with its text and an error (%#)', async (text, line, error) => {
+it.each(CASES)('shows only the text of a saved design that no longer runs (%#)', async (text) => {
   const id = await site.store.designs.save({ text, seed: 1, faults: [] }, 1, 1);
-  expect(await ana.runCommand(`/design run ${id}`)).toContain(`Line ${line}: ${error}`);
-  expect(await ana.sendEvent({ kind: 'press', action: `design:open:${id}` })).toContain(
-    `Line ${line}: ${error}`,
-  );
-  expect(ana.form('Edit design').fields[0]?.value).toBe(text);
+  expect(await ana.runCommand(`/design saved ${id}`)).toContain(text);
+  expect(ana.replyText).toContain('can no longer be run');
 
-  expect(await callEndpoint('design/open', { id })).toMatchObject({ output: { text } });
-  expect(analyzeDesign(text).issues).toContainEqual(
-    expect.objectContaining({ line, severity: 'error', message: expect.stringContaining(error) }),
-  );
+  expect(await callEndpoint('design/open', { id })).toMatchObject({ output: { design: { text } } });
 });
 
 it.each(CASES)('keeps an interview draft and reports its errors (%#)', async (text) => {

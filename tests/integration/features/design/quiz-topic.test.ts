@@ -4,7 +4,6 @@ import design from '../../../../src/features/design/commands/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { convertQuantity, parseQuantity } from '../../../../src/lib/units.ts';
 import { createTestApp, sampleBank, TestUser } from '../../../support/test-app.ts';
-import { skipDesignFixSearch } from '../../../support/workers.ts';
 
 it("offers to run the design that proves a question's answer", async () => {
   const question = (await loadQuestionBank('questions')).get('pool-throughput')!;
@@ -13,7 +12,6 @@ it("offers to run the design that proves a question's answer", async () => {
     vi.restoreAllMocks();
     await site.store.close();
   });
-  skipDesignFixSearch(site.workers);
   vi.spyOn(sampleBank, 'filter').mockReturnValue([question]);
   vi.spyOn(sampleBank, 'get').mockImplementation((id) => (id === question.id ? question : undefined));
   const ana = new TestUser(() => site, 'Ana');

@@ -71,10 +71,6 @@ it('returns a pasted design if the problem is unknown', async () => {
   expect(ana.replyText).toContain(RIGHT_DESIGN);
 });
 
-it('names the right command when the sandbox is given a design for the judge', async () => {
-  expect(await ana.runCommand(`/design run ${RIGHT_DESIGN}`)).toContain('`/design submit');
-});
-
 it('does not judge a design that runs out of time, and keeps it', async () => {
   site.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
   expect(await submit(RIGHT_DESIGN)).toMatch(/^Not judged\nThe judge ran out of time/);

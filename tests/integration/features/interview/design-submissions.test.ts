@@ -234,7 +234,6 @@ it('marks a disputed verdict on the scorecard, even a shared one, and saves it f
 
 it('withholds the problem’s brief, hints, answer and practice verdicts until the interview ends', async () => {
   const attempts = [
-    () => ana.runCommand(`/design library ${PROBLEM_ID}`),
     () => ana.runCommand(`/design submit ${PROBLEM_ID}`),
     () => ana.runCommand(`/design submit ${PROBLEM_ID}\n${REJECTED}`),
     () => ana.sendEvent({ kind: 'press', action: `design:hint:${PROBLEM_ID}::0` }),
@@ -245,7 +244,6 @@ it('withholds the problem’s brief, hints, answer and practice verdicts until t
   await startAtDesign();
   await ana.press('Pause');
   for (const attempt of attempts) expect(await attempt()).toContain('being interviewed');
-  expect(await ana.runCommand(`/design run ${PROBLEM_ID}:working`)).toContain('being interviewed');
   await ana.runCommand('/mock end');
   for (const attempt of attempts)
     expect(await attempt()).toMatch(/Estimates|Status:|Rejected by|Hint 1|: answer/);
@@ -298,7 +296,7 @@ it('continues an interview that began before the judge, with its text intact', a
   expect(await ana.runCommand('/mock status')).toContain(INTERVIEW_STAGES.failure.openingPrompts[0]);
   await ana.press('Edit design');
   expect(readFormText()).toBe(SANDBOX_DESIGN);
-  expect(await enterDesign(SANDBOX_DESIGN)).toContain('/design run');
+  expect(await enterDesign(SANDBOX_DESIGN)).toContain('A design has no arrows');
   expect(readFormText()).toBe(SANDBOX_DESIGN);
   expect(await enterDesign(ACCEPTED)).toContain('earned 100%');
 });

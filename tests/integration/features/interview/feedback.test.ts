@@ -169,8 +169,6 @@ it('counts the model answer as help only past the estimates, and warns of that f
 
 it('offers an interview instead of the judge for a problem that the judge doesn’t have', async () => {
   expect(await ana.runCommand('/mock problems llm-inference')).not.toContain('judge');
-  await ana.runCommand('/design library llm-inference');
-  expect(ana.buttons.map(({ label }) => label)).toEqual(['Run first design', 'Run working design']);
   expect(await ana.runCommand('/design submit llm-inference')).toContain('`/mock start llm-inference`');
 });
 

@@ -5,7 +5,6 @@ import type { Platform } from '../../../../src/chat/index.ts';
 import { listTutorialIds, loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { DesignSubmission } from '../../../../src/features/design/api.ts';
-import { createDesignRunConfig } from '../../../../src/features/design/index.ts';
 import type { WholePlan } from '../../../../src/features/plan/api.ts';
 import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
@@ -200,8 +199,6 @@ describe('following a plan', () => {
   it('completes a design only when the judge accepts the learner’s own', async () => {
     const user = await submitGoal({ interview: '10 days', hours: '40' });
     const { id } = (await loadPlan(user)).openToday.find(({ kind }) => kind === 'design')!;
-    const example = createDesignRunConfig(core.services.designs.get(id)!.working.text);
-    await core.services.store.designs.save(example, (await user.learner()).id, now);
     await submitListedDesign(user, id, 'rejected');
     await user.sendEvent({ kind: 'press', action: `design:answer:${id}::confirmed` });
     await submitListedDesign(user, id, 'accepted');

@@ -12,7 +12,7 @@ import {
 import { simulateAndBuildDesignView } from '../../../../src/design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../../../../src/design/diagram/svg.ts';
 import type { DesignLabRequest } from '../../../../src/design/verdict/evaluate.ts';
-import { designJob, judgeJob, reviewDesignJob } from '../../../../src/features/design/jobs.ts';
+import { designJob, judgeJob, recognizeDesignJob } from '../../../../src/features/design/jobs.ts';
 import {
   chooseRunsToCompareJob,
   runTimelineImageJob,
@@ -253,7 +253,7 @@ describe('fairness between users', () => {
         workers.run(judgeJob, { problem: 'payments', isFollowUp: false, text: `mistake ${i}` }),
       ).then(() => judgedCount++),
     );
-    await workers.run(reviewDesignJob, 'buyers: client, 10/s\nshop: service\nbuyers -> shop');
+    await workers.run(recognizeDesignJob, 'db: postgres');
     expect(judgedCount).toBeLessThan(100);
     await Promise.all(burst);
     expect(places).toEqual(Array.from({ length: 198 }, (_, i) => i + 1));

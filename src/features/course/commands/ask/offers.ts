@@ -18,7 +18,7 @@ import { buildLessonQuizActionId } from '../../progress.ts';
 import { findNamedProblem, type LearnerRequest } from '../../requests.ts';
 import type { CourseContext } from '../../services.ts';
 
-const { design, exercise, mock, plan, quiz } = crossFeatureActions;
+const { exercise, judge, mock, plan, quiz } = crossFeatureActions;
 
 export async function offerAction(request: LearnerRequest, context: CourseContext): Promise<Reply> {
   switch (request.kind) {
@@ -80,9 +80,9 @@ function offerWebApp(context: CourseContext): Reply {
 
 const offerProblem = ({ id: problemId, title }: Problem, { channelRef }: CourseContext): Reply =>
   offer(
-    `**${title}** is one of my interview problems. You can read the model answer, run its designs under load, or try it yourself first.`,
+    `**${title}** is one of my interview problems. You can read the model answer, submit a design to the judge, or try it in a mock interview.`,
     { action: mock.section.id({ problemId, index: 0 }), label: 'Model answer' },
-    { action: design.problem.id({ problemId }), label: 'Open in the design lab' },
+    { action: judge.brief.id({ problemId }), label: 'Submit a design' },
     {
       ...createStartInterviewButton(mock.solo.id({ problemId }), 'Mock interview', channelRef),
       style: undefined,
