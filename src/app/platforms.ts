@@ -78,7 +78,7 @@ export async function startMcpAdapter(
   log: AppLogger,
 ): Promise<PlatformAdapter> {
   const { startMcpAdapter } = await import('../../adapters/mcp/index.ts');
-  const { consistencyCheckMcpTool } = await import('../cli/check-history-tool.ts');
+  const { consistencyCheckMcpTool } = await import('./check-history-tool.ts');
   return startMcpAdapter({
     bot: createBot([...commands, consistencyCheckMcpTool], services, log),
     log,
