@@ -2,8 +2,14 @@ import { ISOLATION_LEVELS } from '@quorum/sim/checkers';
 import { z } from 'zod';
 import { allowAll, defineCommand } from '../bot/command.ts';
 import { reply, text } from '../chat/index.ts';
-import { HISTORY_FILE_FORMAT_HELP, INITIAL_VALUE_HELP } from '../cli/check-history.ts';
-import { checkHistory, HISTORY_MODELS, parseHistoryFile, startTimeBudget } from '../history-files/index.ts';
+import {
+  checkHistory,
+  HISTORY_FILE_FORMAT_HELP,
+  HISTORY_MODELS,
+  INITIAL_VALUE_HELP,
+  parseHistoryFile,
+  startTimeBudget,
+} from '../history-files/index.ts';
 
 const MAX_HISTORY_LENGTH = 100_000;
 const MAX_SEARCH_STEPS = 400_000;

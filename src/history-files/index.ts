@@ -9,6 +9,7 @@ export { checkHistory, HISTORY_MODELS, type HistoryCheckOptions } from './check.
 export { buildRecordingTimeline } from './diagram.ts';
 export { parseHistoryFile } from './formats/index.ts';
 export { formatRecording, parseRecording } from './formats/json-lines.ts';
+export { HISTORY_FILE_FORMAT_HELP, INITIAL_VALUE_HELP } from './help.ts';
 export {
   describeRecordingSource,
   type RecordedFault,

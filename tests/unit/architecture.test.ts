@@ -47,7 +47,8 @@ describe('layers', () => {
   /** The contents of `src`, from top to bottom. Entries on one line may import each other. */
   const LAYERS = [
     ['main.ts'],
-    ['app', 'cli'],
+    ['cli'],
+    ['app'],
     ['features', 'lab'],
     ['bot'],
     ['design'],
