@@ -132,14 +132,15 @@ export function findFailedPreVote(run: RaftRun, leader: NodeAtTime): HeadlineEve
 /** Finds a server that votes, restarts and then rejects another candidate in the same term. */
 export function findVoteKeptAcrossRestart(run: RaftRun): HeadlineEvent | undefined {
   const candidacies = findEvents(run, 'start election');
-  const rejections = listSends(run, 'RequestVoteResponse').filter(({ label }) => label === 'no');
-  for (const vote of findEvents(run, 'vote')) {
+  const responses = listSends(run, 'RequestVoteResponse');
+  const votes = findEvents(run, 'vote');
+  for (const vote of votes) {
     const restart = getFaultEvents(run, 'restart').find((e) => e.at > vote.at && e.nodes.includes(vote.node));
     if (!restart) continue;
-    const rejection = rejections.find(
+    const rejection = responses.find(
       ({ from, to, at }) =>
         from === vote.node &&
-        to !== vote.for &&
+        !votes.some((one) => one.node === from && one.for === to && one.term === vote.term) &&
         at > restart.at &&
         candidacies.findLast((c) => c.node === to && c.at < at)?.term === vote.term,
     );

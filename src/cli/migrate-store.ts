@@ -1,7 +1,7 @@
 import type { Command } from '@commander-js/extra-typings';
 import { sumBy } from 'es-toolkit/math';
 import { copyStoreToDatabase, StoreCopyIncompleteError } from '../app/store/move.ts';
-import { DatabaseOpenError, redactDatabaseUrl } from '../infra/db/index.ts';
+import { DatabaseOpenError, DatabaseUrlError, redactDatabaseUrl } from '../infra/db/index.ts';
 import { getDataFolder } from '../lib/config.ts';
 import { restrictDataFilesToOwner } from '../lib/file-permissions.ts';
 import { EXIT_FAILURE, resolvePathFromCallerDirectory, UsageError, writeOutput } from './command-line.ts';
@@ -31,8 +31,9 @@ export function configureCliCommand(command: Command): void {
       try {
         await migrateStore(from, to);
       } catch (error) {
-        if (error instanceof DatabaseOpenError)
-          throw new UsageError(error.message.replace(/^must /, 'each of --from and --to must '));
+        if (error instanceof DatabaseUrlError)
+          throw new UsageError(`each of --from and --to ${error.message}`);
+        if (error instanceof DatabaseOpenError) throw new UsageError(error.message);
         if (!(error instanceof StoreCopyIncompleteError)) throw error;
         process.stderr.write(`The migration is incomplete: ${error.message}\n`);
         process.exitCode = EXIT_FAILURE;

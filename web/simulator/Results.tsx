@@ -1,7 +1,7 @@
 /** How a run turned out: its badge, its checks and metrics, and the faults that the user injected. */
 
 import type { InjectedFault, Playback, PropertyVerdict } from '@quorum/sim';
-import { formatAllChecksPassed, formatFailedCheck, formatVerdict, listFailedChecks } from '@quorum/sim';
+import { formatAllChecksPassed, formatFailedCheck, listFailedChecks } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
 import { CircleCheck, CircleX, Send, TriangleAlert, Undo2, Zap } from 'lucide-react';
 import { memo } from 'react';
@@ -19,7 +19,7 @@ export const findFirstViolation = ({ keyMoments }: Playback) =>
   keyMoments.find(({ kind }) => kind === 'violation');
 
 const findViolationTime = ({ keyMoments, durationUs }: Playback, verdict: PropertyVerdict) =>
-  keyMoments.find(({ text }) => text === formatVerdict(verdict))?.at ?? verdict.at ?? durationUs;
+  keyMoments.find(({ property }) => property === verdict.property)?.at ?? verdict.at ?? durationUs;
 
 function summarizeOutcome(playback: Playback): { tone: Tone; text: string; at?: number } | undefined {
   const { verdicts, warning, events, stateStyles } = playback;

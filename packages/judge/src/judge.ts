@@ -116,12 +116,13 @@ export function judgeDesign(specification: Specification, text: string, options:
   for (const { test, failure, ...figures } of runTests(specification, design, options)) {
     verdict = { ...verdict, ...figures };
     if (failure) {
-      const { isUndecided, headline, requirement = null, mistake, counterexample } = failure;
+      const { isUndecided, headline, scenario, requirement = null, mistake, counterexample } = failure;
       return {
         ...verdict,
         verdict: isUndecided ? 'not-judged' : 'rejected',
         test,
         headline,
+        ...(scenario && { scenario }),
         requirement,
         ...(mistake && { mistake }),
         counterexample,

@@ -43,6 +43,8 @@ export interface Verdict {
   readonly passedTests: readonly TestName[];
   /** One sentence that says what happened, in the problem's terms. It never gives the fix. */
   readonly headline: string;
+  /** For a rejection by the Races test, the title of the problem's scenario. Older stored verdicts have none. */
+  readonly scenario?: string;
   /** The requirement that was broken, as the problem states it. */
   readonly requirement: string | null;
   /** The kind of mistake behind a rejection, if the judge can tell. Older stored verdicts have none. */
@@ -141,6 +143,7 @@ export interface TestFailure {
   /** The test ran out of time or cannot model the design, so the verdict is `not-judged`. */
   readonly isUndecided?: boolean;
   readonly headline: string;
+  readonly scenario?: string;
   readonly requirement?: string;
   readonly mistake?: DesignMistake;
   readonly counterexample: readonly CounterexampleStep[];

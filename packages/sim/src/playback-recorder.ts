@@ -267,6 +267,7 @@ function listKeyMoments(run: SimulationRun, { keyEventIndexes }: RunSummary): Ke
         at: run.events[eventIndex]?.at ?? verdict.at ?? run.durationUs,
         ...(eventIndex >= 0 && { eventIndex }),
         kind: 'violation',
+        property: verdict.property,
         text: formatVerdict(verdict),
       };
     });

@@ -107,6 +107,8 @@ export interface KeyMoment {
   /** The index in `Playback.events`. A violation that is found at the end of the run has none. */
   readonly eventIndex?: number;
   readonly kind: 'fault' | 'state' | 'violation';
+  /** The property that was violated, unless an error interrupted the run. */
+  readonly property?: string;
   readonly text: string;
 }
 

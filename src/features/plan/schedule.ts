@@ -29,6 +29,8 @@ export interface StudyTask {
   /** The id of the lesson, problem, exercise or topic. It is empty if the task has none. */
   readonly id: string;
   readonly title: string;
+  /** A lesson's own title. The task's title also says whether to read the lesson or take its quiz. */
+  readonly lessonTitle?: string;
   /** An estimate of how long the task takes. */
   readonly durationMinutes: number;
   /** The action id of the button that starts or resumes the task. */

@@ -161,6 +161,7 @@ function trackMistake(
       kind: 'practice',
       id: getTaskKey(lessonTask),
       title: `Refresher quiz: ${lesson.title}`,
+      lessonTitle: lesson.title,
       durationMinutes: MINUTES.quiz,
       actionId: planActions.quiz.id({ lessonId: lesson.id }),
       path: `/quiz?lesson=${lesson.id}`,

@@ -172,7 +172,7 @@ export function describeTimeBudget({ goal, days, omittedTasks }: StudyPlan): str
   const usedShare = plannedPerWeek / getWeeklyTaskMinutes(goal.hoursPerWeek);
   const omitted = omittedTasks
     .filter(isCoreLesson)
-    .map((task) => ({ ...task, title: task.title.replace(/^\w+: /, '') }));
+    .map((task) => ({ ...task, title: task.lessonTitle ?? task.title }));
   const hasSpareHours = omitted.length === 0 && !isCramPlan(days.length) && usedShare < MIN_USED_SHARE;
   return [
     `Times are estimates${isCramPlan(days.length) ? '' : ', and leave about a fifth of your hours for reviewing questions'}.`,

@@ -5,7 +5,6 @@ import { uniqBy } from 'es-toolkit';
 import { isGuest } from '../../chat/guest-sessions.ts';
 import { buttons, text } from '../../chat/index.ts';
 import { loadJudgedProblem } from '../../content/problems/judged.ts';
-import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
 import { type DesignSubmission, outlineJob, type SubmissionListener } from '../design/index.ts';
 import { weekActions } from './actions.ts';
 import { describeEntry } from './posts.ts';
@@ -63,8 +62,7 @@ async function enterSubmission(
   submission: DesignSubmission,
   services: EntryServices,
 ): Promise<void> {
-  const { specification } = await requireJudgedTarget(week.problem, false);
-  const failure = describeFailure(submission.verdict, specification);
+  const failure = describeFailure(submission.verdict);
   const design =
     submission.verdict.verdict === 'accepted' && (await toEnteredDesign(week, learner, submission, services));
   await services.store.weekEntries.update(week.id, learner, (entry) => ({

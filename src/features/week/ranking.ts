@@ -1,6 +1,5 @@
 /** The rules for a week's results. They are pure. */
 
-import type { Specification } from '@quorum/judge/problem';
 import type { Verdict } from '@quorum/judge/verdict';
 import { countBy, maxBy, sortBy } from 'es-toolkit';
 import type { WeekEntry } from './store/entries.ts';
@@ -50,14 +49,13 @@ export function chooseBetterDesign(earlier: EnteredDesign | null, later: Entered
  * Says how a design was rejected. A verdict's headline and steps quote the design, so this uses only the problem's own
  * scenario and requirement.
  */
-export function describeFailure(verdict: Verdict, { scenarios }: Specification): Failure | undefined {
-  const { test, headline, requirement } = verdict;
+export function describeFailure(verdict: Verdict): Failure | undefined {
+  const { test, scenario, requirement } = verdict;
   if (verdict.verdict !== 'rejected' || !test) return undefined;
-  const scenario = test === 'Races' ? scenarios.find(({ title }) => headline.startsWith(title)) : undefined;
   const description = requirement
     ? `The broken requirement: ${requirement}`
     : 'An operation is missing, can’t reach its data or asks a store for something that it can’t do.';
-  return { test, description: scenario ? `${scenario.title} ${description}` : description };
+  return { test, description: scenario ? `${scenario} ${description}` : description };
 }
 
 /** Returns the failure that the most members ran into. Submitting the same mistake again adds nothing. */

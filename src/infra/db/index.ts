@@ -23,6 +23,9 @@ export * from './scope.ts';
  */
 export class DatabaseOpenError extends Error {}
 
+/** The database URL is malformed. The message says what it must be. */
+export class DatabaseUrlError extends DatabaseOpenError {}
+
 export const isPostgresUrl = (url: string): boolean => /^postgres(ql)?:/.test(url);
 
 /**

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { DatabaseOpenError, isPostgresUrl, redactDatabaseUrl } from './index.ts';
+import { DatabaseOpenError, DatabaseUrlError, isPostgresUrl, redactDatabaseUrl } from './index.ts';
 import type { Database } from './sql/index.ts';
 import { openSqlite } from './sqlite/index.ts';
 
@@ -17,7 +17,7 @@ export async function openDatabase(
   if (!isPostgresUrl(url)) return openSqlite(toSqlitePath(url), initialize);
   // An unescaped delimiter would end the password early, and error messages would show the rest as a host or database.
   if (!URL.canParse(url) || !/^\w+:\/\/[^/?#]*[^@]*$/.test(url))
-    throw new DatabaseOpenError(
+    throw new DatabaseUrlError(
       'must be postgres://user:password@host:5432/database, with any / ? # @ in the password encoded as %2F %3F %23 %40',
     );
   const { openPostgres } = await import('./postgres/index.ts');
@@ -27,12 +27,12 @@ export async function openDatabase(
 /**
  * Converts a `file:` URL to an absolute path, or to `:memory:`.
  *
- * @throws DatabaseOpenError for any other kind of URL.
+ * @throws DatabaseUrlError for any other kind of URL.
  */
 export function toSqlitePath(url: string): string {
   const path = /^file:(.+)$/.exec(url)?.[1];
   if (path === undefined)
-    throw new DatabaseOpenError(
+    throw new DatabaseUrlError(
       `must be file:<path>, such as file:./data/quorum.db, or postgres://user:password@host/database; got \`${redactDatabaseUrl(url).slice(0, 60)}\``,
     );
   if (path === ':memory:') return path;

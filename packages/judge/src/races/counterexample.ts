@@ -352,6 +352,7 @@ export function describeViolation({
   if (broken)
     return {
       headline: `${scenario.title} ${broken.message}`,
+      scenario: scenario.title,
       requirement: broken.rule.requirement,
       mistake: classifyViolation(broken.rule, moves, later),
       counterexample: steps,
@@ -365,6 +366,7 @@ export function describeViolation({
   const triggers = new Set(looping.map(({ flow }) => `\`${machine.program.flows[flow]?.flow.text}\``));
   return {
     headline: `${scenario.title} The work never finishes${triggers.size > 0 ? `: ${joinWithAnd(triggers)} ${triggers.size > 1 ? 'keep' : 'keeps'} running` : ''}.`,
+    scenario: scenario.title,
     requirement: 'Background work finishes once the requests stop.',
     counterexample: [...steps.slice(0, MAX_ENDLESS_STEPS), { text: 'This goes on forever.' }],
   };

@@ -97,11 +97,13 @@ export async function createDraftButton(
   submission: DesignSubmission | undefined,
   context: DesignContext,
 ): Promise<Button> {
-  const name = getProblemDraftName(target);
-  await refreshFormDraft(context.learner.id, name, context);
+  await refreshFormDraft(context.learner.id, getProblemDraftName(target), context);
   const button = createWriteButton(target, submission, context, 'draft');
-  return getFormDraft(context.user, name) ? { ...button, label: EDIT_LABEL } : button;
+  return hasDraft(target, context) ? { ...button, label: EDIT_LABEL } : button;
 }
+
+const hasDraft = (target: JudgeTarget, { user }: DesignContext): boolean =>
+  Boolean(getFormDraft(user, getProblemDraftName(target)));
 
 /** A follow-up changes a problem that the learner has solved, so it starts from their solution. */
 async function findLatestSubmission(target: JudgedTarget, { store, learner }: DesignContext) {
@@ -158,7 +160,8 @@ function formatProblemLine({ id, title, status, followUpStatus }: JudgedProblemS
 
 export async function buildBriefReply(target: JudgedTarget, context: DesignContext): Promise<Reply> {
   const { statement, brief, status, followUp, submissions } = await describeJudgedProblem(target, context);
-  const writeButton = await createDraftButton(target, await findLatestSubmission(target, context), context);
+  const latestSubmission = await findLatestSubmission(target, context);
+  const writeButton = await createDraftButton(target, latestSubmission, context);
   const args = toActionArgs(target);
   return privateReply(
     heading(formatTitle(target)),
@@ -168,7 +171,7 @@ export async function buildBriefReply(target: JudgedTarget, context: DesignConte
     footnote(`Status: ${PROBLEM_STATUS_LABELS[status]}`),
     buttons(
       writeButton,
-      ...(writeButton.label === EDIT_LABEL
+      ...(latestSubmission || hasDraft(target, context)
         ? [{ action: createWriteButton(target, undefined, context).action, label: 'Start over' }]
         : []),
       ...createBrowserButtons(`problems/${target.problem}${target.isFollowUp ? '?follow-up' : ''}`, context),

@@ -149,7 +149,7 @@ export async function buildCounterexampleReply(week: Week, context: WeekContext)
   );
   for (const example of examples ?? []) {
     const verdict = await judgeInWorker(target, example.text, context);
-    if (describeFailure(verdict, target.specification)?.description === failure.description)
+    if (describeFailure(verdict)?.description === failure.description)
       return privateReply(
         text(`${introduction}\n\nThis example fails in the same way. It isn’t from a member.`),
         code(example.text),
