@@ -6,7 +6,7 @@ import { SubmittedProgramError } from './program.ts';
 import { locateViolation } from './run-trace.ts';
 import { tryDeserializeValue } from './sandbox/serialization.ts';
 import type { SubmissionNodeState } from './submission-adapter.ts';
-import type { SubmissionJudge } from './submission-runner.ts';
+import type { SubmissionRunner } from './submission-runner.ts';
 
 /** The limit on a playback's JSON, which a submission could otherwise inflate by printing or sending a lot. */
 const MAX_PLAYBACK_CHARACTERS = 4_000_000;
@@ -56,28 +56,28 @@ function describeDisk(image: unknown): NodeDescription {
 
 /**
  * Records a run up to shortly after it violates `property`, or up to the submission's error. Returns undefined if
- * neither happens or the run is too large to send. After an error, the judge cannot be used again.
+ * neither happens or the run is too large to send. After an error, the runner cannot be used again.
  */
 export function recordFailurePlayback(
-  judge: SubmissionJudge,
+  runner: SubmissionRunner,
   runConfig: RunConfig,
   property?: string,
 ): Playback | undefined {
-  const playback = recordUntilFailure(judge, runConfig, property);
+  const playback = recordUntilFailure(runner, runConfig, property);
   const fits = (candidate: Playback) => JSON.stringify(candidate).length <= MAX_PLAYBACK_CHARACTERS;
   return playback && [playback, { ...playback, messageBodies: {} }].find(fits);
 }
 
 function recordUntilFailure(
-  judge: SubmissionJudge,
+  runner: SubmissionRunner,
   runConfig: RunConfig,
   property?: string,
 ): Playback | undefined {
-  const { role, scenario, getLookBackMs } = judge.grader;
+  const { role, scenario, getLookBackMs } = runner.grader;
   const recorder = new SubmissionPlaybackRecorder();
   const describeSubmission = createNodeDescriber();
   try {
-    const run = judge.inspect(runConfig, {
+    const run = runner.inspect(runConfig, {
       inspector: recorder,
       describeNode: (state, node) =>
         node.role === role

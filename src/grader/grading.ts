@@ -159,7 +159,7 @@ export function createGradingService(
       runTrials:
         code.language === 'java'
           ? createInterleavedRunner(runTask)
-          : (trials) => runTask({ kind: 'judge', trials }),
+          : (trials) => runTask({ kind: 'run-seeds', trials }),
       getStopReason: () =>
         spentMs < limits.budgetMs
           ? undefined
@@ -214,7 +214,7 @@ export function createGradingService(
             scheduler.passedRuns,
             CHAT_GRADING_LIMITS,
             (trials) =>
-              threads.runSandboxed({ exercise: id, source, language, kind: 'judge', trials }, ticket),
+              threads.runSandboxed({ exercise: id, source, language, kind: 'run-seeds', trials }, ticket),
           );
           if (warning) localOptions?.onWarning(warning);
         }
@@ -262,7 +262,7 @@ function createInterleavedRunner(
   let maxTrialsInTime = maxTrials;
   return async (offered) => {
     const trials = offered.slice(0, Math.min(maxTrials, maxTrialsInTime));
-    if (trials.length < INTERLEAVING.minTrials) return runTask({ kind: 'judge', trials: offered });
+    if (trials.length < INTERLEAVING.minTrials) return runTask({ kind: 'run-seeds', trials: offered });
     const result = await runTask({ kind: 'interleave', trials });
     maxTrialsInTime = Math.max(
       2 * INTERLEAVING.minTrials,

@@ -2,7 +2,7 @@ import { getElementOrThrow } from '@quorum/util';
 import { type ExerciseGraderDefinition, getMaxSubmissionNodeCount } from './exercise.ts';
 import { createNativeProgram } from './javascript/native.ts';
 import { loadExercise } from './library.ts';
-import { SubmissionJudge } from './submission-runner.ts';
+import { SubmissionRunner } from './submission-runner.ts';
 
 type StageSeed = { readonly stage: string; readonly seed: number };
 
@@ -49,17 +49,17 @@ function findRejection(
   trials: readonly StageSeed[],
   property?: string,
 ): Omit<GraderSelfTestResult, 'exercise' | 'solution' | 'isAsExpected'> {
-  const judge = new SubmissionJudge(grader, createNativeProgram(source, getMaxSubmissionNodeCount(grader)));
+  const runner = new SubmissionRunner(grader, createNativeProgram(source, getMaxSubmissionNodeCount(grader)));
   try {
     for (const { stage, seed } of trials) {
-      const result = judge.runSeed(stage, seed);
+      const result = runner.runSeed(stage, seed);
       if (result.verdict === 'error') return { stage, runs: seed, detail: result.detail };
       if (result.verdict === 'fail' && result.property === (property ?? result.property))
         return { property: result.property, stage, runs: seed, detail: result.detail };
     }
     return { runs: trials.length };
   } finally {
-    judge.close();
+    runner.close();
   }
 }
 

@@ -105,7 +105,7 @@ function findViolation(
 }
 
 /** Runs one submission against an exercise's grader. */
-export class SubmissionJudge {
+export class SubmissionRunner {
   readonly grader: ExerciseGraderDefinition;
   readonly #program: SubmissionProgram;
   /** Called after every event that the submission handles. If it throws, the run ends. */
@@ -212,7 +212,7 @@ export class SubmissionJudge {
 
   /**
    * Runs the config and returns its trace, up to the violation of `property` or the submission's error, if there
-   * is one. After an error, the judge cannot be used again.
+   * is one. After an error, the runner cannot be used again.
    */
   trace(runConfig: RunConfig, property?: string): RunTraceLine[] {
     const violation =

@@ -13,7 +13,7 @@ export type GradingTask = SubmittedCode & { readonly exercise: string } & Gradin
 
 export type GradingOperation =
   /** Runs the trials in order until one does not pass or the time slice ends. */
-  | { readonly kind: 'judge'; readonly trials: readonly GradingStageSeed[] }
+  | { readonly kind: 'run-seeds'; readonly trials: readonly GradingStageSeed[] }
   /**
    * Runs all trials interleaved in one JVM. A `submissionError` here means only that fewer must be run at
    * once.

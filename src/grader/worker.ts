@@ -12,7 +12,7 @@ import { SubmissionPipeConnection } from './lines/channel.ts';
 import { runSeedsInterleaved } from './lines/interleave.ts';
 import { JsonLinesProgram } from './lines/program.ts';
 import { createRunLimitError, SubmittedProgramError } from './program.ts';
-import { NONDETERMINISM_MESSAGE, type SeedGradingResult, SubmissionJudge } from './submission-runner.ts';
+import { NONDETERMINISM_MESSAGE, type SeedGradingResult, SubmissionRunner } from './submission-runner.ts';
 import type { GradingStageSeed, GradingTask, GradingTaskResult, GradingTaskWithHeartbeat } from './tasks.ts';
 
 /** The compute times after which no further run starts, and after which a single run is aborted. */
@@ -20,34 +20,34 @@ const TIME_SLICE_MS = 400;
 const MAX_RUN_MS = 20_000;
 
 /**
- * Judges are cached because a submission returns for its next seeds. Each takes about 15 MB, and at most 80
+ * Runners are cached because a submission returns for its next seeds. Each takes about 15 MB, and at most 80
  * MB.
  */
-const judgeCache = new LRUCache<string, SubmissionJudge>({
+const runnerCache = new LRUCache<string, SubmissionRunner>({
   max: isMemoryScarce() ? 1 : 3,
-  dispose: (judge) => judge.close(),
+  dispose: (runner) => runner.close(),
 });
 const getCacheKey = ({ exercise: id, isNative, source }: GradingTaskWithHeartbeat) =>
   `${id} ${isNative}\n${source}`;
 
-async function getJudge(
+async function getRunner(
   task: GradingTaskWithHeartbeat,
   connection?: SubmissionPipeConnection,
-): Promise<SubmissionJudge> {
+): Promise<SubmissionRunner> {
   if (connection)
-    return new SubmissionJudge((await loadExercise(task.exercise)).grader, new JsonLinesProgram(connection));
-  const cached = judgeCache.get(getCacheKey(task));
+    return new SubmissionRunner((await loadExercise(task.exercise)).grader, new JsonLinesProgram(connection));
+  const cached = runnerCache.get(getCacheKey(task));
   if (cached) return cached;
   const { grader } = await loadExercise(task.exercise);
   const createProgram = task.isNative
     ? (await import('./javascript/native.ts')).createNativeProgram
     : (await import('./sandbox/index.ts')).createSandboxedProgram;
-  const judge = new SubmissionJudge(
+  const runner = new SubmissionRunner(
     grader,
     await createProgram(task.source, getMaxSubmissionNodeCount(grader)),
   );
-  judgeCache.set(getCacheKey(task), judge);
-  return judge;
+  runnerCache.set(getCacheKey(task), runner);
+  return runner;
 }
 
 export default async function runGradingJob(job: GradingTaskWithHeartbeat): Promise<GradingTaskResult> {
@@ -57,25 +57,25 @@ export default async function runGradingJob(job: GradingTaskWithHeartbeat): Prom
   try {
     // The native engine's timeout is short, and loading runs none of the submission's code, so it isn't timed.
     if (!job.isNative) sendHeartbeat();
-    const judge = await getJudge(job, connection);
+    const runner = await getRunner(job, connection);
     sendHeartbeat();
     let deadlineMs = MAX_RUN_MS;
-    judge.onRunStart = () => {
+    runner.onRunStart = () => {
       deadlineMs = stopwatch.spentMs + MAX_RUN_MS;
     };
-    judge.onEvent = () => {
+    runner.onEvent = () => {
       sendHeartbeat();
       if (stopwatch.hasExceeded(deadlineMs))
         throw createRunLimitError(
           `One run used more than ${MAX_RUN_MS / 1000} s of CPU time. A typical run takes about 0.1 s.`,
         );
     };
-    const result = await performTask(judge, job, stopwatch, connection);
-    if ('run' in job || result.seedResults?.at(-1)?.verdict === 'error') judgeCache.delete(getCacheKey(job));
+    const result = await performTask(runner, job, stopwatch, connection);
+    if ('run' in job || result.seedResults?.at(-1)?.verdict === 'error') runnerCache.delete(getCacheKey(job));
     return { ...result, elapsedMs: stopwatch.spentMs };
   } catch (error) {
     // The sandbox is unusable after an exception.
-    judgeCache.delete(getCacheKey(job));
+    runnerCache.delete(getCacheKey(job));
     if (!(error instanceof SubmittedProgramError)) throw error;
     return { submissionError: { detail: error.message, line: error.line }, elapsedMs: stopwatch.spentMs };
   } finally {
@@ -84,23 +84,23 @@ export default async function runGradingJob(job: GradingTaskWithHeartbeat): Prom
 }
 
 async function performTask(
-  judge: SubmissionJudge,
+  runner: SubmissionRunner,
   task: GradingTask,
   stopwatch: CpuStopwatch,
   connection?: SubmissionPipeConnection,
 ): Promise<Omit<GradingTaskResult, 'elapsedMs'>> {
-  if (task.kind === 'judge')
-    return { seedResults: runTrials(judge, task.trials, () => stopwatch.hasExceeded(TIME_SLICE_MS)) };
+  if (task.kind === 'run-seeds')
+    return { seedResults: runTrials(runner, task.trials, () => stopwatch.hasExceeded(TIME_SLICE_MS)) };
   if (task.kind === 'interleave') {
     const seeds = runSeedsInterleaved(
-      judge.grader,
+      runner.grader,
       requireDefined(connection, 'the program connection'),
       task.trials,
-      judge.onEvent,
+      runner.onEvent,
     );
     return {
       seedResults: seeds.map((result, i) =>
-        checkDeterminism(judge, getElementOrThrow(task.trials, i), result),
+        checkDeterminism(runner, getElementOrThrow(task.trials, i), result),
       ),
     };
   }
@@ -109,48 +109,48 @@ async function performTask(
     const { runConfig, property } =
       'runConfig' in run
         ? run
-        : { runConfig: judge.createRunConfig(run.stage, run.seed), property: undefined };
-    if (task.kind === 'trace') return { trace: judge.trace(runConfig, property) };
+        : { runConfig: runner.createRunConfig(run.stage, run.seed), property: undefined };
+    if (task.kind === 'trace') return { trace: runner.trace(runConfig, property) };
     const { recordFailurePlayback } = await import('./failure-playback.ts');
-    return { playback: recordFailurePlayback(judge, runConfig, property) };
+    return { playback: recordFailurePlayback(runner, runConfig, property) };
   }
   const { buildFailureStory, hidePrintedOutput } = await import('./story.ts');
   if (task.kind === 'replay') {
-    const replayed = judge.run(task.runConfig, true);
-    const shown = task.hidesOutput ? hidePrintedOutput(judge.grader, replayed) : replayed;
-    return { story: buildFailureStory(judge.grader, shown, task.property, task.step) };
+    const replayed = runner.run(task.runConfig, true);
+    const shown = task.hidesOutput ? hidePrintedOutput(runner.grader, replayed) : replayed;
+    return { story: buildFailureStory(runner.grader, shown, task.property, task.step) };
   }
-  const runConfig = judge.shrink(task.failed, () => stopwatch.hasExceeded(task.shrinkMs));
+  const runConfig = runner.shrink(task.failed, () => stopwatch.hasExceeded(task.shrinkMs));
   const { property, stage } = task.failed;
-  const run = judge.run(runConfig, true);
-  const story = buildFailureStory(judge.grader, run, property);
+  const run = runner.run(runConfig, true);
+  const story = buildFailureStory(runner.grader, run, property);
   return {
     runConfig,
     story,
-    diagnosis: judge.diagnose(run, property, stage),
-    isDeterministic: story !== undefined && judge.isDeterministic(runConfig),
+    diagnosis: runner.diagnose(run, property, stage),
+    isDeterministic: story !== undefined && runner.isDeterministic(runConfig),
   };
 }
 
 const checkDeterminism = (
-  judge: SubmissionJudge,
+  runner: SubmissionRunner,
   { stage, seed, shouldCheckDeterminism }: GradingStageSeed,
   result: SeedGradingResult,
 ): SeedGradingResult =>
   shouldCheckDeterminism &&
   result.verdict === 'pass' &&
-  !judge.isDeterministic(judge.createRunConfig(stage, seed))
+  !runner.isDeterministic(runner.createRunConfig(stage, seed))
     ? { seed, verdict: 'error', detail: NONDETERMINISM_MESSAGE }
     : result;
 
 function runTrials(
-  judge: SubmissionJudge,
+  runner: SubmissionRunner,
   trials: readonly GradingStageSeed[],
   shouldStop: () => boolean,
 ): SeedGradingResult[] {
   const seeds: SeedGradingResult[] = [];
   for (const trial of trials) {
-    const result = checkDeterminism(judge, trial, judge.runSeed(trial.stage, trial.seed));
+    const result = checkDeterminism(runner, trial, runner.runSeed(trial.stage, trial.seed));
     seeds.push(result);
     if (result.verdict !== 'pass' || shouldStop()) break;
   }

@@ -19,7 +19,7 @@ import { sumBy } from 'es-toolkit/math';
 import { layoutTimeline } from '../infra/render/timeline/layout.ts';
 import { buildRecordingTimeline } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
-import { type HistoryVerdict, rejectOperation } from './result.ts';
+import { type HistoryCheckResult, rejectOperation } from './result.ts';
 
 export interface ObjectCheckOptions {
   readonly model: SequentialSpecName | 'mutex';
@@ -32,7 +32,7 @@ const MAX_LISTED_LOSSES = 5;
 /** Of a longer run, a diagram labels only the first and the last. */
 const MAX_LABELED_LOST_WRITES = 3;
 
-export function checkObjectHistory(file: HistoryFile, options: ObjectCheckOptions): HistoryVerdict {
+export function checkObjectHistory(file: HistoryFile, options: ObjectCheckOptions): HistoryCheckResult {
   const { ops, spec } =
     options.model === 'mutex'
       ? convertMutexHistory(file)

@@ -19,7 +19,7 @@ import { layoutTimeline } from '../infra/render/timeline/layout.ts';
 import { buildRecordingTimeline } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
 import { describeRecordingSource } from './recording.ts';
-import { type HistoryVerdict, rejectOperation } from './result.ts';
+import { type HistoryCheckResult, rejectOperation } from './result.ts';
 
 /** A database's own name for each level that it offers. */
 export type IsolationLevelNames = Readonly<Partial<Record<IsolationLevel, string>>>;
@@ -29,7 +29,7 @@ export function checkTransactionHistory(
   file: HistoryFile,
   options: TransactionCheckOptions,
   levelNames?: IsolationLevelNames,
-): HistoryVerdict {
+): HistoryCheckResult {
   const { model, isolation } = options;
   const { operations, roles } = file.recording;
   // If each process is one transaction with a name such as T1, naming them by line number would be confusing.

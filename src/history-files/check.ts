@@ -14,7 +14,7 @@ import { checkObjectHistory } from './check-objects.ts';
 import { checkTransactionHistory, type IsolationLevelNames } from './check-transactions.ts';
 import type { HistoryFile } from './formats/index.ts';
 import { canonicalize, parseJsonKeepingLongNumbers } from './formats/numbers.ts';
-import type { HistoryVerdict } from './result.ts';
+import type { HistoryCheckResult } from './result.ts';
 
 export const HISTORY_MODELS = [...SEQUENTIAL_SPEC_NAMES, 'mutex', ...TRANSACTION_MODELS] as const;
 type HistoryModel = (typeof HISTORY_MODELS)[number];
@@ -33,7 +33,7 @@ export interface HistoryCheckOptions {
   readonly maxSteps?: number | undefined;
 }
 
-export interface CheckedHistory extends HistoryVerdict {
+export interface CheckedHistory extends HistoryCheckResult {
   readonly model: HistoryModel;
   /** Sentences that say how the file was interpreted. */
   readonly notes: readonly string[];

@@ -6,7 +6,7 @@ import type { RecordingTimelineOptions } from './diagram.ts';
 import type { HistoryFile } from './formats/index.ts';
 
 /** The outcome of a check. The explanation is a separate step, because it can take much longer. */
-export interface HistoryVerdict {
+export interface HistoryCheckResult {
   /** It is undefined if the check couldn't decide. */
   readonly holds: boolean | undefined;
   /** One sentence that gives the verdict, or the reason that there is none. */

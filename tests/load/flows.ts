@@ -42,7 +42,7 @@ export function allowDirectMessageReply(episode: Episode, user: LoadTestUser, tr
 }
 
 export const QUESTION_PATTERN = /· level \d/;
-export const VERDICT_PATTERN = /\*(?:Correct|Partially correct|Incorrect)\.\*/;
+export const GRADE_PATTERN = /\*(?:Correct|Partially correct|Incorrect)\.\*/;
 /**
  * Matches the end of a verdict that Discord needs two messages for: a footnote, the notice that a repeated answer gets,
  * or a part of the quiz's summary.
@@ -82,7 +82,7 @@ const normalizeMessage = ({ text, buttons, images }: PostedBotMessage): string =
  * Returns a number that grows as a quiz advances, so that a message that reverts is not mistaken for a reply.
  */
 const getQuizProgress = ({ text }: PostedBotMessage) =>
-  2 * Number(/· (\d) of \d/.exec(text)?.[1] ?? 1) + Number(VERDICT_PATTERN.test(text));
+  2 * Number(/· (\d) of \d/.exec(text)?.[1] ?? 1) + Number(GRADE_PATTERN.test(text));
 
 /** Plays a quiz or review and returns every state that its message went through. */
 async function runQuizSession(episode: Episode, line: string): Promise<PostedBotMessage[]> {
@@ -97,7 +97,7 @@ async function runQuizSession(episode: Episode, line: string): Promise<PostedBot
     reviews.filter(({ channel }) => channel === episode.channel.id);
   for (let message: PostedBotMessage = first; QUESTION_PATTERN.test(message.text); seen.push(message)) {
     if (seen.length === 3) await episode.options.halfway();
-    const hasVerdict = VERDICT_PATTERN.test(message.text);
+    const hasVerdict = GRADE_PATTERN.test(message.text);
     const label = hasVerdict ? message.buttons.find((item) => item === 'Next') : chooseAnswerButton(message);
     if (label === undefined || label === 'Show answer') break;
     const before = getQuizProgress(message);
@@ -129,7 +129,7 @@ export const sumColumn = (rows: ExportedTables[string], column: string): number 
 export const quiz: UserFlow = async (episode) => {
   const seen = await runQuizSession(episode, '/quiz count=4 from=bank');
   episode.transcript.push(
-    ...seen.map(({ text }) => `${/· \d of \d/.exec(text)} ${VERDICT_PATTERN.test(text)}`),
+    ...seen.map(({ text }) => `${/· \d of \d/.exec(text)} ${GRADE_PATTERN.test(text)}`),
   );
 };
 

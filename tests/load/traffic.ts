@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createRandomStream, pickRandom } from '@quorum/sim';
 import type { ChatUser } from '../../src/chat/index.ts';
 import type { TestDeployment } from './deployment.ts';
-import { chooseAnswerButton, pressButton, QUESTION_PATTERN, typeCommand, VERDICT_PATTERN } from './flows.ts';
+import { chooseAnswerButton, GRADE_PATTERN, pressButton, QUESTION_PATTERN, typeCommand } from './flows.ts';
 import type {
   LoadTestChannel,
   LoadTestPlatform,
@@ -44,7 +44,7 @@ function createTypedCommand(
 /** Creates the next click in a quiz or review of five questions from the bank, or starts a new one. */
 const createStudyCommand: CommandFactory = (learner, rng) => {
   const { session, channel } = learner;
-  const hasVerdict = VERDICT_PATTERN.test(session?.text ?? '');
+  const hasVerdict = GRADE_PATTERN.test(session?.text ?? '');
   const label =
     session && (hasVerdict ? session.buttons.find((item) => item === 'Next') : chooseAnswerButton(session));
   if (!session || !label || label === 'Show answer')
@@ -57,7 +57,7 @@ const createStudyCommand: CommandFactory = (learner, rng) => {
     });
   const answered = () => {
     learner.session = channel.listMessages().find(({ id }) => id === session.id)!;
-    return VERDICT_PATTERN.test(learner.session.text) !== hasVerdict;
+    return GRADE_PATTERN.test(learner.session.text) !== hasVerdict;
   };
   return { act: pressButton(session, label), answered };
 };

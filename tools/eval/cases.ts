@@ -41,14 +41,14 @@ export function requireCaseProblem(name: string, where: string): Problem {
 }
 
 /**
- * Opens the local model, unless the judge is `keywords`. Its `embed` throws instead of falling back to keywords,
+ * Opens the local model, unless the matcher is `keywords`. Its `embed` throws instead of falling back to keywords,
  * because the figures would then mix two methods.
  *
- * @throws UsageError if the judge is `local-model` and it isn't installed.
+ * @throws UsageError if the matcher is `local-model` and it isn't installed.
  */
-export async function openJudgeEmbeddings(judge?: string): Promise<EmbeddingModel | undefined> {
-  const model = judge === 'keywords' ? undefined : await openConfiguredEmbeddingModel();
-  if (!model && judge === 'local-model')
+export async function openMatcherEmbeddings(matcher?: string): Promise<EmbeddingModel | undefined> {
+  const model = matcher === 'keywords' ? undefined : await openConfiguredEmbeddingModel();
+  if (!model && matcher === 'local-model')
     throw new UsageError('The local model is not installed. Run `quorum model install`.');
   return (
     model && {

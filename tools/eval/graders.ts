@@ -16,9 +16,12 @@ type Grader = typeof import('../../src/grader/exercise.ts') &
 async function importGrader(root: string): Promise<Grader> {
   // Older commits keep the grader inside the exercises feature.
   const folder = existsSync(join(root, 'src/grader')) ? 'src/grader' : 'src/features/exercises/grader';
-  const names = ['exercise', 'javascript/native', 'judge', 'library', 'run-plan', 'seed-scheduler'];
+  // They also have `SubmissionRunner` under another name, in another file.
+  const runner = existsSync(join(root, folder, 'judge.ts')) ? 'judge' : 'submission-runner';
+  const names = ['exercise', 'javascript/native', runner, 'library', 'run-plan', 'seed-scheduler'];
   const modules = names.map((name) => import(pathToFileURL(join(root, folder, `${name}.ts`)).href));
-  return Object.assign({}, ...(await Promise.all(modules)));
+  const api = Object.assign({}, ...(await Promise.all(modules)));
+  return { SubmissionRunner: api.SubmissionJudge, ...api };
 }
 
 /** Makes a full grading's runs on one thread, in their real order, and stops at the first that doesn't pass. */
@@ -26,7 +29,7 @@ async function gradeUntilFailure(api: Grader, exercise: string, source: string) 
   const { grader } = await api.loadExercise(exercise);
   const start = process.cpuUsage();
   const program = api.createNativeProgram(source, api.getMaxSubmissionNodeCount(grader));
-  const judge = new api.SubmissionJudge(grader, program);
+  const runner = new api.SubmissionRunner(grader, program);
   let runs = 0;
   let failure: string | undefined;
   const plan = api.planRuns(Object.keys(grader.stages), api.FULL_RUN_COUNT, { source });
@@ -34,7 +37,7 @@ async function gradeUntilFailure(api: Grader, exercise: string, source: string) 
     async runTrials(trials) {
       const seedResults = [];
       for (const { stage, seed } of trials) {
-        const result = judge.runSeed(stage, seed);
+        const result = runner.runSeed(stage, seed);
         runs++;
         seedResults.push(result);
         if (result.verdict === 'pass') continue;

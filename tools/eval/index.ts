@@ -8,10 +8,10 @@ import { evaluateGraders } from './graders.ts';
 import { evaluateHistories } from './histories.ts';
 import { evaluateJudge } from './judge.ts';
 import { printPlans } from './plans.ts';
-import { evaluateQuestions, QUESTION_JUDGES } from './questions.ts';
-import { evaluateRubric, RUBRIC_JUDGES } from './rubric.ts';
+import { evaluateQuestions, QUESTION_MATCHERS } from './questions.ts';
+import { evaluateRubric, RUBRIC_MATCHERS } from './rubric.ts';
 
-const JUDGE_HELP = 'what reads the text (default: the first of these that is configured)';
+const MATCHER_HELP = 'what reads the text (default: the first of these that is configured)';
 
 const program = new Command('npm run -s eval --');
 program
@@ -40,7 +40,7 @@ program
   .command('rubric')
   .description('Measure the recall and precision with which the interviewer recognizes rubric points')
   .argument('<file>', 'a JSONL file whose lines have problem, stage, text, makes and optionally eitherWay')
-  .addOption(new Option('--judge <judge>', JUDGE_HELP).choices(RUBRIC_JUDGES))
+  .addOption(new Option('--judge <judge>', MATCHER_HELP).choices(RUBRIC_MATCHERS))
   .action((file, { judge }) => evaluateRubric(resolve(process.env.INIT_CWD ?? '.', file), judge));
 program
   .command('questions')
@@ -49,7 +49,7 @@ program
     '<file>',
     'a TSV file with the columns problem (an ID or *), question and expect (fact IDs separated by |, any or none)',
   )
-  .addOption(new Option('--judge <judge>', JUDGE_HELP).choices(QUESTION_JUDGES))
+  .addOption(new Option('--judge <judge>', MATCHER_HELP).choices(QUESTION_MATCHERS))
   .action((file, { judge }) => evaluateQuestions(resolve(process.env.INIT_CWD ?? '.', file), judge));
 program
   .command('graders')

@@ -9,12 +9,12 @@ import { embedTexts } from '../../src/features/interview/reading/similarity.ts';
 import {
   describeMatcher,
   formatRate,
-  openJudgeEmbeddings,
+  openMatcherEmbeddings,
   readCaseLines,
   requireCaseProblem,
 } from './cases.ts';
 
-export const QUESTION_JUDGES = ['local-model', 'keywords'] as const;
+export const QUESTION_MATCHERS = ['local-model', 'keywords'] as const;
 
 const FORMAT =
   'Expected a header row and the tab-separated columns question, problem (an ID, or * for all, the default) and expect (fact IDs separated by |, none, or any, the default).';
@@ -40,14 +40,14 @@ function readCases(file: string) {
  * Prints each wrong answer, each answer to an `any` question for a person to judge, and then the figures on the
  * last line. An answer is right if it includes an expected fact.
  *
- * @throws UsageError if the file is malformed or the judge is unavailable.
+ * @throws UsageError if the file is malformed or the matcher is unavailable.
  */
 export async function evaluateQuestions(
   file: string,
-  judge?: (typeof QUESTION_JUDGES)[number],
+  matcher?: (typeof QUESTION_MATCHERS)[number],
 ): Promise<void> {
   const cases = readCases(file);
-  const embeddings = await openJudgeEmbeddings(judge);
+  const embeddings = await openMatcherEmbeddings(matcher);
   const results: { problem: string; expect: string; isRight: boolean }[] = [];
   for (const { question, problem, expect } of cases) {
     const context = { stage: 'clarify' } as const;

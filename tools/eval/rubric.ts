@@ -6,7 +6,7 @@ import { createInterviewState } from '../../src/features/interview/interview.ts'
 import {
   lookUpFact,
   type RefereeSession,
-  recordJudgment,
+  recordAssessment,
 } from '../../src/features/interview/interviewer/actions.ts';
 import { formatBrief, INTERVIEWER_INSTRUCTIONS } from '../../src/features/interview/interviewer/brief.ts';
 import {
@@ -25,12 +25,12 @@ import {
   type CaseLine,
   describeMatcher,
   formatRate,
-  openJudgeEmbeddings,
+  openMatcherEmbeddings,
   readCaseLines,
   requireCaseProblem,
 } from './cases.ts';
 
-export const RUBRIC_JUDGES = ['language-model', 'local-model', 'keywords'] as const;
+export const RUBRIC_MATCHERS = ['language-model', 'local-model', 'keywords'] as const;
 
 const FORMAT = `Expected one JSON object per line with problem, stage (${INTERVIEW_STAGE_IDS.join(', ')}), text, makes (a list of point IDs or positions) and optionally eitherWay.`;
 
@@ -112,9 +112,9 @@ async function review(
     ],
     tools: [
       {
-        ...recordJudgment,
+        ...recordAssessment,
         name: 'record_judgment',
-        run: (input: z.infer<typeof recordJudgment.input>) => recordJudgment.run(input, session),
+        run: (input: z.infer<typeof recordAssessment.input>) => recordAssessment.run(input, session),
       },
       {
         ...lookUpFact,
@@ -131,13 +131,13 @@ async function review(
   return { points: judgments.flatMap(({ point, verdict }) => (verdict === 'made' ? point : [])), facts };
 }
 
-function chooseEndpoint(judge?: string): LanguageModelEndpoint | undefined {
-  if (judge !== undefined && judge !== 'language-model') return undefined;
+function chooseEndpoint(matcher?: string): LanguageModelEndpoint | undefined {
+  if (matcher !== undefined && matcher !== 'language-model') return undefined;
   const { MODEL_URL, MODEL_NAME, MODEL_KEY, MODEL_TURN_TIMEOUT_MS } = process.env;
   const endpoint = getLanguageModelEndpoint(
     readConfig({ MODEL_URL, MODEL_NAME, MODEL_KEY, MODEL_TIMEOUT_MS: MODEL_TURN_TIMEOUT_MS }),
   );
-  if (judge && !endpoint) throw new UsageError('Set MODEL_URL and MODEL_NAME to use a language model.');
+  if (matcher && !endpoint) throw new UsageError('Set MODEL_URL and MODEL_NAME to use a language model.');
   return endpoint;
 }
 
@@ -145,13 +145,16 @@ function chooseEndpoint(judge?: string): LanguageModelEndpoint | undefined {
  * Prints each message that is judged wrongly, and then the figures on the last line. Misconceptions and the
  * points in `eitherWay` are ignored. In a file that labels by position, so are points without a `formerId`.
  *
- * @param judge The default is the best one that is configured.
- * @throws UsageError if the file is malformed or the judge is unavailable.
+ * @param matcher The default is the best one that is configured.
+ * @throws UsageError if the file is malformed or the matcher is unavailable.
  */
-export async function evaluateRubric(file: string, judge?: (typeof RUBRIC_JUDGES)[number]): Promise<void> {
+export async function evaluateRubric(
+  file: string,
+  matcher?: (typeof RUBRIC_MATCHERS)[number],
+): Promise<void> {
   const cases = readCaseLines(file, FORMAT).map(parseCase);
-  const endpoint = chooseEndpoint(judge);
-  const embeddings = await openJudgeEmbeddings(judge);
+  const endpoint = chooseEndpoint(matcher);
+  const embeddings = await openMatcherEmbeddings(matcher);
   const usesPositions = cases.some(({ makes, eitherWay }) => [...makes, ...eitherWay].some(isPosition));
   const results = [];
   let failures = 0;
@@ -161,7 +164,7 @@ export async function evaluateRubric(file: string, judge?: (typeof RUBRIC_JUDGES
     const verdict = endpoint ? await review(one, endpoint) : matched;
     if (!verdict) failures++;
     const facts = one.stage === 'clarify' ? (verdict?.facts ?? []) : [];
-    const judged = points
+    const scored = points
       .filter((point) => point.weight !== 'misconception' && !hasLabel(one.eitherWay, point))
       .filter(({ id, formerId }) => !usesPositions || formerId || one.makes.includes(id))
       .map((point) => ({
@@ -171,7 +174,7 @@ export async function evaluateRubric(file: string, judge?: (typeof RUBRIC_JUDGES
         isTouched: matched.touched.includes(point.id),
       }));
     const mistakes = [
-      ...judged
+      ...scored
         .filter(({ isLabeled, isFound }) => isLabeled !== isFound)
         .map(({ point, isLabeled }) => `${isLabeled ? 'missed' : 'wrongly found'} ${point.id}`),
       ...one.makes
@@ -179,7 +182,7 @@ export async function evaluateRubric(file: string, judge?: (typeof RUBRIC_JUDGES
         .map((label) => `ignored the unknown label ${label}`),
     ];
     if (mistakes.length > 0) writeOutput(`${one.where} (${one.problem.id}): ${mistakes.join(', ')}`);
-    results.push(...judged);
+    results.push(...scored);
   }
 
   const labeled = results.filter(({ isLabeled }) => isLabeled);
@@ -192,10 +195,10 @@ export async function evaluateRubric(file: string, judge?: (typeof RUBRIC_JUDGES
   writeOutput(
     `Not touched, and so open to a follow-up question: ${formatUntouched(labeled)} of the labeled points and ${formatUntouched(results.filter(({ isLabeled }) => !isLabeled))} of the others, by ${describeMatcher(embeddings)}`,
   );
-  const judgeName = endpoint
+  const matcherName = endpoint
     ? `language model (${endpoint.modelName}), which failed on ${failures} of ${cases.length} messages`
     : describeMatcher(embeddings);
   writeOutput(
-    `recall ${formatRate(correct, labeled.length)}, precision ${formatRate(correct, found.length)}, judge: ${judgeName}`,
+    `recall ${formatRate(correct, labeled.length)}, precision ${formatRate(correct, found.length)}, judge: ${matcherName}`,
   );
 }

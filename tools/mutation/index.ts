@@ -14,7 +14,7 @@ import { type ExerciseGraderDefinition, getMaxSubmissionNodeCount } from '../../
 import { createNativeProgram } from '../../src/grader/javascript/native.ts';
 import { listExerciseIds, loadExercise } from '../../src/grader/library.ts';
 import { SubmittedProgramError } from '../../src/grader/program.ts';
-import { type SeedGradingResult, SubmissionJudge } from '../../src/grader/submission-runner.ts';
+import { type SeedGradingResult, SubmissionRunner } from '../../src/grader/submission-runner.ts';
 import { generateMutants } from './generate.ts';
 import { readExplainedSurvivors } from './survivors.ts';
 
@@ -36,16 +36,19 @@ const CALL_SCRIPT = new Script('run()');
 const callContext = createContext();
 
 /** `error` means that the mutant threw, hung or exceeded a limit. `run` names the run that rejected it. */
-function judgeMutant(
+function gradeMutant(
   grader: ExerciseGraderDefinition,
   source: string,
 ): { verdict: 'pass' | 'fail' | 'error'; run?: string } {
   const stages = Object.keys(grader.stages);
   try {
-    const judge = new SubmissionJudge(grader, createNativeProgram(source, getMaxSubmissionNodeCount(grader)));
+    const runner = new SubmissionRunner(
+      grader,
+      createNativeProgram(source, getMaxSubmissionNodeCount(grader)),
+    );
     for (let seed = 1; seed <= Math.ceil(Number(options.seeds) / stages.length); seed++)
       for (const stage of stages) {
-        callContext.run = () => judge.runSeed(stage, seed);
+        callContext.run = () => runner.runSeed(stage, seed);
         const result: SeedGradingResult = CALL_SCRIPT.runInContext(callContext, { timeout: RUN_TIMEOUT_MS });
         if (result.verdict !== 'pass')
           return { verdict: result.verdict, run: `${stage} ${seed}: ${result.detail}` };
@@ -76,7 +79,7 @@ async function measureExercise(exercise: string) {
     const name = `${exercise}:${line} ${id} ${description}`;
     const isEquivalent = equivalent.has(id);
     const { verdict, run } =
-      isEquivalent && !options.equivalent ? { verdict: 'pass' as const } : judgeMutant(grader, source);
+      isEquivalent && !options.equivalent ? { verdict: 'pass' as const } : gradeMutant(grader, source);
     counts.mutants++;
     if (verdict === 'pass') counts[isEquivalent ? 'equivalent' : 'survived']++;
     else counts[verdict === 'fail' ? 'failed a check' : 'crashed']++;

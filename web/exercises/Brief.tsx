@@ -6,7 +6,7 @@ import type { ApiReferenceEntry, EditorLanguage, ExerciseDetails } from '../../s
 import { Markdown } from '../components/Markdown.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import {
-  describeVerdict,
+  describeGrade,
   ExerciseDifficulty,
   formatPassedRuns,
   formatPassedStages,
@@ -148,7 +148,7 @@ export function AttemptList({ exercise, onOpenRun }: ExerciseProps & { onOpenRun
         <li key={attempt.id}>
           {isSuccess(attempt) ? <CircleCheck className="passed" /> : <CircleX className="failed" />}
           <div>
-            <strong>{describeVerdict(attempt)}</strong>
+            <strong>{describeGrade(attempt)}</strong>
             <div className="hint">
               Attempt {attemptCount - i} · <LocalTime epochMs={attempt.at} /> ·{' '}
               {LANGUAGE_NAMES[attempt.language] ?? 'Another language'} ·{' '}

@@ -22,7 +22,7 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import {
-  describeVerdict,
+  describeGrade,
   formatPassedRuns,
   formatPassedStages,
   formatStagePass,
@@ -242,7 +242,7 @@ function EarlierAttempt({
   return (
     <>
       <h2 className={isPass ? 'passed' : 'failed'}>
-        {isPass ? <CircleCheck /> : <CircleX />} {describeVerdict(attempt)}
+        {isPass ? <CircleCheck /> : <CircleX />} {describeGrade(attempt)}
       </h2>
       <p>
         Your last attempt (<LocalTime epochMs={attempt.at} />) passed{' '}

@@ -41,7 +41,7 @@ export const formatStagePass = (passedCount: number): string =>
 export const isSuccess = ({ verdict, hasUnlockedStage }: AttemptSummary): boolean =>
   verdict === 'pass' || hasUnlockedStage;
 
-export function describeVerdict({
+export function describeGrade({
   verdict,
   failedCheck,
   hasUnlockedStage,

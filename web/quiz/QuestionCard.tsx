@@ -16,7 +16,7 @@ import { ApiResponseError } from '../lib/http.ts';
 import { AnswerInput } from './AnswerInput.tsx';
 import { quizApi } from './api.ts';
 import { ReportDialog } from './ReportDialog.tsx';
-import { OUTCOME_STYLES, Solution, Verdict } from './Solution.tsx';
+import { AnswerResult, OUTCOME_STYLES, Solution } from './Solution.tsx';
 import { useKeyboardShortcuts } from './shortcuts.ts';
 
 interface QuestionCardProps {
@@ -129,7 +129,7 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
             </p>
           </div>
         )}
-        {result && <Verdict result={result} />}
+        {result && <AnswerResult result={result} />}
         {view.notice && <p className="callout info">{view.notice}</p>}
       </div>
       {solution ? (

@@ -11,7 +11,7 @@ export const OUTCOME_STYLES = {
   wrong: { label: 'Incorrect', tone: 'danger', Icon: CircleX },
 };
 
-export function Verdict({ result }: { readonly result: NonNullable<QuestionView['result']> }) {
+export function AnswerResult({ result }: { readonly result: NonNullable<QuestionView['result']> }) {
   if (result.isUndone)
     return (
       <p className="callout">Your answer was undone. Your points and review schedule have been restored.</p>

@@ -345,14 +345,14 @@ describe('large values', () => {
   });
 
   it("counts replies against the Region's bandwidth, unless a CDN gives them", () => {
-    const judgeCache = (store: string) =>
+    const runnerCache = (store: string) =>
       judge(
         `table rows in s3, key (kind), starts with (:kind, :item)\ncache hot of rows in ${store}, ttl 1 h\non put:\n  select item from hot where kind = :kind\n  return :item`,
         { perSecond: 1000, maxEgressGbps: 1 },
         { ...withItemOf(1e6), data: { items: { description: '', fields: ['kind', 'item'] } } },
       );
-    expect(summarize(judgeCache('cdn'))).toBe('accepted');
-    expect(judgeCache('local').headline).toBe(
+    expect(summarize(runnerCache('cdn'))).toBe('accepted');
+    expect(runnerCache('local').headline).toBe(
       "The Region's bandwidth for puts needs 8 Gbps, and the limit is 1.",
     );
   });

@@ -66,7 +66,7 @@ export const formatOptionFeedback = (
 ): string =>
   `${isCorrect ? '✓' : '✗'} **${OPTION_LETTERS[position]}**${annotation} ${text}\n> ${explanation}`;
 
-export const getOptionVerdicts = (
+export const listOptionFeedback = (
   { options }: ChoiceOptionList,
   chosen: readonly number[],
   displayOrder: readonly number[],

@@ -1,7 +1,7 @@
 import { getElementOrThrow } from '@quorum/util';
 import type { ExerciseGraderDefinition } from '../exercise.ts';
 import { SubmittedProgramError } from '../program.ts';
-import { type SeedGradingResult, SubmissionJudge } from '../submission-runner.ts';
+import { type SeedGradingResult, SubmissionRunner } from '../submission-runner.ts';
 import type { SubmissionPipeConnection } from './channel.ts';
 import { JsonLinesProgram } from './program.ts';
 
@@ -60,9 +60,9 @@ export function runSeedsInterleaved(
       exchange: (event) => exchange(run, event),
       markCorrupted: () => connection.markCorrupted(),
     });
-    const judge = new SubmissionJudge(grader, program);
-    judge.onEvent = onEvent;
-    return judge.runSeedIncrementally(stage, seed, 1);
+    const runner = new SubmissionRunner(grader, program);
+    runner.onEvent = onEvent;
+    return runner.runSeedIncrementally(stage, seed, 1);
   });
 
   for (const run of runs.keys()) while (!results[run]) advance(run);

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { DatabaseOpenError, DatabaseUrlError, isPostgresUrl, redactDatabaseUrl } from './index.ts';
+import { DatabaseUrlError, isPostgresUrl, redactDatabaseUrl } from './index.ts';
 import type { Database } from './sql/index.ts';
 import { openSqlite } from './sqlite/index.ts';
 

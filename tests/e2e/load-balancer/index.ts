@@ -26,7 +26,7 @@ const getVisibleIds = (page: Page, selector = 'article') =>
     .locator(selector)
     .evaluateAll((all) => all.map((item) => item.getAttribute('data-id')));
 const reportPass = (description: string) => console.log(`holds: ${description}`);
-const VERDICT_PATTERN = /Correct\.|Partially correct\.|Incorrect\./;
+const GRADE_PATTERN = /Correct\.|Partially correct\.|Incorrect\./;
 
 let killedBot: BotProcess;
 let faultTime = 0;
@@ -71,7 +71,7 @@ async function testQuizUnderFaults(ana: Page, ben: Page) {
   const waitForVerdict = (n: number) =>
     getMessageLog(ana)
       .locator('article', { hasText: `${n} of 3` })
-      .getByText(VERDICT_PATTERN)
+      .getByText(GRADE_PATTERN)
       .waitFor();
   await sendComposerMessage(ana, '/quiz topic=consistency level=3 from=runs count=3');
   await waitForText(ana, '1 of 3');

@@ -17,7 +17,7 @@ import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import type { SubmittedProgramError } from '../../../src/grader/program.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { formatErrorLocation } from '../../../src/grader/source-files.ts';
-import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
+import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 import { runCliCommand } from '../../support/commands.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorum-projects-'));
@@ -35,8 +35,8 @@ function writeFiles(folder: string, files: Record<string, string>): void {
 async function findSandboxError(source: string): Promise<string> {
   const { grader } = await loadExercise('vector-clock');
   try {
-    const judge = new SubmissionJudge(grader, await createSandboxedProgram(source, 3));
-    judge.run(judge.createRunConfig('order', 1));
+    const runner = new SubmissionRunner(grader, await createSandboxedProgram(source, 3));
+    runner.run(runner.createRunConfig('order', 1));
     return 'no error';
   } catch (error) {
     const { line, message } = error as SubmittedProgramError;

@@ -4,16 +4,16 @@ import { createGradingService } from '../../../src/grader/grading.ts';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
 import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
-import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
+import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 /** Returns what `observe` sees in the sandbox and in the native engine. */
-async function observeOnBothEngines<T>(id: string, source: string, observe: (judge: SubmissionJudge) => T) {
+async function observeOnBothEngines<T>(id: string, source: string, observe: (runner: SubmissionRunner) => T) {
   const { grader } = await loadExercise(id);
   const nodeCount = getMaxSubmissionNodeCount(grader);
   return [await createSandboxedProgram(source, nodeCount), createNativeProgram(source, nodeCount)].map(
     (program) => {
-      const observed = observe(new SubmissionJudge(grader, program));
+      const observed = observe(new SubmissionRunner(grader, program));
       program.close();
       return observed;
     },
@@ -23,8 +23,8 @@ async function observeOnBothEngines<T>(id: string, source: string, observe: (jud
 describe('the sandbox and the native engine', () => {
   it.each(sampleSweep(listExerciseIds(), 4))('produce the same trace for %s', async (id) => {
     const { reference, stages } = await loadExercise(id);
-    const [sandboxed, native] = await observeOnBothEngines(id, reference, (judge) =>
-      JSON.stringify(judge.run(judge.createRunConfig(stages.at(-1)!.id, 1), true).events),
+    const [sandboxed, native] = await observeOnBothEngines(id, reference, (runner) =>
+      JSON.stringify(runner.run(runner.createRunConfig(stages.at(-1)!.id, 1), true).events),
     );
     expect(native).toBe(sandboxed);
   });
@@ -35,8 +35,8 @@ describe('the sandbox and the native engine', () => {
     ['properties of built-ins', 'const memory = ((Math as any).memory ??= { starts: 0 });'],
   ])('keep each node’s %s and printed output apart', async (_, declaration) => {
     const source = `${declaration}\nexport const onStart = (node: any) => console.log(node.id, 'start', ++memory.starts);`;
-    const [sandboxed, native] = await observeOnBothEngines('vector-clock', source, (judge) =>
-      JSON.stringify(judge.run(judge.createRunConfig('order', 1), true).events),
+    const [sandboxed, native] = await observeOnBothEngines('vector-clock', source, (runner) =>
+      JSON.stringify(runner.run(runner.createRunConfig('order', 1), true).events),
     );
     expect(sandboxed).toContain('c start 1');
     expect(native).toBe(sandboxed);
@@ -52,8 +52,8 @@ describe('the sandbox and the native engine', () => {
     ['infinite recursion', 'const recurse = (): number => 1 + recurse(); recurse()'],
   ])('report the same error for %s', async (_, statement) => {
     const source = `export function onStart(node: any) {\n${statement};\n}`;
-    const [sandboxed, native] = await observeOnBothEngines('leader-election', source, (judge) => {
-      const result = judge.runSeed(Object.keys(judge.grader.stages)[0]!, 1);
+    const [sandboxed, native] = await observeOnBothEngines('leader-election', source, (runner) => {
+      const result = runner.runSeed(Object.keys(runner.grader.stages)[0]!, 1);
       return result.verdict === 'pass' ? 'pass' : `${result.verdict}: ${result.detail}`;
     });
     expect(sandboxed).toMatch(/^error: /);

@@ -7,32 +7,32 @@ import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
 import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import { formatRunTrace } from '../../../src/grader/run-trace.ts';
 import { buildFailureStory } from '../../../src/grader/story.ts';
-import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
+import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 /** Returns everything that a learner is shown about a mutant's first failing run, starting with its known one. */
 async function reportMutant(exerciseId: string, mutantId: string) {
   const { grader, mutants } = await loadExercise(exerciseId);
   const { source, breaks, knownFailingRun } = mutants.find(({ id }) => id === mutantId)!;
-  const judge = new SubmissionJudge(grader, createNativeProgram(source, getMaxSubmissionNodeCount(grader)));
+  const runner = new SubmissionRunner(grader, createNativeProgram(source, getMaxSubmissionNodeCount(grader)));
   const stages = knownFailingRun ? [knownFailingRun.stage] : Object.keys(grader.stages);
   try {
     for (const seed of [knownFailingRun?.seed ?? 1, ...range(1, 1000)])
       for (const stage of stages) {
-        const result = judge.runSeed(stage, seed);
+        const result = runner.runSeed(stage, seed);
         if (result.verdict !== 'fail' || result.property !== breaks) continue;
-        const run = judge.run(result.runConfig, true);
+        const run = runner.run(result.runConfig, true);
         return {
           run,
           verdict: run.verdicts.find(({ property }) => property === breaks)!,
-          trace: judge.trace(result.runConfig, breaks),
-          playback: recordFailurePlayback(judge, result.runConfig, breaks),
+          trace: runner.trace(result.runConfig, breaks),
+          playback: recordFailurePlayback(runner, result.runConfig, breaks),
           view: buildFailureStory(grader, run, breaks)!.view,
         };
       }
     throw new Error(`${mutantId} was not caught`);
   } finally {
-    judge.close();
+    runner.close();
   }
 }
 

@@ -9,7 +9,7 @@ import { findJdk } from '../../../src/grader/java/jdk.ts';
 import { runAndCaptureOutput } from '../../../src/grader/lines/launch.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
-import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
+import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 import { GradingThreadPool } from '../../../src/grader/threads.ts';
 import { createGradingAppWithStubImages } from '../../support/grading.ts';
 import { TestUser } from '../../support/test-app.ts';
@@ -64,14 +64,14 @@ it('a buggy Raft interleaved in a JVM passes and fails at the same seeds and tim
     .run(task, { fairnessKey: ['', ''], signal: new AbortController().signal })
     .finally(() => threads.close());
   expect(submissionError).toBeUndefined();
-  const judge = new SubmissionJudge(grader, await createSandboxedProgram(injectBug(reference), 5));
+  const runner = new SubmissionRunner(grader, await createSandboxedProgram(injectBug(reference), 5));
   // Java adds the name of a record to the command that a failure quotes.
   const untypedSeeds: unknown = JSON.parse(
     JSON.stringify(seedResults).replaceAll('\\"type\\":\\"LogEntry\\",', ''),
   );
-  expect(untypedSeeds).toEqual(trials.map(({ stage, seed }) => judge.runSeed(stage, seed)));
+  expect(untypedSeeds).toEqual(trials.map(({ stage, seed }) => runner.runSeed(stage, seed)));
   expect(new Set(seedResults!.map(({ verdict }) => verdict))).toEqual(new Set(['pass', 'fail']));
-  judge.close();
+  runner.close();
 });
 
 it('each node has its own static fields, messages arrive as copies, and an exception reports its line', async ({

@@ -3,19 +3,19 @@ import { describe, expect, it } from 'vitest';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { parseProgramResponse } from '../../../src/grader/lines/response.ts';
-import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
+import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 
-const createJudge = async (exercise: string, source: string) =>
-  new SubmissionJudge((await loadExercise(exercise)).grader, createNativeProgram(source));
+const createRunner = async (exercise: string, source: string) =>
+  new SubmissionRunner((await loadExercise(exercise)).grader, createNativeProgram(source));
 
 /** Returns the violation of the property in the first run of a stage, with only the given faults. */
 function findViolation(
-  judge: SubmissionJudge,
+  runner: SubmissionRunner,
   stage: string,
   name: string,
   interventions: InjectedFault[] = [],
 ) {
-  const { verdicts } = judge.run({ ...judge.createRunConfig(stage, 1), interventions });
+  const { verdicts } = runner.run({ ...runner.createRunConfig(stage, 1), interventions });
   return verdicts.find(({ property, holds }) => property === name && !holds)?.detail;
 }
 
@@ -27,8 +27,8 @@ describe('node.report', () => {
     ["'ballot', { key: 'k'.repeat(1000), ballot: 1 }", 'at most 1000 characters'],
     ["{ key: 'k1', ballot: 1 }", 'report expects a kind'],
   ])('explains what is wrong with (%s)', async (args, message) => {
-    const judge = await createJudge('paxos', `export function onStart(node) { node.report(${args}); }`);
-    expect(judge.runSeed('choose', 1)).toMatchObject({
+    const runner = await createRunner('paxos', `export function onStart(node) { node.report(${args}); }`);
+    expect(runner.runSeed('choose', 1)).toMatchObject({
       verdict: 'error',
       detail: expect.stringContaining(message),
     });
@@ -40,12 +40,12 @@ describe('node.report', () => {
   });
 
   it('is discarded by a crash during a later write of the same handler', async () => {
-    const judge = await createJudge(
+    const runner = await createRunner(
       'paxos',
       `export function onStart(node) { node.report('ballot', { key: 'k1', ballot: node.id }); node.persist(1); }`,
     );
     const restartAt = (atUs: number) =>
-      findViolation(judge, 'choose', 'ballots are unique', [
+      findViolation(runner, 'choose', 'ballots are unique', [
         { atUs, fault: 'crash', nodes: ['n1'] },
         { atUs: 10_000, fault: 'restart', nodes: ['n1'] },
       ]);
@@ -60,7 +60,7 @@ describe("Raft's commit rule", () => {
   /** The nodes store their logs in turn, and then n1 applies index 2. */
   const applyAfter = async (logsByNode: Record<string, readonly Log[]>) =>
     findViolation(
-      await createJudge(
+      await createRunner(
         'raft',
         `export function onStart(node) {
           for (const [term, lastIndex, lastTerm] of ${JSON.stringify(logsByNode)}[node.id] ?? []) {
@@ -134,7 +134,7 @@ describe("Raft's commit rule", () => {
       'if (hasLogChanged) persistState(node);',
       'if (hasLogChanged) node.persist({ term, votedFor, snapshot, log });',
     );
-    expect((await createJudge('raft', source)).runSeed('persistence', 1)).toMatchObject({
+    expect((await createRunner('raft', source)).runSeed('persistence', 1)).toMatchObject({
       verdict: 'pass',
       isCheckEnabled: { 'entries are committed safely': false },
     });

@@ -4,12 +4,12 @@ import { createGradingService } from '../../../src/grader/grading.ts';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { parseProgramResponse } from '../../../src/grader/lines/response.ts';
-import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
+import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 
 const { grader, reference, mutants } = await loadExercise('raft');
 const getMutant = (id: string) => mutants.find((mutant) => mutant.id === id)!;
 const runSeed = (source: string, stage: string, seed: number) =>
-  new SubmissionJudge(grader, createNativeProgram(source)).runSeed(stage, seed);
+  new SubmissionRunner(grader, createNativeProgram(source)).runSeed(stage, seed);
 const removeReport = (source: string) => source.replace('node.apply(lastApplied, entry);', '');
 
 describe('node.apply', () => {
@@ -37,11 +37,11 @@ describe('node.apply', () => {
   it('discards a report if the node crashes before its earlier write completes', () => {
     const source =
       'export function onStart(node) { node.persist(1); node.apply(1, node.id === "n1"); } export function onRestart() {}';
-    const judge = new SubmissionJudge(grader, createNativeProgram(source));
+    const runner = new SubmissionRunner(grader, createNativeProgram(source));
     const holdsWithCrashAt = (atUs: number) =>
-      judge
+      runner
         .run({
-          ...judge.createRunConfig('replication', 1),
+          ...runner.createRunConfig('replication', 1),
           interventions: [{ atUs, fault: 'crash', nodes: ['n1'] }],
         })
         .verdicts.find(({ property }) => property === 'state machine safety')!.holds;

@@ -3,18 +3,18 @@ import { getMaxSubmissionNodeCount } from '../../../src/grader/exercise.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { buildFailureStory } from '../../../src/grader/story.ts';
-import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
+import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 
 async function runFirstSeed(id: string, source: string) {
   const { grader, stages } = await loadExercise(id);
-  const judge = new SubmissionJudge(
+  const runner = new SubmissionRunner(
     grader,
     await createSandboxedProgram(source, getMaxSubmissionNodeCount(grader)),
   );
   try {
-    return judge.runSeed(stages[0]!.id, 1);
+    return runner.runSeed(stages[0]!.id, 1);
   } finally {
-    judge.close();
+    runner.close();
   }
 }
 
@@ -46,10 +46,10 @@ describe('exercises between callers and services', () => {
 
 it("a timeline uses the preset's title only if the preset's faults remain", async () => {
   const { grader, starter } = await loadExercise('saga');
-  const judge = new SubmissionJudge(grader, await createSandboxedProgram(starter, 1));
-  const runConfig = judge.createRunConfig('recover', 1);
+  const runner = new SubmissionRunner(grader, await createSandboxedProgram(starter, 1));
+  const runConfig = runner.createRunConfig('recover', 1);
   const [fullTitle, shrunkTitle] = [runConfig, { ...runConfig, interventions: [] }].map(
-    (config) => buildFailureStory(grader, judge.run(config, true), 'all or nothing')?.view.subtitle,
+    (config) => buildFailureStory(grader, runner.run(config, true), 'all or nothing')?.view.subtitle,
   );
   expect(fullTitle).toContain('The orchestrator crashes');
   expect(shrunkTitle).toBe('Saga · seed 1');

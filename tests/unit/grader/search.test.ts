@@ -4,13 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { MAX_SEED, planRuns, SHARED_RUN_COUNT } from '../../../src/grader/run-plan.ts';
-import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
+import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 
 const { grader, reference } = await loadExercise('paxos');
-const judge = new SubmissionJudge(grader, createNativeProgram(reference));
+const runner = new SubmissionRunner(grader, createNativeProgram(reference));
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const runCalmly = (fault: InjectedFault) =>
-  judge.run({ ...judge.createRunConfig('choose', 1), interventions: [fault] }, true).events;
+  runner.run({ ...runner.createRunConfig('choose', 1), interventions: [fault] }, true).events;
 
 describe('the seeds of a grading', () => {
   const listSeeds = (source: string) => planRuns(['only'], 1000, { source }).stages[0]!.seeds;
@@ -65,7 +65,7 @@ describe('faults that depend on a message type', () => {
 });
 
 it('ends a run with a power failure, after which clients are served by a bare majority', () => {
-  const { events } = judge.run(judge.createRunConfig('restarts', 1), true);
+  const { events } = runner.run(runner.createRunConfig('restarts', 1), true);
   const [crash, , majority, rest] = events.filter((event) => event.kind === 'fault').slice(-4);
   expect([crash, majority, rest].map((fault) => fault!.nodes.length)).toEqual([3, 2, 1]);
   const reads = events.filter((event) => event.kind === 'return' && event.outcome === 'ok');

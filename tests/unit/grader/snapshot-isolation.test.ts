@@ -2,21 +2,21 @@ import { expect, it } from 'vitest';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { buildFailureStory } from '../../../src/grader/story.ts';
-import { SubmissionJudge } from '../../../src/grader/submission-runner.ts';
+import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 
 async function gradeMutant(id: string, stage: string, seed: number) {
   const { grader, mutants } = await loadExercise('snapshot-isolation');
   const { source } = mutants.find((mutant) => mutant.id === id)!;
-  const judge = new SubmissionJudge(grader, createNativeProgram(source, 1));
+  const runner = new SubmissionRunner(grader, createNativeProgram(source, 1));
   try {
-    const result = judge.runSeed(stage, seed);
+    const result = runner.runSeed(stage, seed);
     if (result.verdict !== 'fail') throw new Error(`Expected ${id} to fail a check.`);
     return {
       ...result,
-      story: buildFailureStory(grader, judge.run(result.runConfig, true), result.property)!,
+      story: buildFailureStory(grader, runner.run(result.runConfig, true), result.property)!,
     };
   } finally {
-    judge.close();
+    runner.close();
   }
 }
 

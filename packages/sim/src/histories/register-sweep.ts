@@ -11,7 +11,7 @@ import type { SequentialSpec } from './models.ts';
 import type { TimeBudget } from './operation.ts';
 import { type RankedHistory, UNKNOWN_OUTCOME_END_RANK } from './order.ts';
 import { encodeRegisterValues, isRegisterOperation, type RegisterValues } from './register-machine.ts';
-import { assignSlots, type SearchVerdict } from './search.ts';
+import { assignSlots, type SearchOutcome } from './search.ts';
 
 /** The number of steps between two looks at the time budget. */
 const STEPS_PER_TIME_CHECK = 4_096;
@@ -52,7 +52,7 @@ export function sweepRegisterHistory(
   required: readonly number[],
   maxSteps: number,
   isOutOfTime?: TimeBudget,
-): SearchVerdict {
+): SearchOutcome {
   const budget = { steps: 0, nextTimeCheck: STEPS_PER_TIME_CHECK, isOutOfTime };
   const sweep = new RegisterSweep(history, required, budget);
   // There can be exponentially many configurations, so each round tracks only some of them. A pessimistic
@@ -159,7 +159,7 @@ class RegisterSweep {
   }
 
   /** Sweeps once, tracking at most `width` ways to spend the unknown outcomes per configuration. */
-  run(width: number, bias: SweepBias, maxSteps: number): SearchVerdict {
+  run(width: number, bias: SweepBias, maxSteps: number): SearchOutcome {
     const { returnRanks, expectedValues, writtenValues, valueCount } = this.#history;
     this.isExact = true;
     this.#maxSteps = maxSteps;

@@ -3,14 +3,14 @@ import type { HistorySearchModel } from './machine.ts';
 import { type RankedHistory, UNKNOWN_OUTCOME_END_RANK } from './order.ts';
 import { IntegerRowHashSet } from './visited-set.ts';
 
-export interface SearchVerdict {
+export interface SearchOutcome {
   /** Undefined if the budget ran out. */
   readonly holds: boolean | undefined;
   /** On a violation, the index of the operation whose return the search could not get past. */
   readonly blockingOpIndex: number;
 }
 
-export interface LinearizationSearchResult extends SearchVerdict {
+export interface LinearizationSearchResult extends SearchOutcome {
   /** The number of placements tried. */
   readonly steps: number;
   /** On success, the operations that took effect, in the order found. */

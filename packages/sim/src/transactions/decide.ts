@@ -31,7 +31,7 @@ const IMPLICATIONS: Record<SearchableLevel, Record<'proves' | 'rulesOut', readon
   'read-committed': { proves: ['read-uncommitted', 'read-committed'], rulesOut: PROHIBITING_LEVELS.G1c },
 };
 
-interface SearchVerdict {
+interface SearchOutcome {
   readonly proven: readonly IsolationLevel[];
   /** A violation of the weakest level that only the search could rule out. */
   readonly anomaly?: TransactionAnomaly | undefined;
@@ -44,7 +44,7 @@ export function decideBySearch(
   history: readonly Transaction[],
   options: TransactionCheckOptions,
   ruledOut: readonly IsolationLevel[],
-): SearchVerdict {
+): SearchOutcome {
   const count = history.reduce((sum, { outcome }) => sum + (outcome === 'fail' ? 0 : 1), 0);
   if (count > MAX_SEARCHED_TRANSACTIONS) return { proven: [] };
   const search = new CommitOrderSearch(history, options);

@@ -20,7 +20,7 @@ import {
   formatOptionFeedback,
   formatRightAndWrongOptions,
   getOptionTexts,
-  getOptionVerdicts,
+  listOptionFeedback,
   OPTION_LINE_EXAMPLE,
   OPTION_LINE_PATTERN,
   parseChoiceOptions,
@@ -78,7 +78,7 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
       };
     }),
   getPartFeedback: (question, answer, displayOrder) =>
-    getOptionVerdicts(question, answer ? [answer.option] : [], displayOrder),
+    listOptionFeedback(question, answer ? [answer.option] : [], displayOrder),
   formatFlashcardBack: formatCorrectOptions,
   getDistribution: (question, answers, displayOrder) =>
     countOptionSelections(

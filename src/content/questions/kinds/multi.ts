@@ -18,7 +18,7 @@ import {
   formatOptionFeedback,
   formatRightAndWrongOptions,
   getOptionTexts,
-  getOptionVerdicts,
+  listOptionFeedback,
   OPTION_LINE_EXAMPLE,
   OPTION_LINE_PATTERN,
   parseChoiceOptions,
@@ -82,7 +82,7 @@ export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQu
       };
     }),
   getPartFeedback: (question, answer, displayOrder) =>
-    getOptionVerdicts(question, answer?.options ?? [], displayOrder),
+    listOptionFeedback(question, answer?.options ?? [], displayOrder),
   formatFlashcardBack: formatCorrectOptions,
   getDistribution: (question, answers, displayOrder) =>
     countOptionSelections(

@@ -44,7 +44,7 @@ export interface InterviewerAction<Input = unknown> {
 }
 
 const MAX_FACTS_PER_CALL = 8;
-const MIN_JUDGED_WORDS = 4;
+const MIN_QUOTE_WORDS = 4;
 /** A model that cites the same words for more points than this is not judging them. */
 const MAX_POINTS_PER_QUOTE = 3;
 
@@ -90,7 +90,7 @@ const estimateInput = z.object({
   quote: quoteSchema,
 });
 
-const ESTIMATE_VERDICTS = { right: 'right', wrong: 'wrong', undetermined: 'neither close nor far off' };
+const ESTIMATE_OUTCOMES = { right: 'right', wrong: 'wrong', undetermined: 'neither close nor far off' };
 
 const checkEstimate = {
   description: 'Check a figure that the candidate has worked out. This doesn’t affect the score.',
@@ -117,7 +117,7 @@ const checkEstimate = {
     if (answer.needsConfirmation)
       return `Ask which figure is meant: ${answer.options.map(({ text }) => text).join(' or ')}.`;
     const verdict = answer.options
-      .map(({ text, outcome }) => `${text} is ${ESTIMATE_VERDICTS[outcome]}.`)
+      .map(({ text, outcome }) => `${text} is ${ESTIMATE_OUTCOMES[outcome]}.`)
       .join(' ');
     // The calculation is the answer to a question that may still be asked and scored.
     const isSettled =
@@ -204,23 +204,23 @@ function announce(session: RefereeSession, { interview, effects }: InterviewTran
     : 'Quorum will ask its question right after your message. Respond briefly to what the candidate said, and ask nothing yourself.';
 }
 
-const judgmentInput = z.object({
+const assessmentInput = z.object({
   topic: idSchema.describe('A topic id from the brief'),
   verdict: z.enum(['made', 'contradicted']).describe('A misconception is made if the candidate asserts it'),
   quote: quoteSchema,
 });
 
-export const recordJudgment = {
-  description: `Record that the candidate made a topic’s point, or said something false about it. The quote needs at least ${MIN_JUDGED_WORDS} words, and can support at most ${MAX_POINTS_PER_QUOTE} topics. The scorecard shows this apart from the verified score.`,
-  input: judgmentInput,
+export const recordAssessment = {
+  description: `Record that the candidate made a topic’s point, or said something false about it. The quote needs at least ${MIN_QUOTE_WORDS} words, and can support at most ${MAX_POINTS_PER_QUOTE} topics. The scorecard shows this apart from the verified score.`,
+  input: assessmentInput,
   run({ topic, verdict, quote }, session) {
     const { interview, problem, transcript } = session;
     const { modelReview } = interview;
     if (!modelReview) throw new InvalidInputError('No language model conducts this interview.');
     if (!findRubricPoint(problem, topic))
       throw new InvalidInputError('Unknown topic. Use an id from the brief.');
-    if (countWords(quote) < MIN_JUDGED_WORDS)
-      throw new InvalidInputError(`Quote at least ${MIN_JUDGED_WORDS} words.`);
+    if (countWords(quote) < MIN_QUOTE_WORDS)
+      throw new InvalidInputError(`Quote at least ${MIN_QUOTE_WORDS} words.`);
     const judgment = {
       point: topic,
       verdict,
@@ -234,7 +234,7 @@ export const recordJudgment = {
     session.interview = { ...interview, modelReview: { ...modelReview, judgments: [...others, judgment] } };
     return 'Recorded.';
   },
-} satisfies InterviewerAction<z.infer<typeof judgmentInput>>;
+} satisfies InterviewerAction<z.infer<typeof assessmentInput>>;
 
 export const INTERVIEWER_ACTIONS: Readonly<Record<string, InterviewerAction>> = {
   get_brief: getBrief,
@@ -242,7 +242,7 @@ export const INTERVIEWER_ACTIONS: Readonly<Record<string, InterviewerAction>> = 
   check_estimate: checkEstimate,
   judge_design: judgeDesign,
   draw_check: drawCheck,
-  record_judgment: recordJudgment,
+  record_judgment: recordAssessment,
   move_on: moveOn,
 };
 

@@ -112,7 +112,7 @@ export function matchRubricPoints(
   const { method } = comparison;
   const matches = splitPassages(message)
     .flatMap((passage) => measureEvidence(passage, comparison, context))
-    .flatMap((evidence) => judgeSentence(evidence, method))
+    .flatMap((evidence) => classifySentence(evidence, method))
     .sort((a, b) => b.score - a.score);
   return {
     method,
@@ -127,7 +127,7 @@ export function matchRubricPoints(
 type SentenceEvidence = ReturnType<typeof measureEvidence>[number];
 
 /** Returns the points that a sentence touches, and says which of them it mentions. */
-function judgeSentence({ sentence, evidence }: SentenceEvidence, method: MatchingMethod) {
+function classifySentence({ sentence, evidence }: SentenceEvidence, method: MatchingMethod) {
   const touched = evidence
     .map(({ point, features }) => ({ point, sentence, score: computeScore(features, WEIGHTS[method]) }))
     .filter(({ score }) => score >= MIN_TOUCH_SCORE)
