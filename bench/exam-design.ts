@@ -1,45 +1,41 @@
-import { simulateAndEvaluateDesign } from '../src/design/verdict/evaluate.ts';
+import { judgeExamDesign } from '../src/features/exam/design/grading.ts';
+import { DESIGN_VARIANTS } from '../src/features/exam/design/variants.ts';
 import {
-  createDesignTaskFaultRunConfig,
-  validateAndApplyTaskTargets,
-} from '../src/features/exam/design-task.ts';
-import {
-  computeReferenceSizing,
-  createReferenceDesign,
-  DESIGN_VARIANT_COUNT,
-} from '../src/features/exam/design-variants.ts';
+  computeCostFloor,
+  createTask,
+  listVariantsAtOrBelow,
+  solveVariant,
+} from '../tests/support/design-exam.ts';
 import type { BenchmarkResult } from './result.ts';
 
-const COPIED_DESIGN_COUNT = 36;
-
-/** Grades a design as the learner's submission, under faults that depend on the learner. */
-const isPassingDesign = (text: string, learnerId: number): boolean =>
-  simulateAndEvaluateDesign(
-    createDesignTaskFaultRunConfig(validateAndApplyTaskTargets(text, learnerId), learnerId),
-  ).report.targets.every(({ verdict }) => verdict === 'met');
-
-/**
- * Solves every variant of the design task, and measures how often a learner passes by copying all the decisions
- * of the next learner's solution into their own task.
- */
+/** Solves every variant of the design exam, and computes how many of them any one design could pass. */
 export function benchmarkExamDesignTasks(): BenchmarkResult[] {
-  const learnerIds = Array.from({ length: DESIGN_VARIANT_COUNT }, (_, i) => i);
-  const solved = learnerIds.filter((id) => isPassingDesign(createReferenceDesign(id), id));
-  const copied = learnerIds
-    .slice(0, COPIED_DESIGN_COUNT)
-    .filter((id) => isPassingDesign(createReferenceDesign(id, computeReferenceSizing(id + 1)), id));
+  const count = DESIGN_VARIANTS.length;
+  const solved = DESIGN_VARIANTS.filter(
+    (variant) => judgeExamDesign(createTask(variant), solveVariant(variant)).verdict === 'accepted',
+  );
+  const bound = Math.max(
+    ...DESIGN_VARIANTS.map(
+      (highest) =>
+        listVariantsAtOrBelow(highest).filter(
+          (one) => createTask(one).monthlyBudget >= computeCostFloor(highest),
+        ).length,
+    ),
+  );
   return [
     {
       name: 'design variants solved by the reference design',
       value: solved.length,
       unit: 'variants',
-      target: `${DESIGN_VARIANT_COUNT}`,
-      ok: solved.length === DESIGN_VARIANT_COUNT,
+      target: `${count}`,
+      ok: solved.length === count,
     },
     {
-      name: 'designs that pass with the sizing of another variant',
-      value: copied.length,
-      unit: `of ${COPIED_DESIGN_COUNT}`,
+      name: 'the most design variants that one design could pass',
+      value: bound,
+      unit: `of ${count}`,
+      target: `at most ${count / 10}`,
+      ok: bound <= count / 10,
     },
   ];
 }

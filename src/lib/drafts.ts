@@ -2,8 +2,8 @@
  * The unsubmitted work that follows a learner's account. The server and the browser share these types and limits.
  *
  * A draft is named after what it is for: `judge/<problem>`, `judge/<problem>/follow-up`,
- * `judge/<problem>/from-memory`, `exercise/<id>/<language>` or `whiteboard/interview/<id>`. Only the last is ever
- * shown to other people, in the interview's room.
+ * `judge/<problem>/from-memory`, `exam/design`, `exercise/<id>/<language>` or `whiteboard/interview/<id>`. Only the
+ * last is ever shown to other people, in the interview's room.
  *
  * A save names the versions that it replaces. Two editors that didn't see each other's changes therefore leave two
  * versions, like siblings in Dynamo, and the learner chooses between them. Nothing is ever merged or overwritten.
@@ -15,6 +15,9 @@ export const getProblemDraftName = (target: {
   readonly problem: string;
   readonly isFollowUp: boolean;
 }): string => `judge/${target.problem}${target.isFollowUp ? '/follow-up' : ''}`;
+
+/** One draft serves every attempt, so that a candidate continues from their last design. */
+export const DESIGN_EXAM_DRAFT_NAME = 'exam/design';
 
 export const getExerciseDraftName = (exerciseId: string, language: string): string =>
   `exercise/${exerciseId}/${language}`;
@@ -28,7 +31,7 @@ export const isRetiredDraftName = (name: string): boolean =>
 
 /** Whether a form in chat opens with this draft. */
 export const isEditableInChat = (name: string): boolean =>
-  /^(whiteboard\/interview|judge|exercise)\//.test(name);
+  /^(whiteboard\/interview|judge|exam|exercise)\//.test(name);
 
 /** What a diagram shows besides the design itself. Coordinates are those of the top left corner, in pixels. */
 export interface Whiteboard {

@@ -4,6 +4,7 @@ import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
 import { createInterviewState } from '../../src/features/interview/interview.ts';
 import { COLLUSION_WINDOW, type PriorAnswerState } from '../../src/features/practice/store/recording.ts';
+import { ANY_DESIGN_TASK } from '../support/exam.ts';
 import {
   createAnswer,
   createCardState,
@@ -139,10 +140,15 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
       expect(
         countDistinct(
           await runConcurrently((s, seed) =>
-            s.exams.submitDesign({ learner: ana, at: TEST_NOON_MS, text: '', seed }, 0),
+            s.exams.startDesignAttempt({ learner: ana, at: TEST_NOON_MS, task: ANY_DESIGN_TASK, seed }),
           ),
         ),
       ).toBe(1);
+      const graded = await runConcurrently(async (s, i) => {
+        const [attempt] = await s.exams.listDesignAttempts(ana);
+        return s.exams.updateDesignAttempt(attempt!, TEST_NOON_MS, () => ({ text: `${i}`, passed: false }));
+      });
+      expect(countDistinct(graded)).toBe(1);
       const reserved = await runConcurrently((s, i) =>
         s.certificates.reserve(ana, { code: `c${i}`, scope, at: TEST_NOON_MS }),
       );

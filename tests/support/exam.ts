@@ -1,5 +1,8 @@
 import type { Store } from '../../src/app/store/index.ts';
+import { DESIGN_VARIANTS, type DesignTask } from '../../src/features/exam/design/variants.ts';
 import { EXAM_RULES } from '../../src/features/exam/item-selection.ts';
+
+export const ANY_DESIGN_TASK: DesignTask = { ...DESIGN_VARIANTS[0]!, monthlyBudget: 1000 };
 
 export async function passExercise(store: Store, learner: number, exercise: string, isGradedLocally = false) {
   const defaults = {
@@ -35,10 +38,8 @@ export async function qualifyForCertificate(store: Store, learner: number, scope
       failsAtUs: 1,
     });
   const noLimit = Number.POSITIVE_INFINITY;
-  await store.exams.recordDesignResult(
-    await store.exams.submitDesign({ learner, at: 1, text: '', seed: 1 }, noLimit),
-    true,
-  );
+  const design = await store.exams.startDesignAttempt({ learner, at: 1, task: ANY_DESIGN_TASK, seed: 0 });
+  await store.exams.updateDesignAttempt(design, 1, () => ({ passed: true }));
   const { id } = await store.exams.startAttempt({ learner, scope, at: 1 }, noLimit);
   const item = {
     id: 'old',

@@ -21,7 +21,9 @@ export const examActions = defineActions('assess', {
   written: formArgs,
   rate: attemptArgs.extend({ stars: starRatingArg }),
   design: noArgs,
-  /** Each learner gets their own variant of the design task. */
+  /** `taskId` keeps a form from being graded against a later task. `draftHash` comes from `getFormDraft`. */
+  solve: z.object({ taskId: integerArg, draftHash: z.string().optional() }),
+  /** These two are on messages from before the judge graded the design exam. */
   rehearse: z.object({ learnerId: integerArg, designId: z.string() }),
   hand: z.object({ designId: z.string() }),
   certificate: noArgs,

@@ -1,4 +1,6 @@
 /** The JSON API of the exam. See `src/chat/endpoints.ts`. It never tells whether a single answer was correct. */
+import type { Brief } from '@quorum/judge/notation';
+import type { Verdict } from '@quorum/judge/verdict';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { QuestionInput, QuizResponse } from '../practice/api.ts';
 
@@ -31,6 +33,27 @@ export interface KnowledgeExam {
     readonly canRate: boolean;
   };
   /** Explains why an answer didn't count, or why the exam can't be started. */
+  readonly notice?: string;
+}
+
+/** The learner's current attempt at the design exam. All of its prose is Markdown. */
+export interface DesignExam {
+  readonly status: 'open' | 'passed' | 'failed';
+  /** It is absent for a result from before the judge graded the exam. */
+  readonly task?: {
+    readonly id: number;
+    readonly statement: string;
+    readonly rules: readonly string[];
+    readonly brief: Brief;
+    /** The catalog's figures that most designs need. */
+    readonly figures: readonly string[];
+    readonly starter: string;
+  };
+  /** The graded design. In the reply to a submission that wasn't graded, it is that design. */
+  readonly submission?: { readonly text: string; readonly verdict: Verdict };
+  /** After a failure, when the next attempt can begin, in epoch milliseconds. */
+  readonly retakeAt?: number;
+  /** Explains why a submission wasn't graded. */
   readonly notice?: string;
 }
 

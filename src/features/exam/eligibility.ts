@@ -2,8 +2,9 @@
  * Decides when a learner may take the exam and which passes count. Everything is derived from the learner's
  * whole history, so the rules also cover attempts that were made on separate accounts before they were linked.
  */
+import { DAY_MS } from '@quorum/util';
 import { EXAM_RULES } from './item-selection.ts';
-import type { ExamAttempt, HeldCertificate } from './records.ts';
+import type { DesignAttempt, ExamAttempt, HeldCertificate } from './records.ts';
 import { computeExamResult } from './result.ts';
 
 /** Returns when the waiting period after these attempts ends, in epoch milliseconds, or 0 if there is none. */
@@ -50,3 +51,26 @@ export const findQualifyingAttempt = (
   dropEarlyRetakes(attempts, EXAM_RULES.cooldownMs).find(
     (attempt) => attempt.at > getLastRevocationTime(certificates) && computeExamResult(attempt).passed,
   );
+
+/** The time from a graded design to the next attempt. */
+export const DESIGN_WAITING_PERIOD_MS = DAY_MS;
+
+export const findPassedDesignAttempt = (attempts: readonly DesignAttempt[]): DesignAttempt | undefined =>
+  dropEarlyRetakes(
+    attempts.filter(({ passed }) => passed !== null),
+    DESIGN_WAITING_PERIOD_MS,
+  ).find(({ passed }) => passed);
+
+/**
+ * Returns the pass, or else the attempt whose waiting period is running, or else the open one. If there is none, a new
+ * attempt can begin.
+ *
+ * @param attempts The learner's, newest first.
+ */
+export const findCurrentDesignAttempt = (
+  attempts: readonly DesignAttempt[],
+  now: number,
+): DesignAttempt | undefined =>
+  findPassedDesignAttempt(attempts) ??
+  attempts.find(({ passed, at }) => passed !== null && now < at + DESIGN_WAITING_PERIOD_MS) ??
+  attempts.find(({ passed, task }) => passed === null && task !== null);

@@ -6,7 +6,8 @@
  * 2. `attempt.ts` runs one candidate's exam, `clock.ts` times it, and `result.ts` scores it.
  *    `eligibility.ts` has the waiting period and decides which passes count.
  * 3. `calibration.ts` estimates item difficulties from answers, and `difficulty-cache.ts` caches them.
- * 4. `requirements.ts` and `design-task.ts` are the practical part.
+ * 4. `requirements.ts` lists the practical part. `design/` is the design exam: read `specification.ts`, `variants.ts`,
+ *    `budget.ts`, `grading.ts` and then `attempt.ts`.
  * 5. `competency.ts` computes the report that `report/` draws. `satisfaction.ts`, `fair-play.ts` and
  *    `oversight.ts` serve administrators.
  * 6. `certificate/` signs and verifies certificates.

@@ -1,18 +1,23 @@
+import type { Verdict } from '@quorum/judge/verdict';
+import { recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import { defineRenderJob } from '../../infra/render/jobs.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
+import type { DesignTask, DesignVariant } from './design/variants.ts';
 import type { ExamImageView } from './report/index.ts';
 
 /** Renders a competency report or a certificate. */
 export const examImageJob = defineRenderJob<ExamImageView>('exam-image');
 
-/** Runs `validateAndApplyTaskTargets` on a candidate's design. */
-export const validateExamDesignJob: WorkerJobDescriptor<
-  { readonly text: string; readonly learnerId: number },
-  string
-> = { name: 'exam-validate-design', skipsCache: true };
+/** Runs `computeBudget`. */
+export const examBudgetJob: WorkerJobDescriptor<DesignVariant, number> = { name: 'exam-budget' };
 
-/** Runs `chooseInitialDesign` on a candidate's previous submission. */
-export const chooseInitialDesignJob: WorkerJobDescriptor<
-  { readonly previousText: string | undefined; readonly learnerId: number },
-  string
-> = { name: 'exam-initial-design', skipsCache: true };
+/** Runs `judgeExamDesign`. */
+export const examJudgeJob: WorkerJobDescriptor<
+  { readonly task: DesignTask; readonly text: string },
+  Verdict
+> = {
+  name: 'exam-judge',
+  comesInBursts: true,
+  metrics: [recordSimulationJobMetric],
+  getWorkloadKey: (request) => JSON.stringify(request),
+};

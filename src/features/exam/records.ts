@@ -2,7 +2,9 @@
  * Exam attempts and certificates, as the exam's rules and its store both see them. Times are epoch milliseconds. A
  * `scope` identifies a server or workspace.
  */
+import type { Verdict } from '@quorum/judge/verdict';
 import type { ChatUser } from '../../chat/index.ts';
+import type { DesignTask } from './design/variants.ts';
 
 /** A platform account that can be sent a direct message. */
 export type ExamAccount = Pick<ChatUser, 'platform' | 'workspaceId' | 'id'>;
@@ -65,6 +67,24 @@ export interface ExamAttempt {
   readonly voided: boolean;
   /** Why no waiting period follows this attempt, or null if one does. */
   readonly cooldownWaiver: 'outage' | 'reset' | null;
+}
+
+/** An attempt at the design exam. It stays open until a design has been graded. */
+export interface DesignAttempt {
+  readonly learner: number;
+  /** When the design was graded, or until then, when the attempt began. */
+  readonly at: number;
+  /** It is null in attempts from before the judge graded the exam. */
+  readonly task: DesignTask | null;
+  /** The index of the task's variant, by which forms name it. Without a task, it is the seed of that run's faults. */
+  readonly seed: number;
+  /** The graded design. It is empty while the attempt is open. */
+  readonly text: string;
+  readonly verdict: Verdict | null;
+  /** It is null until the design is graded. */
+  readonly passed: boolean | null;
+  /** How many designs had sizes that the judge could not decide. */
+  readonly undecidedCount: number;
 }
 
 export interface CertificateRecord {

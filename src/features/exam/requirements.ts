@@ -1,8 +1,7 @@
 /** The requirements for a certificate, which can be met in any order, and a learner's progress on them. */
 
 import { listExerciseIds, loadExercise } from '../../grader/index.ts';
-import { DESIGN_SUBMISSION_COOLDOWN_MS } from './design-task.ts';
-import { dropEarlyRetakes, findQualifyingAttempt } from './eligibility.ts';
+import { findPassedDesignAttempt, findQualifyingAttempt } from './eligibility.ts';
 import type { ExamStore } from './services.ts';
 
 export interface CertificateRequirementStatus {
@@ -35,10 +34,7 @@ export async function evaluateCertificateRequirements(
   const hasPassedKnowledge =
     findQualifyingAttempt(await exams.listByLearner(learner), await certificates.listByLearner(learner)) !==
     undefined;
-  const hasPassedDesign = dropEarlyRetakes(
-    await exams.listDesignSubmissions(learner),
-    DESIGN_SUBMISSION_COOLDOWN_MS,
-  ).some((one) => one.passed);
+  const hasPassedDesign = findPassedDesignAttempt(await exams.listDesignAttempts(learner)) !== undefined;
   return [
     { title: 'Pass the knowledge exam', isMet: hasPassedKnowledge, evidence: [], command: '/assess start' },
     toExerciseRequirement('Solve a consensus exercise', consensus, '/exercise show leader-election'),

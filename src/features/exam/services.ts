@@ -3,9 +3,13 @@ import type { RequestContext } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
-import type { DeliveryRepository, LearnerRepository, RatingRepository } from '../../infra/db/index.ts';
+import type {
+  DeliveryRepository,
+  DraftRepository,
+  LearnerRepository,
+  RatingRepository,
+} from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { DesignRepository } from '../design/index.ts';
 import type { BugHuntSolutionRepository, ExerciseAttemptRepository } from '../exercises/index.ts';
 import type { AnswerRepository, LearningService } from '../practice/index.ts';
 import type { CertificateKeyStore } from './certificate/keys.ts';
@@ -22,7 +26,7 @@ export interface ExamStore {
   readonly answers: AnswerRepository;
   readonly exerciseAttempts: ExerciseAttemptRepository;
   readonly bugHuntSolutions: BugHuntSolutionRepository;
-  readonly designs: DesignRepository;
+  readonly drafts: DraftRepository;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

@@ -1,13 +1,18 @@
-/** Implements the jobs that parse a candidate's design. */
-import { defineTextJobHandler, type JobHandler } from '../../infra/workers/job.ts';
-import { chooseInitialDesign, validateAndApplyTaskTargets } from './design-task.ts';
-import { chooseInitialDesignJob, validateExamDesignJob } from './jobs.ts';
+/** Implements the jobs of the design exam. The main thread never parses a text that a candidate wrote. */
+import { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
+import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
+import { computeBudget } from './design/budget.ts';
+import { findTextErrors, judgeExamDesign } from './design/grading.ts';
+import { examBudgetJob, examJudgeJob } from './jobs.ts';
 
 export const examTextJobHandlers: readonly JobHandler[] = [
-  defineTextJobHandler(validateExamDesignJob, ({ text, learnerId }) =>
-    validateAndApplyTaskTargets(text, learnerId),
-  ),
-  defineTextJobHandler(chooseInitialDesignJob, ({ previousText, learnerId }) =>
-    chooseInitialDesign(previousText, learnerId),
-  ),
+  defineJobHandler(examBudgetJob, computeBudget),
+  defineJobHandler(examJudgeJob, ({ task, text }, { readText, isExhausted }) => {
+    // The tests poll the budget, but the parser cannot, so the text first has to prove that it parses in time.
+    readText(() => findTextErrors(task, text));
+    const verdict = judgeExamDesign(task, text, isExhausted);
+    // An interrupted search must not be cached as a verdict. The pool retries it with a longer budget.
+    if (verdict.verdict === 'not-judged' && isExhausted()) throw new DesignTrialTimeoutError();
+    return verdict;
+  }),
 ];

@@ -142,8 +142,8 @@ it('resumes an exam after kill -9 and issues a certificate on Discord, Slack and
     await person.press(end, '4');
     await waitForPrivateReply(/4 out of 5/);
     await person.command('/assess design');
-    await submitForm(await waitForPrivateReply(/This checkout/), 'Edit design', { design: 'buyers -> shop' });
-    await waitForPrivateReply(/You can change only/);
+    await submitForm(await waitForPrivateReply(/Speeds and prices/), 'Write design', { design: 'on vote' });
+    await waitForPrivateReply(/didn’t use up your attempt/);
     const { learner, scope } = await loadAttempt();
     await qualifyForCertificate(store, learner, scope);
     await person.press(end, 'View progress');

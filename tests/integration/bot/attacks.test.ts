@@ -8,7 +8,7 @@ import { splitActionId } from '../../../src/bot/action-id.ts';
 import { savedReplyCommand } from '../../../src/bot/saved-replies.ts';
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../src/content/questions/parse.ts';
-import { createReferenceDesign } from '../../../src/features/exam/design-variants.ts';
+import { chooseVariantIndex } from '../../../src/features/exam/design/variants.ts';
 import { getExerciseDraftName, getInterviewDraftName, getProblemDraftName } from '../../../src/lib/drafts.ts';
 import { qualifyForCertificate } from '../../support/exam.ts';
 import {
@@ -172,6 +172,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
   anyone: [
     ['ask', 'form here', ''],
     ['assess', 'status start begin design certificate name verify', ''],
+    ['assess', 'solve', '<examTask>'],
     ['assess', 'hand', '<sandbox>'],
     ['assess', 'rehearse', '<victim>:<sandbox>'],
     ['daily', 'later', ''],
@@ -220,7 +221,6 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
 
 /** These actions for `anyone` need arguments that differ for each user, so attackers also use the control that they get. */
 const NEXT_CONTROLS: Record<string, string> = {
-  'assess:rehearse': 'assess:hand',
   'exercise:break': 'exercise:move',
   'privacy:erase': 'privacy:erased',
 };
@@ -400,11 +400,11 @@ const FORM_FIELDS = {
   source: solution.source,
 };
 
-/** What these actions need besides `FORM_FIELDS`. `<examDesign>` solves the requester's own variant of the exam. */
+/** What these actions need besides `FORM_FIELDS`. */
 const FORM_FIELDS_BY_ACTION: Record<string, object> = {
   'ask:here': { question: 'What is a quorum?' },
   'assess:name': { name: 'Forged' },
-  'assess:rehearse': { design: '<examDesign>' },
+  'assess:solve': { design: 'on vote:' },
   'assess:verify': { code: '<otherCertificate>' },
   'mock:planned': { day: '2026-12-26', hour: '18' },
   'mock:wait': { workdays: ['19'] },
@@ -525,7 +525,7 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   async function runAttack(user: GroupMember, attack: string): Promise<Outcome> {
     const values: Record<string, string> = {
       ...ids,
-      examDesign: createReferenceDesign(await group.getLearnerId(user)),
+      examTask: String(chooseVariantIndex(await group.getLearnerId(user), 0)),
     };
     const fillIn = <Template>(template: Template): Template =>
       JSON.parse(JSON.stringify(template), (_key, value) =>

@@ -10,7 +10,7 @@ const DESIGN = 'users: client, 10/s; api: service; users -> api';
 
 it.each([
   [[], '/design submit payments\ndb: postgres', {}],
-  [['/assess design'], 'assess:rehearse', { design: DESIGN }],
+  [['/assess design'], 'assess:solve', { design: DESIGN }],
   [['/mock start checkout'], 'mock:said', { words: 'About 500 requests per second.' }],
   [['/mock start checkout', ...Array(4).fill('mock:next')], 'mock:drawn', { text: DESIGN }],
 ])('leaves the reading to the pool, and reports its budget: %j, %s', async (steps, input, fields) => {

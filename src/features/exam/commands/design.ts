@@ -1,94 +1,81 @@
-/**
- * The exam's design task. It can be rehearsed without faults any number of times, and submitted once a day.
- */
+/** The design exam in chat. `../design/attempt.ts` has its rules. */
 
-import { formatApproximateDuration, getElementOrThrow, truncateAtWord } from '@quorum/util';
+import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
+import { extractCodeBlock } from '@quorum/util';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
-import type { ActionArgs } from '../../../bot/action-id.ts';
-import { type ActionInteraction, allowAll, getFormFieldValue, UserError } from '../../../bot/command.ts';
-import { crossFeatureActions } from '../../../bot/links.ts';
+import { allowAll, getFormFieldValue } from '../../../bot/command.ts';
+import { cacheFormText, getFormDraft, refreshFormDraft, saveChatDraft } from '../../../bot/form-drafts.ts';
 import {
+  type Button,
   buttons,
-  code,
-  type Form,
   footnote,
   formatTimeTag,
   heading,
-  type MessageBlock,
+  privateReply,
   type Reply,
-  reply,
   text,
 } from '../../../chat/index.ts';
-import { describeDesignFault } from '../../../design/model/fault-description.ts';
-import type { DesignRunConfig } from '../../../design/model/run-config.ts';
-import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
-import { formatTargetResult } from '../../../design/verdict/report-text.ts';
-import { JobTimeoutError } from '../../../infra/workers/errors.ts';
-import { designJob, getCachedDesign, loadDesign, saveDesign } from '../../design/index.ts';
+import { DESIGN_EXAM_DRAFT_NAME } from '../../../lib/drafts.ts';
+import { buildBriefBlocks, buildVerdictBlocks } from '../../design/index.ts';
 import { examActions } from '../actions.ts';
-import {
-  createDesignTaskFaultRunConfig,
-  createFaultFreeRunConfig,
-  DESIGN_SUBMISSION_COOLDOWN_MS,
-  DESIGN_TASK_RULES_TEXT,
-} from '../design-task.ts';
-import { createReferenceDesign, createStarterDesign } from '../design-variants.ts';
-import { dropEarlyRetakes } from '../eligibility.ts';
-import { chooseInitialDesignJob, validateExamDesignJob } from '../jobs.ts';
+import type { DesignExam } from '../api.ts';
+import { DESIGN_EXAM_CHANGED_NOTICE, openDesignExam, submitExamDesign } from '../design/attempt.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import type { ExamDesignSubmission } from '../store/exams.ts';
 import { examStatusButton } from './result.ts';
 
-const SUBMISSION_TERMS = `When you submit your design, it must meet every SLO under randomly chosen faults. If it fails, you can try again after ${formatApproximateDuration(DESIGN_SUBMISSION_COOLDOWN_MS)}.`;
+export const showExamDesignTask = async (context: ExamContext): Promise<Reply> =>
+  buildDesignExamReply(await openDesignExam(context), context);
 
-export async function showExamDesignTask(context: ExamContext): Promise<Reply> {
-  const { store, learner, now } = context;
-  const submissions = await store.exams.listDesignSubmissions(learner.id);
-  const counted = dropEarlyRetakes(submissions, DESIGN_SUBMISSION_COOLDOWN_MS);
-  const currentSubmission =
-    counted.find(({ passed }) => passed) ??
-    counted.find(({ at }) => at > now() - DESIGN_SUBMISSION_COOLDOWN_MS);
-  if (currentSubmission) return showDesignResult(currentSubmission, context);
-  const initialText = await context.workers.run(chooseInitialDesignJob, {
-    previousText: submissions[0]?.text,
-    learnerId: learner.id,
-  });
-  return reply(
-    heading('Design exam'),
-    text(
-      'This checkout system misses its SLOs. Change the design so that it meets them, even when components fail.',
-    ),
-    code(initialText),
-    text(DESIGN_TASK_RULES_TEXT),
-    footnote(`You can test your design as often as you like. ${SUBMISSION_TERMS}`),
-    buttons(
-      createEditButton(await saveDesign(createFaultFreeRunConfig(initialText), context), context),
-      examStatusButton,
-    ),
+const formatList = (title: string, items: readonly string[]) =>
+  text([`**${title}**`, ...items.map((item) => `- ${item}`)].join('\n'));
+
+async function buildDesignExamReply(exam: DesignExam, context: ExamContext): Promise<Reply> {
+  const { status, task, submission, retakeAt, notice } = exam;
+  const verdictBlocks = submission ? await buildVerdictBlocks(submission.verdict, context) : [];
+  if (status !== 'open' || !task)
+    return privateReply(
+      heading(`Design exam: ${status === 'passed' ? 'passed' : 'not passed'}`),
+      ...verdictBlocks,
+      ...(retakeAt ? [text(`You can try again with a new task after ${formatTimeTag(retakeAt)}.`)] : []),
+      buttons(examStatusButton),
+    );
+  return privateReply(
+    ...(submission
+      ? verdictBlocks
+      : [
+          heading('Design exam'),
+          text(task.statement),
+          formatList('Rules', task.rules),
+          ...buildBriefBlocks(task.brief),
+          formatList('Speeds and prices', task.figures),
+          footnote('`/design help` explains the notation.'),
+        ]),
+    ...(notice ? [text(notice)] : []),
+    buttons(await createWriteButton(task, context), examStatusButton),
   );
 }
 
-const createEditButton = (id: string, { learner }: ExamContext) => ({
-  action: examActions.rehearse.id({ learnerId: learner.id, designId: id }),
-  label: 'Edit design',
-});
+/** The form opens with the account's draft, which the web app shares, or else with the starter. */
+async function createWriteButton(
+  task: NonNullable<DesignExam['task']>,
+  context: ExamContext,
+): Promise<Button> {
+  const action = examActions.solve.id({ taskId: task.id });
+  cacheFormText(action, task.starter, context);
+  await refreshFormDraft(context.learner.id, DESIGN_EXAM_DRAFT_NAME, context);
+  const label = getFormDraft(context.user, DESIGN_EXAM_DRAFT_NAME) ? 'Edit design' : 'Write design';
+  return { action, label, style: 'primary' };
+}
 
-const buildDesignForm = ({ args }: ActionInteraction<ActionArgs<typeof examActions.rehearse>>): Form => ({
-  action: examActions.rehearse.id(args),
-  title: 'Your checkout design',
-  about: DESIGN_TASK_RULES_TEXT,
-  submit: 'Test design',
-  fields: [
-    {
-      kind: 'paragraph',
-      name: 'design',
-      label: 'Components and arrows (one per line)',
-      required: true,
-      maxLength: MAX_DESIGN_TEXT_LENGTH,
-      value: getCachedDesign(args.designId)?.text ?? createStarterDesign(args.learnerId),
-    },
-  ],
-});
+const retiredButtonHandler = {
+  policy: allowAll,
+  ackMode: 'private',
+  run: () =>
+    privateReply(
+      text(DESIGN_EXAM_CHANGED_NOTICE),
+      buttons({ action: examActions.design.id(), label: 'Design exam' }),
+    ),
+} as const;
 
 export const designTaskHandlers = {
   design: {
@@ -96,127 +83,41 @@ export const designTaskHandlers = {
     ackMode: 'private',
     run: (_interaction, context) => showExamDesignTask(context),
   },
-  rehearse: {
+  solve: {
     policy: allowAll,
     ackMode: 'form',
-    form: buildDesignForm,
-    maxFieldLength: MAX_DESIGN_TEXT_LENGTH,
+    maxFieldLength: MAX_DESIGN_LENGTH,
+    form({ args: { taskId } }, _services, user) {
+      const draft = getFormDraft(user, DESIGN_EXAM_DRAFT_NAME, examActions.solve.id({ taskId }));
+      return (
+        draft && {
+          action: examActions.solve.id({ taskId, draftHash: draft.hash }),
+          title: 'Design exam',
+          about:
+            'Submitting uses up your attempt, unless the design has a notation mistake or fails the Paths test.',
+          submit: 'Submit for grading',
+          fields: [
+            {
+              kind: 'paragraph',
+              name: 'design',
+              label: 'Design',
+              required: true,
+              maxLength: MAX_DESIGN_LENGTH,
+              value: draft.text,
+            },
+          ],
+        }
+      );
+    },
     async run(interaction, context) {
-      const runConfig = createFaultFreeRunConfig(
-        await validateDesign(getFormFieldValue(interaction, 'design'), context),
-      );
-      const { meetsTargets, missesTarget, blocks } = await runDesign(runConfig, context);
-      const id = await saveDesign(runConfig, context);
-      return reply(
-        heading(
-          `Without faults, your design ${meetsTargets ? 'meets' : missesTarget ? 'misses' : 'doesn’t clearly meet'} its SLOs`,
-        ),
-        ...blocks,
-        footnote(`This test run isn’t graded. ${SUBMISSION_TERMS}`),
-        buttons(
-          createEditButton(id, context),
-          ...(meetsTargets
-            ? [{ action: examActions.hand.id({ designId: id }), label: 'Submit design' }]
-            : []),
-        ),
-      );
+      // The button reaches this handler if its form could not open, because the draft was no longer in memory.
+      if (context.chatEvent.kind !== 'submit') return showExamDesignTask(context);
+      const { taskId, draftHash } = interaction.args;
+      const design = extractCodeBlock(getFormFieldValue(interaction, 'design'));
+      await saveChatDraft(DESIGN_EXAM_DRAFT_NAME, design, draftHash, context);
+      return buildDesignExamReply(await submitExamDesign(taskId, design, context), context);
     },
   },
-  hand: {
-    policy: allowAll,
-    ackMode: 'private',
-    async run({ args }, context) {
-      const { store, learner } = context;
-      const runConfig = await loadDesign(args.designId, context);
-      if (!runConfig)
-        throw new UserError('This design is no longer available. Use `/assess design` to start over.');
-      const submission = {
-        learner: learner.id,
-        at: context.now(),
-        text: await validateDesign(runConfig.text, context),
-        seed: await drawSolvableSeed(context),
-      };
-      // The submission is saved before it runs, so canceling cannot be used to get different faults.
-      const stored = await store.exams.submitDesign(
-        submission,
-        submission.at - DESIGN_SUBMISSION_COOLDOWN_MS,
-      );
-      if (stored.text === submission.text) return showDesignResult(stored, context);
-      throw new UserError(
-        `You recently submitted another design. You can submit again after ${formatTimeTag(stored.at + DESIGN_SUBMISSION_COOLDOWN_MS)}.`,
-      );
-    },
-  },
+  rehearse: retiredButtonHandler,
+  hand: retiredButtonHandler,
 } satisfies Partial<ActionHandlers<typeof examActions, ExamServices>>;
-
-const validateDesign = (text: string, { workers, learner }: ExamContext): Promise<string> =>
-  workers.run(validateExamDesignJob, { text, learnerId: learner.id });
-
-const MAX_SEED_DRAWS = 5;
-
-/**
- * Draws the seed for a submission's faults. A seed is used only if the reference design meets every target under
- * it, so no one fails a test that can't be passed.
- */
-async function drawSolvableSeed(context: ExamContext): Promise<number> {
-  const { learner, random } = context;
-  const reference = await validateDesign(createReferenceDesign(learner.id), context);
-  for (let draw = 0; draw < MAX_SEED_DRAWS; draw++) {
-    const seed = Math.floor(random() * 1e6);
-    if ((await runDesign(createDesignTaskFaultRunConfig(reference, seed), context)).meetsTargets) return seed;
-  }
-  throw new UserError(
-    'Quorum couldn’t prepare a fair set of faults, so your design wasn’t submitted. Please try again.',
-  );
-}
-
-async function runDesign(runConfig: DesignRunConfig, { workers }: ExamContext) {
-  const { picture, reports, alt } = await workers.run(designJob, {
-    kind: 'run',
-    runConfig,
-    shouldFindFixes: false,
-  });
-  const { targets } = getElementOrThrow(reports, 0);
-  const blocks: MessageBlock[] = [
-    {
-      kind: 'image',
-      name: 'checkout.png',
-      bytes: picture.bytes,
-      mime: picture.mime,
-      alt: truncateAtWord(alt, 950),
-    },
-    text(targets.map(formatTargetResult).join('\n')),
-  ];
-  return {
-    blocks,
-    missesTarget: targets.some((target) => target.verdict === 'missed'),
-    meetsTargets: targets.length > 0 && targets.every((target) => target.verdict === 'met'),
-  };
-}
-
-async function showDesignResult(submission: ExamDesignSubmission, context: ExamContext): Promise<Reply> {
-  const runConfig = createDesignTaskFaultRunConfig(submission.text, submission.seed);
-  const { meetsTargets, blocks } = await runDesign(runConfig, context).catch((error) => {
-    throw error instanceof JobTimeoutError
-      ? new UserError('Your design was saved, but grading timed out. Use `/assess design` to grade it again.')
-      : error;
-  });
-  if (submission.passed === null) await context.store.exams.recordDesignResult(submission, meetsTargets);
-  const passed = submission.passed ?? meetsTargets;
-  return reply(
-    heading(`Design exam: ${passed ? 'passed' : 'not passed'}`),
-    text(runConfig.faults.map(describeDesignFault).join('\n')),
-    ...blocks,
-    ...(passed
-      ? []
-      : [
-          text(
-            `You can try again with new random faults after ${formatTimeTag(submission.at + DESIGN_SUBMISSION_COOLDOWN_MS)}.`,
-          ),
-        ]),
-    buttons(examStatusButton, {
-      action: crossFeatureActions.design.open.id({ designId: await saveDesign(runConfig, context) }),
-      label: 'Open in design lab',
-    }),
-  );
-}

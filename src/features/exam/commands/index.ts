@@ -58,7 +58,7 @@ const assessCommand: Command<ExamServices> = defineCommandGroup({
     ),
     design: defineSimpleSubcommand(
       allowAll,
-      'Take the design exam, which tests your design under random faults',
+      'Take the design exam, in which the judge grades a design for your own load and budget',
       showExamDesignTask,
     ),
     status: defineSimpleSubcommand(

@@ -1,9 +1,10 @@
 /**
- * Storage for exam attempts, design submissions and waiting periods. Times are epoch milliseconds. A `scope`
+ * Storage for knowledge and design exam attempts, and waiting periods. Times are epoch milliseconds. A `scope`
  * identifies a server or workspace.
  */
 
 import { createHash } from 'node:crypto';
+import type { Verdict } from '@quorum/judge/verdict';
 import { and, type Column, desc, eq, gte, inArray, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
 import { upgradeChatUser } from '../../../chat/legacy-events.ts';
 import {
@@ -31,8 +32,9 @@ import { scheduleTables } from '../../daily/store/schedules.ts';
 import { reviewTables } from '../../practice/store/reviews.ts';
 import { sessionTables } from '../../practice/store/sessions.ts';
 import { roundTables } from '../../rounds/store/rounds.ts';
-import { getWaitingPeriodEnd } from '../eligibility.ts';
-import type { ExamAccount, ExamAttempt, PresentedExamItem } from '../records.ts';
+import type { DesignTask } from '../design/variants.ts';
+import { findCurrentDesignAttempt, getWaitingPeriodEnd } from '../eligibility.ts';
+import type { DesignAttempt, ExamAccount, ExamAttempt, PresentedExamItem } from '../records.ts';
 import { upgradeExamItems } from './legacy-exams.ts';
 import { type AttemptNoticeKind, type ExamNotice, examNoticeTables, queueExamNotice } from './notices.ts';
 
@@ -42,16 +44,6 @@ export type ExamAttemptChange = Partial<
   /** A notice to queue for the candidate in the same transaction. */
   readonly notice?: AttemptNoticeKind;
 };
-
-export interface ExamDesignSubmission {
-  readonly learner: number;
-  readonly at: number;
-  readonly text: string;
-  /** The seed for the run and its faults. */
-  readonly seed: number;
-  /** Null until the submission is graded. */
-  readonly passed: boolean | null;
-}
 
 export const examTables = defineTables((schema) => {
   const { table, permanentId, integer, text, json, boolean, flag, index, primaryKey } = schema;
@@ -82,7 +74,7 @@ export const examTables = defineTables((schema) => {
     ],
   );
 
-  /** Submissions for the design part of the exam. */
+  /** Attempts at the design part of the exam. */
   const examDesignSubmissions = table(
     'design_tries',
     {
@@ -91,6 +83,9 @@ export const examTables = defineTables((schema) => {
       text: text().notNull(),
       seed: integer().notNull(),
       passed: boolean(),
+      task: json<DesignTask>(),
+      verdict: json<Verdict>(),
+      undecidedCount: integer().notNull().default(0),
     },
     (t) => [index('design_tries_learner').on(t.learner)],
   );
@@ -337,26 +332,51 @@ export function createExamRepository(database: Database) {
         ]);
         return results.flat().flatMap((row) => row.question ?? []);
       }),
-    /** Saves a submission. If the learner already submitted one after `since`, it returns that one instead. */
-    submitDesign: (
-      design: Omit<ExamDesignSubmission, 'passed'>,
-      since: number,
-    ): Promise<ExamDesignSubmission> =>
+    /** Begins a design attempt. If the learner has a current one, it returns that one instead. */
+    startDesignAttempt: (
+      attempt: Pick<DesignAttempt, 'learner' | 'at' | 'task' | 'seed'>,
+    ): Promise<DesignAttempt> =>
       database.transaction(async (tx) => {
-        await lockLearners(tx, [design.learner]);
-        const recent = (await selectDesignsByLearner(tx, design)).find(({ at }) => at > since);
-        return recent ?? fetchFirstRowOrThrow(tx.insert(examDesignSubmissions).values(design).returning());
+        await lockLearners(tx, [attempt.learner]);
+        return (
+          findCurrentDesignAttempt(await selectDesignsByLearner(tx, attempt), attempt.at) ??
+          fetchFirstRowOrThrow(
+            tx
+              .insert(examDesignSubmissions)
+              .values({ ...attempt, text: '' })
+              .returning(),
+          )
+        );
       }),
-    async recordDesignResult({ learner, at }: ExamDesignSubmission, passed: boolean): Promise<void> {
-      await database.write((db) =>
-        db
+    /**
+     * Reads and updates a design attempt in one transaction. `decide` must be pure.
+     *
+     * @returns The learner's current attempt. Nothing changes unless that is the given one, and is still open.
+     */
+    updateDesignAttempt: (
+      { learner, seed }: Pick<DesignAttempt, 'learner' | 'seed'>,
+      now: number,
+      decide: (attempt: DesignAttempt) => Partial<Omit<DesignAttempt, 'learner' | 'task' | 'seed'>>,
+    ): Promise<DesignAttempt | undefined> =>
+      database.transaction(async (tx) => {
+        await lockLearners(tx, [learner]);
+        const attempt = findCurrentDesignAttempt(await selectDesignsByLearner(tx, { learner }), now);
+        if (attempt?.seed !== seed || attempt.passed !== null) return attempt;
+        const changes = decide(attempt);
+        await tx
           .update(examDesignSubmissions)
-          .set({ passed })
-          .where(and(eq(examDesignSubmissions.learner, learner), eq(examDesignSubmissions.at, at))),
-      );
-    },
-    /** Returns the learner's submissions, newest first. */
-    listDesignSubmissions: (learner: number): Promise<readonly ExamDesignSubmission[]> =>
+          .set(changes)
+          .where(
+            and(
+              eq(examDesignSubmissions.learner, learner),
+              eq(examDesignSubmissions.seed, seed),
+              eq(examDesignSubmissions.at, attempt.at),
+            ),
+          );
+        return { ...attempt, ...changes };
+      }),
+    /** Returns the learner's design attempts, newest first. */
+    listDesignAttempts: (learner: number): Promise<readonly DesignAttempt[]> =>
       database.read((db) => selectDesignsByLearner(db, { learner })),
   };
 }

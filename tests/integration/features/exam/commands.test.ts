@@ -1,16 +1,6 @@
 import { expect, it } from 'vitest';
 import { getLocalDate } from '../../../../src/bot/learner-days.ts';
 import { isGeneratedQuestionId } from '../../../../src/content/questions/generated.ts';
-import {
-  chooseInitialDesign,
-  validateAndApplyTaskTargets,
-} from '../../../../src/features/exam/design-task.ts';
-import {
-  computeReferenceSizing,
-  createReferenceDesign,
-  createStarterDesign,
-  DESIGN_VARIANT_COUNT,
-} from '../../../../src/features/exam/design-variants.ts';
 import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
 import { passExercise, qualifyForCertificate } from '../../../support/exam.ts';
 import { createExamFixture } from '../../../support/examinees.ts';
@@ -144,62 +134,6 @@ it('counts each exercise once and ignores locally graded ones', async () => {
   );
   await ana.sendEvent({ kind: 'submit', action: 'assess:name', fields: { name: 'Ana' } });
   expectRejection(ana.reply, 'complete');
-});
-
-it('fails a design that works only without faults and passes a resilient one a day later', async () => {
-  const { createExaminee, clock } = await createExamFixture();
-  const ana = createExaminee('Ana');
-  await ana.runCommand('/assess design');
-  const { id } = await ana.learner();
-  const fragileDesign = createReferenceDesign(id)
-    .replaceAll(/: \d retries, idempotent/g, '')
-    .replace('mails: queue, visibility timeout 5 s\n', '')
-    .replace('mails -> ', '');
-  expect(await ana.fill('Edit design', { design: fragileDesign })).toContain(
-    'Without faults, your design meets its SLOs',
-  );
-  const rehearsed = ana.reply;
-  expect(await ana.press('Submit design')).toMatch(/Design exam: not passed\nAt 12 s/);
-  ana.reply = rehearsed;
-  await ana.fill('Edit design', { design: createReferenceDesign(id) });
-  const submitPress = { kind: 'press', action: ana.button('Submit design').action };
-  expect(await ana.sendEvent(submitPress)).toContain('submit again after 2026-03-03');
-  clock.now += DAY_MS;
-  expect(await ana.sendEvent(submitPress)).toContain('Design exam: passed');
-  expect(await ana.runCommand('/assess')).toContain('✓ Pass the design exam');
-});
-
-it.each([
-  [/\d+\/s/, '1/s', 'You can change only'],
-  [/external, \d+ ms/, 'external, 1 ms', 'You can change only'],
-  [/\d connections?/, '400 connections', 'You can change only'],
-  ['80% hit rate', '100% hit rate', 'up to `80% hit rate`'],
-  ['80% hit rate', '80% hit rate, 9 entries, 2 keys', 'can set only'],
-  [/shop -> payments.*/, '', 'exactly these arrows'],
-  [/shop -> payments/, 'shop ~> payments', 'called synchronously'],
-  ['2 retries', '1 %', 'every order'],
-  ['2 retries', 'on a miss', 'every order'],
-  ['2 retries, idempotent', '2 retries', 'twice'],
-])('rejects a design in which %s is replaced by "%s"', (from, to, expectedMessage) => {
-  expect(() => validateAndApplyTaskTargets(createReferenceDesign(1).replace(from, to), 1)).toThrow(
-    expectedMessage,
-  );
-});
-
-it('gives learners different design tasks, and rejects a design that was made for another one', () => {
-  const learnerIds = Array.from({ length: DESIGN_VARIANT_COUNT }, (_, i) => i);
-  const design = createReferenceDesign(0);
-  for (const id of learnerIds.slice(1))
-    expect(() => validateAndApplyTaskTargets(design, id)).toThrow('Keep `');
-  const sizings = learnerIds.map((id) => JSON.stringify(computeReferenceSizing(id)));
-  expect(new Set(sizings).size).toBeGreaterThan(0.75 * DESIGN_VARIANT_COUNT);
-  expect([0, 1].map((id) => chooseInitialDesign(design, id))).toEqual([design, createStarterDesign(1)]);
-});
-
-it("judges a design by the task's targets and ignores the ones it declares", () => {
-  expect(validateAndApplyTaskTargets(createReferenceDesign(1).replace('99.5%', '5%'), 1)).toBe(
-    validateAndApplyTaskTargets(createReferenceDesign(1), 1),
-  );
 });
 
 it('flags implausible speed and copied text for administrators without penalizing anyone', async () => {

@@ -1,0 +1,142 @@
+/** One candidate's design exam. Chat and the web app's endpoints both call these functions. */
+import { createBrief, createStarter } from '@quorum/judge/notation';
+import { createUnjudgedVerdict, type Verdict } from '@quorum/judge/verdict';
+import { formatApproximateDuration, formatCountWithNoun, getElementOrThrow } from '@quorum/util';
+import { UserError } from '../../../bot/command.ts';
+import { JobTimeoutError } from '../../../infra/workers/errors.ts';
+import type { DesignExam } from '../api.ts';
+import { DESIGN_WAITING_PERIOD_MS, findCurrentDesignAttempt } from '../eligibility.ts';
+import { examBudgetJob, examJudgeJob } from '../jobs.ts';
+import type { DesignAttempt } from '../records.ts';
+import type { ExamContext } from '../services.ts';
+import { listCatalogFigures } from './figures.ts';
+import { createExamSpecification, DESIGN_EXAM_STATEMENT } from './specification.ts';
+import { chooseVariantIndex, DESIGN_VARIANTS, type DesignTask } from './variants.ts';
+
+/**
+ * A design can be written so that wrong sizes leave the judge undecided instead of rejecting it. Without a limit, that
+ * would allow any number of guesses.
+ */
+const MAX_FREE_UNDECIDED = 2;
+
+const RULES = [
+  `One design is graded per attempt, and the judge must accept it. If it doesn’t, you get a new task after ${formatApproximateDuration(DESIGN_WAITING_PERIOD_MS)}. There is no time limit.`,
+  'A design with a notation mistake, or one that fails the Paths test, is returned to you ungraded.',
+  'State the instances of every service. The budget is enough to keep everything about two-thirds busy at the peak.',
+];
+
+export const DESIGN_EXAM_CHANGED_NOTICE =
+  'The design exam has changed: the judge now grades it, in the notation of the practice problems. Your work on the old task used up no attempt unless it was graded.';
+
+/** Returns the learner's current attempt, and begins one if they have none. */
+export async function openDesignExam(context: ExamContext): Promise<DesignExam> {
+  const { store, learner, workers, now } = context;
+  const attempts = await store.exams.listDesignAttempts(learner.id);
+  let attempt = findCurrentDesignAttempt(attempts, now());
+  if (!attempt) {
+    const seed = chooseVariantIndex(learner.id, attempts.length);
+    const variant = getElementOrThrow(DESIGN_VARIANTS, seed);
+    const task = { ...variant, monthlyBudget: await workers.run(examBudgetJob, variant) };
+    attempt = await store.exams.startDesignAttempt({ learner: learner.id, at: now(), task, seed });
+  }
+  const previous = attempts.find(({ task, passed }) => task === null || passed !== null);
+  const wasInterrupted = attempt.passed === null && previous?.passed === null;
+  return { ...describeAttempt(attempt), ...(wasInterrupted && { notice: DESIGN_EXAM_CHANGED_NOTICE }) };
+}
+
+/**
+ * Judges a design and, if that decides it, ends the attempt. Repeating a graded submission returns its result.
+ *
+ * @throws UserError if the task is not the learner's open one, or InvalidInputError if the queue is full.
+ */
+export async function submitExamDesign(
+  taskId: number,
+  text: string,
+  context: ExamContext,
+): Promise<DesignExam> {
+  const { store, learner, now } = context;
+  let attempt = findCurrentDesignAttempt(await store.exams.listDesignAttempts(learner.id), now());
+  if (attempt?.task && attempt.seed === taskId && attempt.passed === null) {
+    const verdict = await judgeInWorker(attempt.task, text, context);
+    const isUndecided = verdict.verdict === 'not-judged';
+    if (verdict.test === 'Paths' || (isUndecided && !verdict.passedTests.includes('Races')))
+      return describeUngraded(attempt, text, verdict, 'This didn’t use up your attempt.');
+    const at = now();
+    attempt = await store.exams.updateDesignAttempt(attempt, at, ({ undecidedCount }) =>
+      isUndecided && undecidedCount < MAX_FREE_UNDECIDED
+        ? { undecidedCount: undecidedCount + 1 }
+        : { at, text, verdict, passed: verdict.verdict === 'accepted' },
+    );
+    if (attempt?.seed === taskId && attempt.passed === null) return describeUndecided(attempt, text, verdict);
+  }
+  if (attempt?.seed === taskId && attempt.text === text) return describeAttempt(attempt);
+  throw new UserError(
+    'That attempt has ended, so nothing was graded. Open the design exam again to continue.',
+  );
+}
+
+async function judgeInWorker(task: DesignTask, text: string, { workers }: ExamContext): Promise<Verdict> {
+  const { monthlyBudget, ...variant } = task;
+  // If prices have risen since the task was given, it must still be possible to pass.
+  const budget = Math.max(monthlyBudget, await workers.run(examBudgetJob, variant));
+  try {
+    return await workers.run(examJudgeJob, { task: { ...variant, monthlyBudget: budget }, text });
+  } catch (error) {
+    if (!(error instanceof JobTimeoutError)) throw error;
+    return createUnjudgedVerdict(
+      'The judge ran out of time or memory. Simplify the design, or try again.',
+      [],
+    );
+  }
+}
+
+const describeUngraded = (
+  attempt: DesignAttempt,
+  text: string,
+  verdict: Verdict,
+  notice: string,
+): DesignExam => ({
+  ...describeAttempt(attempt),
+  submission: { text, verdict },
+  notice,
+});
+
+/** The judge's arithmetic is withheld, because it would size the design for the candidate. */
+function describeUndecided(
+  attempt: DesignAttempt,
+  text: string,
+  { headline, notJudged }: Verdict,
+): DesignExam {
+  const freeCount = MAX_FREE_UNDECIDED - attempt.undecidedCount;
+  const warning =
+    freeCount > 0
+      ? `That can happen ${formatCountWithNoun(freeCount, 'more time')} before it counts as not passed.`
+      : 'If that happens again, it counts as not passed.';
+  return describeUngraded(
+    attempt,
+    text,
+    createUnjudgedVerdict(headline, notJudged),
+    `The judge couldn’t decide, so this didn’t use up your attempt. ${warning}`,
+  );
+}
+
+function describeAttempt({ at, task, seed, text, verdict, passed }: DesignAttempt): DesignExam {
+  return {
+    status: passed === null ? 'open' : passed ? 'passed' : 'failed',
+    ...(task && { task: describeTask(seed, task) }),
+    ...(verdict && { submission: { text, verdict } }),
+    ...(passed === false && { retakeAt: at + DESIGN_WAITING_PERIOD_MS }),
+  };
+}
+
+function describeTask(id: number, task: DesignTask): DesignExam['task'] {
+  const brief = createBrief(createExamSpecification(task));
+  return {
+    id,
+    statement: DESIGN_EXAM_STATEMENT,
+    rules: RULES,
+    brief,
+    figures: listCatalogFigures(),
+    starter: `api: service, 1 instance\n${createStarter(brief)}`,
+  };
+}

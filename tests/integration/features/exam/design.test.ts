@@ -1,0 +1,130 @@
+import { DAY_MS } from '@quorum/util';
+import { sql } from 'drizzle-orm';
+import { expect, it } from 'vitest';
+import { sequenceRenderJob } from '../../../../src/features/design/jobs.ts';
+import { chooseVariantIndex, DESIGN_VARIANTS } from '../../../../src/features/exam/design/variants.ts';
+import { examBudgetJob, examJudgeJob } from '../../../../src/features/exam/jobs.ts';
+import { openDatabase } from '../../../../src/infra/db/open.ts';
+import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
+import { createTask, setInstances, solveVariant } from '../../../support/design-exam.ts';
+import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
+import { createExamFixture } from '../../../support/examinees.ts';
+import { type FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
+
+async function createFixture() {
+  const fixture = await createExamFixture();
+  const workers = fixture.tools.workers as FakeWorkers;
+  workers.stub(sequenceRenderJob, () => PIXEL_PICTURE);
+  // The real pool caches this job too.
+  workers.stub(
+    examBudgetJob,
+    ({ votesPerSecond }) =>
+      createTask(DESIGN_VARIANTS.find((one) => one.votesPerSecond === votesPerSecond)!).monthlyBudget,
+  );
+  const ana = fixture.createExaminee('Ana');
+  await ana.runCommand('/assess');
+  const { id } = await ana.learner();
+  const getVariant = (attemptIndex: number) => DESIGN_VARIANTS[chooseVariantIndex(id, attemptIndex)]!;
+  const submit = (design: string, attemptIndex = 0) =>
+    ana.sendEvent({
+      kind: 'submit',
+      action: `assess:solve:${chooseVariantIndex(id, attemptIndex)}`,
+      fields: { design },
+    });
+  return { ...fixture, workers, ana, id, getVariant, submit };
+}
+
+it('grades one design per attempt, and gives a new task a day after a failure', async () => {
+  const { ana, clock, getVariant, submit } = await createFixture();
+  const task = await ana.runCommand('/assess design');
+  expect(task).toContain(`budget is $${createTask(getVariant(0)).monthlyBudget.toLocaleString('en-US')}`);
+  const solution = solveVariant(getVariant(0));
+  const racy = solution.replace(' and counted = 0', '');
+  expect(await ana.fill('Write design', { design: racy })).toMatch(
+    /Design exam: not passed\nRejected by the Races test.*new task after 2026-03-03/s,
+  );
+  expect(await submit(racy)).toContain('Design exam: not passed');
+  expect(await submit(solution)).toContain('That attempt has ended');
+  expect(await ana.runCommand('/assess design')).toContain('Design exam: not passed');
+
+  clock.now += DAY_MS;
+  expect(await ana.runCommand('/assess design')).not.toBe(task);
+  expect(await submit(solution)).toContain('That attempt has ended');
+  await ana.runCommand('/assess design');
+  expect(await ana.fill('Edit design', { design: solveVariant(getVariant(1)) })).toContain(
+    'Design exam: passed',
+  );
+  expect(await ana.runCommand('/assess')).toContain('✓ Pass the design exam');
+});
+
+it('returns the starter, a notation mistake and a design that times out ungraded', async () => {
+  const { ana, workers, getVariant, submit } = await createFixture();
+  await ana.runCommand('/assess design');
+  expect(await ana.fill('Write design', {})).toMatch(/Rejected by the Paths test.*didn’t use up/s);
+  expect(await submit('users -> api')).toMatch(/the text has mistakes.*didn’t use up/s);
+  const solution = solveVariant(getVariant(0));
+  expect(await submit(solution.replace(/api: .*/, ''))).toMatch(
+    /size every service yourself.*didn’t use up/s,
+  );
+  workers.stub(examJudgeJob, () => Promise.reject(new JobTimeoutError(1000)));
+  for (let i = 0; i < 3; i++) expect(await submit(solution)).toMatch(/ran out of time.*didn’t use up/s);
+  expect(await ana.runCommand('/assess design')).toContain('Speeds and prices');
+});
+
+it('allows only two guesses at the sizes with a design that the judge cannot decide, and reveals no figures', async () => {
+  const { ana, getVariant, submit } = await createFixture();
+  await ana.runCommand('/assess design');
+  const withHandWrittenCache = setInstances(solveVariant(getVariant(0)), 2).replace(
+    /on total:.*/s,
+    `memory: redis, 1 replica
+table copies in memory, key (act)
+on total:
+  select n from copies where act = :act
+  if found: return :n
+  select n from totals where act = :act else return 0
+  insert into copies (:act, :n) ttl 2 s on conflict do nothing
+  return :n`,
+  );
+  expect(await submit(withHandWrittenCache)).toContain('can happen 1 more time');
+  expect(ana.replyText).not.toMatch(/cores|utilization/);
+  expect(await submit(withHandWrittenCache)).toContain('If that happens again, it counts as not passed');
+  expect(await submit(withHandWrittenCache)).toContain('Design exam: not passed');
+});
+
+it.each([
+  ['fallen', 1, undefined],
+  ['risen', undefined, 1],
+])(
+  'keeps an open task, and keeps it passable, after prices have %s',
+  async (_name, budgetNow, budgetThen) => {
+    const { ana, workers, getVariant, submit } = await createFixture();
+    const { monthlyBudget } = createTask(getVariant(0));
+    workers.stub(examBudgetJob, () => budgetThen ?? monthlyBudget);
+    const task = await ana.runCommand('/assess design');
+    workers.stub(examBudgetJob, () => budgetNow ?? monthlyBudget);
+    expect(await ana.runCommand('/assess design')).toBe(task);
+    expect(await submit(solveVariant(getVariant(0)))).toContain('Design exam: passed');
+  },
+);
+
+it.each([
+  ['pass', 1, /Design exam: passed/],
+  ['failure', 0, /not passed\nYou can try again with a new task after 2026-03-03/],
+  ['ungraded submission', null, /Speeds and prices.*The design exam has changed/s],
+])('honors the %s from before the judge graded the exam', async (_name, passed, expected) => {
+  const { ana, id, clock, database } = await createFixture();
+  const earlier = await openDatabase(await resolveTestDatabaseUrl(database), async () => {});
+  await earlier.write((db) =>
+    db.execute(sql`insert into design_tries (learner, at, text, seed, passed)
+      values (${id}, ${clock.now}, 'buyers -> shop', 123456, ${passed})`),
+  );
+  await earlier.close();
+  for (const event of [
+    { kind: 'press', action: 'assess:hand:abc' },
+    { kind: 'press', action: `assess:rehearse:${id}:abc` },
+    { kind: 'submit', action: `assess:rehearse:${id}:abc`, fields: { design: 'buyers -> shop' } },
+  ])
+    expect(await ana.sendEvent(event)).toContain('The design exam has changed');
+  expect(await ana.press('Design exam')).toMatch(expected);
+  expect((await ana.runCommand('/assess')).includes('✓ Pass the design exam')).toBe(passed === 1);
+});
