@@ -71,17 +71,23 @@ export async function measureReadability(page: Page): Promise<BenchmarkResult[]>
 
 /** Moves the pointer once per frame. The same loop without a drag shows how many frames a busy machine drops anyway. */
 export async function measureDragging(page: Page): Promise<BenchmarkResult[]> {
-  const services = Array.from(
-    { length: COMPONENT_COUNT - 1 },
-    (_, i) => `s${i}: service\n${i < 5 ? 'users' : `s${i - 5}`} -> s${i}: timeout 1 s`,
-  );
-  await page.goto('/designs');
-  await page
-    .getByRole('textbox', { name: 'Design text' })
-    .fill(['users: client, 1/s', ...services].join('\n'));
+  // The diagram also has the clients, the two services and the problem's two third parties.
+  const queues = Array.from({ length: COMPONENT_COUNT - 5 }, (_, i) => `q${i}`);
+  const lines = [
+    ...queues.map((name) => `${name}: queue`),
+    'on buy:',
+    ...queues.map((name) => `  send (:purchase_id) to ${name}`),
+    '  return ok',
+    ...queues.slice(0, 4).map((name) => `on message from ${name}:\n  return`),
+  ];
+  await page.goto('/problems/payments');
+  await page.getByRole('button', { name: 'Text', exact: true }).click();
+  await page.getByRole('textbox', { name: 'Design text' }).clear();
+  await page.keyboard.insertText(lines.join('\n'));
+  await page.getByRole('tab', { name: 'Diagram' }).click();
   await page.getByText('Draft saved').waitFor();
   await page.getByRole('button', { name: 'Fit to view' }).click();
-  const node = page.getByRole('group', { name: /^s12,/ });
+  const node = page.getByRole('group', { name: /^q12,/ });
   const { x = 0, y = 0 } = (await node.boundingBox()) ?? {};
   const countDroppedFrames = () =>
     page.evaluate<number>(`(async () => {

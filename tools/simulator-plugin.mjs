@@ -5,7 +5,6 @@ import { PROJECT_ROOT } from './runtime.mjs';
 
 const WORKER_ENTRY_POINTS = {
   'simulator-worker': 'web/simulator/worker.ts',
-  'design-worker': 'web/design/worker.ts',
   'judge-worker': 'web/demo/worker.ts',
 };
 

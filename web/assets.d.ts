@@ -13,12 +13,6 @@ declare module 'virtual:simulator-worker' {
   export default fileName;
 }
 
-/** The file name of the design workspace's Web Worker. */
-declare module 'virtual:design-worker' {
-  const fileName: string;
-  export default fileName;
-}
-
 /** The file name of the Web Worker in which the static demo runs the judge. */
 declare module 'virtual:judge-worker' {
   const fileName: string;

@@ -10,11 +10,9 @@
  *                load. `report-text.ts` puts the result into words.
  *   judge/       Judges the answer to a problem, which has a notation of its own (`judge.ts`).
  *   diagram/     `lab-response.ts` answers a request with a report and a diagram, which `svg.ts` renders.
- *   edit/        Turns an edit of the diagram into an edit of the text (`index.ts`).
  *   examples/    The sandbox's examples (`library.ts`), the judged problems (`judged-problems.ts`), and the questions
  *                that a run generates or proves.
  *
- * The web app imports `browser.ts` and `text/import/browser.ts`. Elsewhere, import each module directly, so that a
- * worker thread loads only what it needs.
+ * Import each module directly, so that a worker thread loads only what it needs.
  */
 export {};

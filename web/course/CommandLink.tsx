@@ -9,8 +9,7 @@ import { Figure } from './Figure.tsx';
 
 /** The views that stand in for chat commands other than `/simulate`. The first match wins. */
 const COMMAND_VIEWS: readonly (readonly [command: RegExp, path: string])[] = [
-  [/^\/design(?: library)?$/, '/designs'],
-  [/^\/design (?:run|limit|compare|break \S+ \S+) ([\w-]+).*/, '/designs/$1'],
+  [/^\/design(?: problems)?$/, '/problems'],
   [/^\/mock problems$/, '/problems'],
   [/^\/mock\b.*/, '/interviews'],
   [/^\/quiz ([\w-]+)$/, '/quiz?topic=$1'],

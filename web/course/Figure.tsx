@@ -1,13 +1,10 @@
-import { ChartGantt, PencilRuler, Play } from 'lucide-react';
+import { ChartGantt, Play } from 'lucide-react';
 import { lazy, Suspense, useEffect, useRef, useState } from 'react';
-import { useLocation } from 'wouter';
 import { DiagramImage } from '../components/DiagramImage.tsx';
-import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
-import { showToast } from '../components/Toasts.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
-import { useHasServer } from '../lib/session.ts';
 import { useTheme } from '../lib/theme.ts';
 import { courseApi } from './course-api.ts';
 
@@ -24,7 +21,6 @@ export function Figure({ lessonId, figureId }: { readonly lessonId: string; read
   const [isNear, setNear] = useState(false);
   const [liveIndex, setLiveIndex] = useState<number>();
   const theme = useTheme();
-  const hasServer = useHasServer();
   const { data, error, mutate } = courseApi.useQuery(
     'learn/figure',
     isNear ? { lessonId, figureId, theme } : null,
@@ -43,13 +39,6 @@ export function Figure({ lessonId, figureId }: { readonly lessonId: string; read
     observer.observe(element.current);
     return () => observer.disconnect();
   }, []);
-
-  const [, navigate] = useLocation();
-  const openDesign = () =>
-    courseApi.call('learn/design', { lessonId, figureId }).then(
-      ({ designId }) => navigate(`/designs/${designId}`),
-      (reason) => showToast(getErrorText(reason)),
-    );
 
   const liveRun = liveIndex === undefined ? undefined : data?.runs[liveIndex];
   if (data && !data.caption)
@@ -87,13 +76,6 @@ export function Figure({ lessonId, figureId }: { readonly lessonId: string; read
               <Play /> {data.runs.length === 1 ? 'Run it live' : ['Top run', 'Bottom run'][i]}
             </button>
           ))}
-        </div>
-      )}
-      {data?.isDesign && hasServer && (
-        <div className="toolbar">
-          <button type="button" className="ghost" onClick={openDesign}>
-            <PencilRuler /> Open in the design lab
-          </button>
         </div>
       )}
       {liveRun ? (

@@ -15,8 +15,8 @@ export function FullAppInstructions() {
     <>
       <p>
         This demo runs entirely in your browser, and keeps your drafts and progress only there. The full app
-        adds quizzes with spaced repetition, a study plan, lesson search, graded coding exercises, a sandbox
-        for load tests, mock interviews and an exam. It also works as a Discord or Slack bot.
+        adds quizzes with spaced repetition, a study plan, lesson search, graded coding exercises, mock
+        interviews and an exam. It also works as a Discord or Slack bot.
       </p>
       <p>
         With Node.js 20 or later, run this in a copy of the Quorum repository, and then open the address it

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../src/design/browser.ts';
+import type { Verdict } from '@quorum/judge/verdict';
 import type { JudgeTarget, SubmissionDetails } from '../../src/features/design/api.ts';
 import type { ColorTheme } from '../../src/infra/render/palette.ts';
 

@@ -1,8 +1,7 @@
 import { Handle, type Node, type NodeProps, Position } from '@xyflow/react';
 import { Flame, PowerOff, TriangleAlert } from 'lucide-react';
-import type { ComponentResult } from '../../src/features/design/api.ts';
 import { KIND_ICONS } from './kind-icons.ts';
-import type { OutlineComponent } from './layout.ts';
+import type { ComponentResult, OutlineComponent } from './layout.ts';
 
 export type ComponentNodeType = Node<{ component: OutlineComponent; result?: ComponentResult }, 'component'>;
 

@@ -13,7 +13,6 @@ import {
   getViewportForBounds,
   MarkerType,
   type NodeChange,
-  Panel,
   ReactFlow,
   type ReactFlowProps,
   ReactFlowProvider,
@@ -21,17 +20,8 @@ import {
   useReactFlow,
 } from '@xyflow/react';
 import { isEqual } from 'es-toolkit/predicate';
-import {
-  type KeyboardEvent,
-  type ReactNode,
-  useEffect,
-  useEffectEvent,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react';
-import { type DesignEdit, type DiagramPoint, formatComponentKind } from '../../src/design/browser.ts';
-import type { DesignDiagramResult } from '../../src/features/design/api.ts';
+import { type KeyboardEvent, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import type { DiagramPoint } from '../../src/design/diagram/place/index.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import { showToast } from '../components/Toasts.tsx';
 import { useElementSize } from '../lib/element-size.ts';
@@ -43,33 +33,36 @@ import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx';
 import {
   type Clipping,
   type DesignSource,
-  formatStatements,
+  formatDeclarations,
   renameComponents,
   useClipboard,
 } from './clipboard.ts';
-import { type CallEdgeRoute, type DesignOutline, formatPath, NODE_SIZE } from './layout.ts';
+import {
+  type CallEdgeRoute,
+  type ComponentResult,
+  type DesignOutline,
+  formatPath,
+  NODE_SIZE,
+} from './layout.ts';
 import { measureNote, NoteEditorContext, NoteNode, type NoteNodeType } from './NoteNode.tsx';
 import { useWhiteboard } from './useWhiteboard.ts';
 
-/** A component is identified by its name, and a call by its index. */
-export type DesignSelection = string | number | undefined;
+/** What a gesture asks of the design: a new arrow, or the removal of the selected components. */
+export type CanvasEdit =
+  | { readonly type: 'connect'; readonly from: string; readonly to: string }
+  /** `names` is empty if only arrows were selected. */
+  | { readonly type: 'remove'; readonly names: readonly string[] };
 
 interface DesignCanvasProps {
   readonly design: DesignOutline;
-  readonly result?: DesignDiagramResult;
-  readonly selection?: DesignSelection;
-  /** The selection is undefined unless exactly one component or call is selected. */
-  onSelect?(selection: DesignSelection): void;
-  /** Called when the user clicks a component or a call, or presses Enter on it. */
-  onInspect?(): void;
-  /** Applies edits in order, as one step. Without it, calls cannot be added, and only notes can be deleted. */
-  onEdit?(...edits: DesignEdit[]): void;
+  /** Measurements to show on the components. */
+  readonly results?: readonly ComponentResult[];
+  /** Without it, arrows cannot be added, and only notes can be deleted. */
+  onEdit?(edit: CanvasEdit): void;
   /** Without it, only notes can be copied and pasted. */
   readonly source?: DesignSource;
   /** The diagram's positions and notes. Without it, there are no notes, and positions last only while it is shown. */
   readonly whiteboard?: WhiteboardBinding;
-  /** The page's controls that must stay within reach while the canvas fills the window. */
-  readonly tools?: ReactNode;
 }
 
 type CanvasNode = ComponentNodeType | NoteNodeType;
@@ -161,17 +154,7 @@ export function DesignCanvas(props: DesignCanvasProps) {
   );
 }
 
-function Canvas({
-  design,
-  result,
-  selection,
-  onSelect,
-  onInspect,
-  onEdit,
-  source,
-  whiteboard,
-  tools,
-}: DesignCanvasProps) {
+function Canvas({ design, results, onEdit, source, whiteboard }: DesignCanvasProps) {
   const [container, { width, height }] = useElementSize<HTMLDivElement>();
   const flow = useReactFlow();
   const isConnecting = useConnection(({ inProgress }) => inProgress);
@@ -195,36 +178,20 @@ function Canvas({
   const [selectedIds, setSelectedIds] = useState<ReadonlySet<string>>(new Set());
   // React Flow reports the nodes and the edges of one gesture in two calls, with no render between them.
   const latestSelectedIds = useRef(selectedIds);
-  const listSelected = (ids = selectedIds) => ({
-    names: names.filter((name) => ids.has(getComponentId(name))),
-    notes: board.savedNotes.filter(({ id }) => ids.has(getNoteId(id))),
-    callIndexes: [...design.calls.keys()].filter((i) => ids.has(getCallId(i))),
+  const listSelected = () => ({
+    names: names.filter((name) => selectedIds.has(getComponentId(name))),
+    notes: board.savedNotes.filter(({ id }) => selectedIds.has(getNoteId(id))),
+    hasCalls: design.calls.some((_, i) => selectedIds.has(getCallId(i))),
   });
-  const toSelection = (ids: ReadonlySet<string>): DesignSelection => {
-    const selected = listSelected(ids);
-    const nodeCount = selected.names.length + selected.notes.length;
-    if (nodeCount > 0) return nodeCount === 1 ? selected.names[0] : undefined;
-    return selected.callIndexes.length === 1 ? selected.callIndexes[0] : undefined;
-  };
-  const storeSelectedIds = (ids: Iterable<string>) => {
+  const select = (ids: Iterable<string>) => {
     latestSelectedIds.current = new Set(ids);
     setSelectedIds(latestSelectedIds.current);
   };
-  const select = (ids: Iterable<string>) => {
-    storeSelectedIds(ids);
-    onSelect?.(toSelection(latestSelectedIds.current));
-  };
-  const followSelection = useEffectEvent((wanted: DesignSelection) => {
-    if (wanted === toSelection(latestSelectedIds.current)) return;
-    if (wanted === undefined) storeSelectedIds([]);
-    else storeSelectedIds([typeof wanted === 'string' ? getComponentId(wanted) : getCallId(wanted)]);
-  });
-  useEffect(() => followSelection(selection), [selection]);
 
   const nodes = useStableItems<CanvasNode>([
     ...design.components.map((component): ComponentNodeType => {
       const { name, kind } = component;
-      const measured = result?.components.find((one) => one.name === name);
+      const measured = results?.find((one) => one.name === name);
       return {
         id: getComponentId(name),
         type: 'component',
@@ -232,9 +199,7 @@ function Canvas({
         ...NODE_SIZE,
         measured: NODE_SIZE,
         selected: selectedIds.has(getComponentId(name)),
-        ariaLabel: [name, formatComponentKind(kind), measured?.role, measured?.metric, measured?.down]
-          .filter(Boolean)
-          .join(', '),
+        ariaLabel: [name, kind, measured?.role, measured?.metric, measured?.down].filter(Boolean).join(', '),
         data: { component, result: measured },
       };
     }),
@@ -252,16 +217,12 @@ function Canvas({
       }),
     ),
   ]);
-  const failures = design.calls.map(({ from, to }) =>
-    result?.failingCalls.find((call) => call.from === from && call.to === to),
-  );
-  const labels = board.layout.edgeLabels.map((label, i) => failures[i]?.label || label);
+  const labels = board.layout.edgeLabels;
   const routes = routeCalls(design, positions, board.layout, labels);
   const edges = useStableItems(
     design.calls.map(({ from, to, async, emphasis = '', activeLabel }, i): CallEdgeType => {
-      const failure = failures[i];
       const selected = selectedIds.has(getCallId(i));
-      const color = selected || emphasis === 'active' ? '--accent' : failure ? '--danger' : '--text-muted';
+      const color = selected || emphasis === 'active' ? '--accent' : '--text-muted';
       return {
         id: getCallId(i),
         type: 'call',
@@ -269,8 +230,8 @@ function Canvas({
         target: getComponentId(to),
         label: activeLabel || labels[i],
         selected,
-        className: `${async ? 'async' : ''} ${failure ? 'failing' : ''} ${emphasis}`,
-        ariaLabel: `Call from ${from} to ${to}${failure ? ', failing' : ''}`,
+        className: `${async ? 'async' : ''} ${emphasis}`,
+        ariaLabel: `Call from ${from} to ${to}`,
         markerEnd: {
           type: MarkerType.ArrowClosed,
           color: `var(${color})`,
@@ -406,18 +367,7 @@ function Canvas({
         positions,
         board.savedNotes.filter((note) => !selected.notes.includes(note)),
       );
-    // Calls go first and from the end, so that the remaining indexes stay valid. A component takes its calls with it.
-    const edits = [
-      ...selected.callIndexes
-        .filter(
-          (i) =>
-            !selected.names.some((name) => name === design.calls[i]?.from || name === design.calls[i]?.to),
-        )
-        .reverse()
-        .map((index): DesignEdit => ({ type: 'remove-call', index })),
-      ...selected.names.map((name): DesignEdit => ({ type: 'remove-component', name })),
-    ];
-    if (edits.length > 0) onEdit?.(...edits);
+    if (selected.names.length > 0 || selected.hasCalls) onEdit?.({ type: 'remove', names: selected.names });
     select([]);
     // The focused element is about to disappear, and the shortcut for Undo must keep working.
     container.current?.focus();
@@ -429,28 +379,16 @@ function Canvas({
       return definition === undefined ? [] : [{ name, definition, ...getPosition(name) }];
     });
     if (components.length + selected.notes.length === 0) return undefined;
-    const calls = design.calls.filter(
-      ({ from, to }) => selected.names.includes(from) && selected.names.includes(to),
-    );
-    return {
-      notation: source?.notation,
-      components,
-      calls: source?.notation === 'sandbox' ? calls : [],
-      notes: selected.notes,
-    };
+    return { components, notes: selected.notes };
   };
   const paste = (copied: Clipping | undefined) => {
     if (!copied || !whiteboard?.onChange || !hasRoomForNotes(copied.notes.length)) return;
     const clipping = renameComponents(copied, names);
-    const { components, notation } = clipping;
+    const { components } = clipping;
     if (components.length > 0) {
       if (!source?.addLines)
         return showToast('Components can’t be pasted while this design can’t be edited.');
-      if (source.notation !== notation)
-        return showToast(
-          'Components can’t be pasted between the sandbox and a problem, whose notations differ.',
-        );
-      source.addLines(formatStatements(clipping));
+      source.addLines(formatDeclarations(clipping));
     }
     const bounds = measureBounds([...components.map(toBox), ...clipping.notes.map(measureNote)]);
     const place = findFreePlace(bounds, rects);
@@ -499,14 +437,13 @@ function Canvas({
     if (key === 'ctrl+z') {
       const direction = event.shiftKey ? 'redo' : 'undo';
       if (!board.travel(direction)) {
-        if (!source?.travel) return;
+        if (!source) return;
         source.travel(direction);
       }
       container.current?.focus();
     } else if (key === 'enter') {
-      if (target.closest('button, a')) return;
-      if (target.matches('.react-flow__node-note')) editNote(target.dataset.id);
-      else onInspect?.();
+      if (!target.matches('.react-flow__node-note')) return;
+      editNote(target.dataset.id);
     } else if (shortcuts[key]) shortcuts[key]();
     else return;
     event.preventDefault();
@@ -515,16 +452,14 @@ function Canvas({
   const handlers = useStableHandlers({
     onNodesChange: applyChanges,
     onEdgesChange: applyChanges,
-    onNodeClick: (_event, { type }) => type === 'component' && onInspect?.(),
     onNodeDoubleClick: (_event, { id }) => editNote(id),
-    onEdgeClick: () => onInspect?.(),
     onPaneClick({ detail: clickCount, clientX, clientY }) {
       container.current?.focus();
       if (clickCount === 2) addNote(flow.screenToFlowPosition({ x: clientX, y: clientY }));
     },
     onSelectionEnd: () => container.current?.focus(),
     onConnect: ({ source, target }) =>
-      onEdit?.({ type: 'add-call', from: findName(source), to: findName(target) }),
+      onEdit?.({ type: 'connect', from: findName(source), to: findName(target) }),
   });
 
   return (
@@ -561,11 +496,6 @@ function Canvas({
           maxZoom={ZOOM.max}
         >
           <Background gap={20} size={1.4} />
-          {isMaximized && tools && (
-            <Panel position="top-left" className="view-controls">
-              {tools}
-            </Panel>
-          )}
           <CanvasControls
             scene={{ design, positions, routes, labels, notes }}
             isMaximized={isMaximized}

@@ -1,36 +1,33 @@
 import './text-editor.css';
 import type { Extension } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
-import { CircleX, TriangleAlert } from 'lucide-react';
-import type { ReactNode, RefObject } from 'react';
+import type { NotationError } from '@quorum/judge/notation';
+import { CircleX } from 'lucide-react';
+import type { RefObject } from 'react';
 import { CodeEditor, goToLine } from '../components/CodeEditor.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
-import type { DesignIssue } from './issues.ts';
 
-export interface DesignTextEditorProps {
+interface DesignTextEditorProps {
   readonly text: string;
-  readonly issues: readonly DesignIssue[];
+  readonly errors: readonly NotationError[];
   /** The notation's highlighting, completion and linting. */
   readonly extensions: Extension;
   readonly editor: RefObject<EditorView | null>;
   /** Without it, the editor is read-only. */
   onChange?(text: string): void;
   onSubmit?(): void;
-  /** Footers to show below the issues. */
-  readonly children?: ReactNode;
 }
 
-const MAX_LISTED_ISSUES = 20;
+const MAX_LISTED_ERRORS = 20;
 
-/** The editor of the sandbox and of the judge, above a list of its issues for those who cannot hover over them. */
+/** A design's text, above a list of its mistakes for those who cannot hover over them. */
 export function DesignTextEditor({
   text,
-  issues,
+  errors,
   extensions,
   editor,
   onChange,
   onSubmit,
-  children,
 }: DesignTextEditorProps) {
   return (
     <div className="design-text-editor">
@@ -42,30 +39,20 @@ export function DesignTextEditor({
         extensions={extensions}
         viewRef={editor}
       />
-      {issues.length > 0 && (
+      {errors.length > 0 && (
         <ul className="issues" aria-label="Issues">
-          {issues.slice(0, MAX_LISTED_ISSUES).map(({ line, severity, message }, i) => (
+          {errors.slice(0, MAX_LISTED_ERRORS).map(({ line, message }, i) => (
             <li key={i}>
-              <button
-                type="button"
-                className={`ghost ${severity}`}
-                onClick={() => goToLine(editor.current, line ?? 1)}
-              >
-                {severity === 'error' ? (
-                  <CircleX aria-label="Error" />
-                ) : (
-                  <TriangleAlert aria-label="Warning" />
-                )}
+              <button type="button" className="ghost" onClick={() => goToLine(editor.current, line)}>
+                <CircleX aria-label="Error" />
                 <span>
-                  {line !== undefined && `Line ${line}: `}
-                  <InlineCode text={message} />
+                  Line {line}: <InlineCode text={message} />
                 </span>
               </button>
             </li>
           ))}
         </ul>
       )}
-      {children}
     </div>
   );
 }

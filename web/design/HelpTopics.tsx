@@ -6,7 +6,7 @@ interface HelpTopicsProps {
   readonly topics: readonly { readonly title: string; readonly markdown: string }[];
 }
 
-/** The reference for a notation, one topic at a time. */
+/** The reference for the notation, one topic at a time. */
 export function HelpTopics({ topics }: HelpTopicsProps) {
   const [index, setIndex] = useState(0);
   return (

@@ -1,53 +1,40 @@
 /** Copies components and notes through the system clipboard, so that they can be pasted into another design or tab. */
 import { type RefObject, useEffect, useEffectEvent } from 'react';
-import type { DiagramPoint } from '../../src/design/browser.ts';
+import type { DiagramPoint } from '../../src/design/diagram/place/index.ts';
 import type { WhiteboardNote } from '../../src/lib/drafts.ts';
-import type { DesignOutline } from './layout.ts';
 
 const CLIPBOARD_TYPE = 'application/x-quorum-whiteboard';
 
 /** Gives a canvas access to the design's text, where pasted components are declared. */
 export interface DesignSource {
-  /** A component can be pasted only into a design in the same notation. */
-  readonly notation: 'sandbox' | 'judge';
   /** Returns what follows the colon in a component's declaration, or undefined if the component can't be copied. */
   findDefinition(name: string): string | undefined;
   /** Adds statements to the text. It is absent while the text is read-only. */
   addLines?(lines: readonly string[]): void;
-  /** Undoes or redoes an edit of the text. Without it, the shortcut is left to the page. */
-  travel?(direction: 'undo' | 'redo'): void;
+  /** Undoes or redoes an edit of the text. */
+  travel(direction: 'undo' | 'redo'): void;
 }
 
+/** Arrows follow from the flows, so they are not copied. */
 export interface Clipping {
-  readonly notation: DesignSource['notation'] | undefined;
   readonly components: readonly (DiagramPoint & { readonly name: string; readonly definition: string })[];
-  /** The calls among the components. In the judge's notation they follow from the flows, and are not copied. */
-  readonly calls: DesignOutline['calls'];
   readonly notes: readonly WhiteboardNote[];
 }
 
 /** Numbers the components whose names are taken, as in `cache2`. */
 export function renameComponents(clipping: Clipping, takenNames: readonly string[]): Clipping {
   const taken = new Set(takenNames.map((name) => name.toLowerCase()));
-  const newNames = new Map<string, string>();
-  for (const { name } of clipping.components) {
-    let newName = name;
-    for (let n = 2; taken.has(newName.toLowerCase()); n++) newName = `${name.replace(/\d+$/, '')}${n}`;
-    taken.add(newName.toLowerCase());
-    newNames.set(name, newName);
-  }
-  const rename = (name: string) => newNames.get(name) ?? name;
-  return {
-    ...clipping,
-    components: clipping.components.map((one) => ({ ...one, name: rename(one.name) })),
-    calls: clipping.calls.map((call) => ({ ...call, from: rename(call.from), to: rename(call.to) })),
-  };
+  const components = clipping.components.map((component) => {
+    let { name } = component;
+    for (let n = 2; taken.has(name.toLowerCase()); n++) name = `${component.name.replace(/\d+$/, '')}${n}`;
+    taken.add(name.toLowerCase());
+    return { ...component, name };
+  });
+  return { ...clipping, components };
 }
 
-export const formatStatements = ({ components, calls }: Clipping): string[] => [
-  ...components.map(({ name, definition }) => `${name}: ${definition}`),
-  ...calls.map(({ from, to, label }) => `${from} -> ${to}${label && `: ${label}`}`),
-];
+export const formatDeclarations = ({ components }: Clipping): string[] =>
+  components.map(({ name, definition }) => `${name}: ${definition}`);
 
 interface ClipboardHandlers {
   /** Returns undefined if nothing is selected. */
@@ -80,7 +67,7 @@ export function useClipboard(
       clipboardData.setData(CLIPBOARD_TYPE, JSON.stringify(clipping));
       clipboardData.setData(
         'text/plain',
-        [...formatStatements(clipping), ...clipping.notes.map(({ text }) => text)].join('\n'),
+        [...formatDeclarations(clipping), ...clipping.notes.map(({ text }) => text)].join('\n'),
       );
       if (type === 'cut') remove();
     }

@@ -1,10 +1,6 @@
 import { Graph, layout } from '@dagrejs/dagre';
-import {
-  type ComponentKindId,
-  type DiagramPoint,
-  type DiagramRect,
-  placeDiagram,
-} from '../../src/design/browser.ts';
+import type { ComponentType } from '@quorum/judge/notation';
+import { type DiagramPoint, type DiagramRect, placeDiagram } from '../../src/design/diagram/place/index.ts';
 
 export const NODE_SIZE = { width: 184, height: 72 } as const;
 const MAX_LABEL_LENGTH = 26;
@@ -15,7 +11,7 @@ const MAX_ROUTED = { components: 20, calls: 30 };
 /** This bounds the time that the simpler layout takes. Further calls are drawn, but do not affect positions. */
 const MAX_RANKED_CALLS = 100;
 
-/** What the canvas draws of a design in either notation. */
+/** What the canvas draws of a design. */
 export interface DesignOutline {
   readonly title: string;
   readonly components: readonly OutlineComponent[];
@@ -35,11 +31,22 @@ export interface DesignOutline {
 export interface OutlineComponent {
   readonly name: string;
   /** It determines the icon. */
-  readonly kind: ComponentKindId;
-  /** The text below the name, such as `service, 4 instances`. */
+  readonly kind: ComponentType | 'client' | 'third party';
+  /** The text below the name, such as `postgres: seats, orders`. */
   readonly definition: string;
   /** Marks the component as part of a step that is being played, with a few words on what happens there. */
   readonly activity?: { readonly label?: string; readonly hasFailed?: boolean };
+}
+
+export interface ComponentResult {
+  readonly name: string;
+  /** The most relevant measurement, such as `45% utilization`. */
+  readonly metric: string;
+  /** It is 1 at full capacity, and is absent for a client. */
+  readonly utilization?: number;
+  readonly role?: 'bottleneck' | 'affected';
+  /** The loss of instances, such as `1 of 4 down`. */
+  readonly down?: string;
 }
 
 export interface CallEdgeRoute {

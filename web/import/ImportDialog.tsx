@@ -16,12 +16,9 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
 import { JudgeImportReview } from './JudgeImportReview.tsx';
 import type { ImportedDesign } from './positions.ts';
-import { SandboxImportReview } from './SandboxImportReview.tsx';
 
 export interface ImportDialogProps {
-  /** In the sandbox, a drawing replaces the design. For the judge, it only adds components to `text`. */
-  readonly notation: 'sandbox' | 'judge';
-  /** The current design. */
+  /** The current design, to which the drawing's components are added. */
   readonly text: string;
   /** A text or a file that was pasted or dropped on the page. */
   readonly received?: string | File;
@@ -40,14 +37,7 @@ function readDrawing(source: string, pageIndex: number) {
   }
 }
 
-export default function ImportDialog({
-  notation,
-  text,
-  received,
-  onChange,
-  whiteboard,
-  onClose,
-}: ImportDialogProps) {
+export default function ImportDialog({ text, received, onChange, whiteboard, onClose }: ImportDialogProps) {
   const [typedText, setTypedText] = useState('');
   const [source, setSource] = useState(typeof received === 'string' ? received : undefined);
   const [pageIndex, setPageIndex] = useState(0);
@@ -82,7 +72,6 @@ export default function ImportDialog({
     whiteboard?.onChange?.({ ...whiteboard.value, positions: positions.slice(0, DRAFT_LIMITS.positions) });
     onClose();
   };
-  const Review = notation === 'judge' ? JudgeImportReview : SandboxImportReview;
   return (
     <Dialog
       title={drawing ? 'Check the import' : 'Import a drawing'}
@@ -104,7 +93,7 @@ export default function ImportDialog({
         )}
         {error !== undefined && <ErrorMessage error={error} />}
         {drawing ? (
-          <Review
+          <JudgeImportReview
             key={pageIndex}
             drawing={drawing}
             text={text}

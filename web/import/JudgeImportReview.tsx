@@ -1,8 +1,8 @@
+import { COMPONENT_TYPES, type ComponentType } from '@quorum/judge/notation';
 import { useState } from 'react';
-import { COMPONENT_TYPES, type ComponentKindId, type ComponentType } from '../../src/design/browser.ts';
-import type { ProposedBox } from '../../src/design/text/import/browser.ts';
-import { placeBoxes } from './positions.ts';
-import { type ImportReviewProps, ReviewActions } from './review.tsx';
+import type { ComponentKindId } from '../../src/design/model/kinds/index.ts';
+import type { ImportProposal, ProposedBox } from '../../src/design/text/import/browser.ts';
+import { type ImportedDesign, placeBoxes } from './positions.ts';
 
 /** The other kinds, such as clients, load balancers and third parties, are not declared in an answer. */
 const TYPES_BY_KIND: Readonly<Partial<Record<ComponentKindId, ComponentType>>> = {
@@ -51,6 +51,14 @@ function nameComponents(choices: readonly Choice[]): string[] {
     names.push(type ? name : '');
   }
   return names;
+}
+
+interface ImportReviewProps {
+  readonly drawing: ImportProposal;
+  /** The current design. */
+  readonly text: string;
+  onConfirm(design: ImportedDesign): void;
+  onBack(): void;
 }
 
 /** Lists every box with a menu of the judge's types. Arrows are not imported, because the flows imply them. */
@@ -103,13 +111,15 @@ export function JudgeImportReview({ drawing, text, onConfirm, onBack }: ImportRe
           </li>
         ))}
       </ul>
-      <ReviewActions
-        confirmLabel="Add components"
-        onConfirm={added.length > 0 ? confirm : undefined}
-        onBack={onBack}
-      >
-        The rest of your design stays as it is.
-      </ReviewActions>
+      <div className="toolbar">
+        <button type="button" className="primary" disabled={added.length === 0} onClick={confirm}>
+          Add components
+        </button>
+        <button type="button" onClick={onBack}>
+          Back
+        </button>
+        <span className="hint">The rest of your design stays as it is.</span>
+      </div>
     </>
   );
 }

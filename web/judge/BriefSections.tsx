@@ -1,4 +1,4 @@
-import { type Brief, listBriefSections } from '../../src/design/browser.ts';
+import { type Brief, listBriefSections } from '@quorum/judge/notation';
 import { Markdown } from '../components/Markdown.tsx';
 
 /** What the judge requires: the operations, the calls, the rules and the load. */

@@ -1,10 +1,9 @@
 /** The dialog in which a line is chosen and then edited. Whatever it does is an edit of the design's text. */
-import { useMemo, useState } from 'react';
+
 import {
   addDeclaration,
   addMissingConsumers,
   addSteps,
-  type Brief,
   type Draft,
   draftCaches,
   draftComponents,
@@ -13,15 +12,15 @@ import {
   draftTables,
   draftTriggers,
   type Entry,
-  type FlowDesign,
   findLineForStep,
   listEntries,
   moveToFlow,
   type PatternDraft,
-  readFlowDesign,
   replaceEntry,
   wrapInTransaction,
-} from '../../src/design/browser.ts';
+} from '@quorum/judge/forms';
+import { type Brief, type FlowDesign, readFlowDesign } from '@quorum/judge/notation';
+import { useMemo, useState } from 'react';
 import { Dialog } from '../components/Dialog.tsx';
 import { LineFormView } from './LineFormView.tsx';
 

@@ -1,13 +1,8 @@
 import './player.css';
+import { type Brief, type FlowDesign, readFlowDesign } from '@quorum/judge/notation';
+import type { RowChange, Verdict } from '@quorum/judge/verdict';
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useMemo, useState } from 'react';
-import {
-  type Brief,
-  type FlowDesign,
-  type RowChange,
-  readFlowDesign,
-  type Verdict,
-} from '../../src/design/browser.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';

@@ -1,16 +1,9 @@
 import './builder.css';
+import { COMPONENT_SIZES } from '@quorum/judge/catalog';
+import { type Entry, LineForm, moveEntry, removeEntry } from '@quorum/judge/forms';
+import type { Brief, FlowDesign, NotationError } from '@quorum/judge/notation';
 import { ArrowDown, ArrowUp, Plus, Trash2, Undo2 } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import {
-  type Brief,
-  COMPONENT_SIZES,
-  type Entry,
-  type FlowDesign,
-  LineForm,
-  moveEntry,
-  type NotationError,
-  removeEntry,
-} from '../../src/design/browser.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { Mistakes } from './LineFormView.tsx';
 import type { Builder } from './useBuilder.tsx';

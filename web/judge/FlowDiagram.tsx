@@ -1,7 +1,7 @@
+import type { Brief, FlowDesign } from '@quorum/judge/notation';
 import { useMemo } from 'react';
-import type { Brief, DesignEdit, FlowDesign } from '../../src/design/browser.ts';
 import type { DesignSource } from '../design/clipboard.ts';
-import { DesignCanvas } from '../design/DesignCanvas.tsx';
+import { type CanvasEdit, DesignCanvas } from '../design/DesignCanvas.tsx';
 import { MAX_DIAGRAM_SIZE } from '../design/diagram-size.ts';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
 import { type DiagramFocus, outlineFlowDesign } from './outline.ts';
@@ -13,7 +13,7 @@ interface FlowDiagramProps {
   readonly whiteboard?: WhiteboardBinding;
   readonly focus?: DiagramFocus;
   /** Called when the user drags an arrow or deletes boxes. Without it, neither is possible. */
-  onEdit?(...edits: DesignEdit[]): void;
+  onEdit?(edit: CanvasEdit): void;
 }
 
 /** The components of a design, with the arrows that its statements imply. */

@@ -2,10 +2,11 @@
 import './judge-workspace.css';
 import { undo } from '@codemirror/commands';
 import type { EditorView } from '@codemirror/view';
+import { type Brief, NOTATION_HELP, readFlowDesign } from '@quorum/judge/notation';
+import { formatVerdictTitle } from '@quorum/judge/report';
 import { Send } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { type Brief, formatVerdictTitle, NOTATION_HELP, readFlowDesign } from '../../src/design/browser.ts';
 import { goToLine } from '../components/CodeEditor.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
@@ -19,7 +20,7 @@ import { useStoredText } from '../lib/storage.ts';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
 import { BriefSections } from './BriefSections.tsx';
 import { DesignMenus } from './DesignMenus.tsx';
-import { createFlowLanguage, toIssues } from './language.ts';
+import { createFlowLanguage } from './language.ts';
 import { highlightLine, lineHighlight } from './line-highlight.ts';
 import { createDesignSource } from './source.ts';
 import { useBuilder } from './useBuilder.tsx';
@@ -167,7 +168,7 @@ export function JudgeWorkspace({
           source={createDesignSource(text, reading.design, editor, onChange)}
           whiteboard={whiteboard}
           focus={focus}
-          onEdit={onChange && builder.applyCanvasEdits}
+          onEdit={onChange && builder.applyCanvasEdit}
         />
       </Suspense>
     ),
@@ -197,9 +198,7 @@ export function JudgeWorkspace({
           </fieldset>
         )}
         {toolbar}
-        {onChange && (
-          <ImportButton notation="judge" text={text} onChange={onChange} whiteboard={whiteboard} />
-        )}
+        {onChange && <ImportButton text={text} onChange={onChange} whiteboard={whiteboard} />}
         {onChange && (
           <button
             type="button"
@@ -254,7 +253,7 @@ export function JudgeWorkspace({
               <div className="text-pane" hidden={Boolean(showsMenus)}>
                 <DesignTextEditor
                   text={text}
-                  issues={toIssues(errors)}
+                  errors={errors}
                   extensions={extensions}
                   editor={editor}
                   onChange={onChange}

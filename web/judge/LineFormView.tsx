@@ -1,5 +1,3 @@
-import { CircleX } from 'lucide-react';
-import { type FormEvent, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import {
   describePart,
   type FormContext,
@@ -9,7 +7,9 @@ import {
   LineForm,
   type Phrase,
   updateDefaultName,
-} from '../../src/design/browser.ts';
+} from '@quorum/judge/forms';
+import { CircleX } from 'lucide-react';
+import { type FormEvent, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { InlineCode } from '../components/InlineCode.tsx';
 
 type Slot = NonNullable<Phrase['slot']>;

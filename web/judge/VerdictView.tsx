@@ -1,15 +1,9 @@
 import './verdict.css';
+import { formatHeadroom, formatVerdictTitle, shouldShowCost } from '@quorum/judge/report';
+import { TEST_NAMES, type TestName, type Verdict } from '@quorum/judge/verdict';
 import { formatDollars, formatPercent, joinWithAnd } from '@quorum/util';
 import { Check, CircleCheck, CircleHelp, CircleX, Minus, Play, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import {
-  formatHeadroom,
-  formatVerdictTitle,
-  shouldShowCost,
-  TEST_NAMES,
-  type TestName,
-  type Verdict,
-} from '../../src/design/browser.ts';
 import type { SubmissionDetails } from '../../src/features/design/api.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';

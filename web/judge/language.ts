@@ -1,16 +1,10 @@
-/** CodeMirror's highlighting, completion, indentation and linting for the judge's notation. */
+/** CodeMirror's highlighting, completion, indentation and linting for the design notation. */
 import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { indentService, StreamLanguage } from '@codemirror/language';
+import { type Diagnostic, linter, lintGutter } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import {
-  type Brief,
-  COMPONENT_TYPES,
-  listCompletions,
-  type NotationError,
-  readFlowDesign,
-} from '../../src/design/browser.ts';
-import { type DesignIssue, markIssues } from '../design/issues.ts';
+import { type Brief, COMPONENT_TYPES, listCompletions, readFlowDesign } from '@quorum/judge/notation';
 
 const KEYWORDS = new Set(
   `after and batch by cache call change conflict delete desc do each else every for found from idempotency if in index
@@ -58,8 +52,18 @@ function complete(brief: Brief, { state, pos, explicit }: CompletionContext): Co
   };
 }
 
-export const toIssues = (errors: readonly NotationError[]): DesignIssue[] =>
-  errors.map((error) => ({ ...error, severity: 'error' }));
+/** Marks the lines that have mistakes. */
+const lint = (brief: Brief, { state: { doc } }: EditorView): Diagnostic[] =>
+  readFlowDesign(brief, doc.toString()).errors.flatMap(({ line, message }) => {
+    if (line > doc.lines) return [];
+    const { from, to, text } = doc.line(line);
+    return {
+      from: from + text.length - text.trimStart().length,
+      to,
+      severity: 'error',
+      message: message.replaceAll('`', '"'),
+    };
+  });
 
 export const createFlowLanguage = (brief: Brief): Extension => [
   notation,
@@ -67,5 +71,6 @@ export const createFlowLanguage = (brief: Brief): Extension => [
   EditorView.lineWrapping,
   hangingIndent,
   notation.data.of({ autocomplete: (context: CompletionContext) => complete(brief, context) }),
-  markIssues((text) => toIssues(readFlowDesign(brief, text).errors)),
+  linter((view) => lint(brief, view), { delay: 400 }),
+  lintGutter(),
 ];

@@ -1,30 +1,9 @@
 /** Derives the boxes and arrows of a design from its statements. */
-import {
-  type Brief,
-  type ComponentKindId,
-  type ComponentType,
-  type Flow,
-  type FlowDesign,
-  flattenStatements,
-  type Verdict,
-} from '../../src/design/browser.ts';
+import { type Brief, type Flow, type FlowDesign, flattenStatements } from '@quorum/judge/notation';
+import type { Verdict } from '@quorum/judge/verdict';
 import type { DesignOutline, OutlineComponent } from '../design/layout.ts';
 
 type Arrow = DesignOutline['calls'][number];
-
-const KINDS: Readonly<Record<ComponentType, ComponentKindId>> = {
-  postgres: 'database',
-  dynamodb: 'dynamodb',
-  redis: 'cache',
-  cassandra: 'cassandra',
-  s3: 's3',
-  opensearch: 'search',
-  cdn: 'cdn',
-  local: 'cache',
-  queue: 'queue',
-  stream: 'stream',
-  service: 'service',
-};
 
 /** The parser lowercases every name, so this never collides with one of the learner's. */
 const CLIENTS = 'Clients';
@@ -62,14 +41,14 @@ export function outlineFlowDesign(brief: Brief, design: FlowDesign, focus?: Diag
     const tables = stored.filter(({ store }) => store === name).map((table) => table.name);
     return {
       name,
-      kind: KINDS[type],
+      kind: type,
       definition: tables.length > 0 ? `${type}: ${tables.join(', ')}` : type,
     };
   });
   const parties = [...new Set(Object.values(brief.calls).flatMap(({ party }) => party ?? []))]
     // A third party is drawn before anything calls it, so that an arrow can be dragged to it.
     .filter((party) => !own.some(({ name }) => name === party))
-    .map((name): OutlineComponent => ({ name, kind: 'external', definition: 'third party' }));
+    .map((name): OutlineComponent => ({ name, kind: 'third party', definition: 'third party' }));
   const components: OutlineComponent[] = [
     { name: CLIENTS, kind: 'client', definition: '' },
     ...own,

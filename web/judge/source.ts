@@ -1,7 +1,7 @@
 import { redo, undo } from '@codemirror/commands';
 import type { EditorView } from '@codemirror/view';
+import type { FlowDesign } from '@quorum/judge/notation';
 import type { RefObject } from 'react';
-import type { FlowDesign } from '../../src/design/browser.ts';
 import type { DesignSource } from '../design/clipboard.ts';
 
 /** Lets the canvas copy and paste the components that a text declares, without their tables and flows, and undo edits. */
@@ -18,7 +18,6 @@ export function createDesignSource(
   );
   const lastLine = Math.max(0, ...declared.map(({ line }) => line));
   return {
-    notation: 'judge',
     findDefinition(name) {
       const component = declared.find((one) => one.name === name);
       return component && lines[component.line - 1]?.replace(/^[^:]*:/, '').trim();

@@ -1,13 +1,8 @@
+import { type Entry, listEntries, removeEntry } from '@quorum/judge/forms';
+import type { Brief, FlowDesign } from '@quorum/judge/notation';
 import { useMemo, useState } from 'react';
-import {
-  type Brief,
-  type DesignEdit,
-  type Entry,
-  type FlowDesign,
-  listEntries,
-  removeEntry,
-} from '../../src/design/browser.ts';
 import { showToast } from '../components/Toasts.tsx';
+import type { CanvasEdit } from '../design/DesignCanvas.tsx';
 import { BuilderDialog, type BuilderTask } from './BuilderDialog.tsx';
 
 export type Builder = ReturnType<typeof useBuilder>;
@@ -50,11 +45,9 @@ export function useBuilder(
   }
 
   /** An arrow stands for statements, and so does a box that no line declares. Those are removed in their flows. */
-  function applyCanvasEdits(...edits: DesignEdit[]) {
-    const [first] = edits;
-    if (first?.type === 'add-call') return connect(first.from, first.to);
-    const names = edits.flatMap((edit) => (edit.type === 'remove-component' ? edit.name : []));
-    const lines = design.components.filter(({ name }) => names.includes(name)).map(({ line }) => line);
+  function applyCanvasEdit(edit: CanvasEdit) {
+    if (edit.type === 'connect') return connect(edit.from, edit.to);
+    const lines = design.components.filter(({ name }) => edit.names.includes(name)).map(({ line }) => line);
     const declared = entries.filter(({ kind, line }) => kind === 'component' && lines.includes(line));
     if (declared.length === 0)
       return showToast('This is drawn because a table or a step uses it. Remove that line instead.');
@@ -103,7 +96,7 @@ export function useBuilder(
     highlightedLine,
     highlightLine,
     open,
-    applyCanvasEdits,
+    applyCanvasEdit,
     dialog,
   };
 }

@@ -1,6 +1,6 @@
+import { summarizeVerdict } from '@quorum/judge/report';
 import { PencilRuler } from 'lucide-react';
 import { Link } from 'wouter';
-import { summarizeVerdict } from '../../src/design/browser.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';

@@ -12,6 +12,7 @@ import { designApi } from '../design/api.ts';
 import { interviewApi } from '../interviews/api.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useHasServer } from '../lib/session.ts';
+import { SavedDesignsLink } from '../saved-designs/links.tsx';
 import { getDifficulty, ProblemDifficulty, StatusBadge } from './Badges.tsx';
 
 const STATUS_OPTIONS = mapValues(PROBLEM_STATUS_LABELS, (label) => ({ label }));
@@ -40,18 +41,11 @@ export default function ProblemListPage() {
       className="problem-list"
       title="System design problems"
       description={`Submit a design, and the judge accepts it or shows you how it fails.${solvedCount > 0 ? ` You have solved ${solvedCount}.` : ''}`}
-      actions={
-        hasServer && (
-          <Link href="/designs" className="button">
-            Open the sandbox
-          </Link>
-        )
-      }
+      actions={hasServer && <SavedDesignsLink />}
     >
       {!hasServer && (
         <p className="hint">
-          The judge runs in your browser, and your progress stays there. Mock interviews and the load-testing
-          sandbox need <FullAppLink />.
+          The judge runs in your browser, and your progress stays there. Mock interviews need <FullAppLink />.
         </p>
       )}
       <Tutorials title={isNewcomer ? 'Start with the tutorials' : 'Tutorials'} tutorials={tutorials} />

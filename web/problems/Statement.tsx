@@ -4,10 +4,9 @@ import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { FullAppLink } from '../components/FullAppLink.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { getSandboxDraftName } from '../design/problem-draft.ts';
 import { BriefSections } from '../judge/BriefSections.tsx';
 import { useHasServer } from '../lib/session.ts';
-import { useSyncedDraft } from '../lib/synced-drafts.ts';
+import { EarlierDraftNotice } from '../saved-designs/links.tsx';
 import { ProblemDifficulty, StatusBadge } from './Badges.tsx';
 
 export const getFollowUpPath = (problemId: string): string => `/problems/${problemId}?follow-up`;
@@ -38,7 +37,7 @@ export function Statement({ problem, judged }: StatementProps) {
           {judged && <StatusBadge status={judged.status} />}
         </div>
       </header>
-      {problem && hasServer && <SandboxDraftNotice problemId={problem.id} />}
+      {problem && hasServer && <EarlierDraftNotice problemId={problem.id} />}
       {judged?.isFollowUp && (
         <div className="callout info">
           {/* A follow-up's brief starts with what has changed. */}
@@ -53,10 +52,7 @@ export function Statement({ problem, judged }: StatementProps) {
           {!hasServer ? (
             <p>The judge doesn’t have this problem, but you can read its model answer.</p>
           ) : problem?.activeInterviewId === undefined ? (
-            <p>
-              The judge doesn’t have this problem. You can take it as a mock interview, or load test a design
-              in <Link href="/designs">the sandbox</Link>.
-            </p>
+            <p>The judge doesn’t have this problem, but you can take it as a mock interview.</p>
           ) : (
             <p>
               You’re being interviewed on this problem. The rest of this page is available once you finish.
@@ -65,20 +61,6 @@ export function Statement({ problem, judged }: StatementProps) {
         </div>
       )}
       {problem && <FurtherPractice problem={problem} />}
-    </div>
-  );
-}
-
-/** Earlier versions let the learner load test a design on this page, and the judge can't read those drafts. */
-function SandboxDraftNotice({ problemId }: { readonly problemId: string }) {
-  const draft = useSyncedDraft(getSandboxDraftName(problemId));
-  if (draft.text === undefined) return null;
-  return (
-    <div className="callout info">
-      <p>
-        Your earlier draft for this problem is in the sandbox’s notation, which the judge doesn’t read.{' '}
-        <Link href={`/designs?problem=${problemId}`}>Open it in the sandbox</Link>
-      </p>
     </div>
   );
 }

@@ -1,5 +1,5 @@
+import { formatVerdictTitle } from '@quorum/judge/report';
 import { formatDollars } from '@quorum/util';
-import { formatVerdictTitle } from '../../src/design/browser.ts';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { LocalTime } from '../components/RichText.tsx';

@@ -65,13 +65,6 @@ export function simulateAndBuildDesignView(
   return { view, reports: [run.report], alt: buildDesignAltText(view).join('\n') };
 }
 
-/** Returns the report on one design, with the parts of its diagram that the web app shows. */
-export function buildDesignViewResult(...args: Parameters<typeof simulateAndBuildDesignView>) {
-  const { view, reports } = simulateAndBuildDesignView(...args);
-  if (!('boxes' in view)) throw new Error('A comparison has no single diagram.');
-  return { report: reports[0], view: { subtitle: view.subtitle, boxes: view.boxes, arrows: view.arrows } };
-}
-
 /**
  * If the headline is about a loss that the design did not withstand, the normal run shows nothing wrong, so this
  * draws a run with that loss instead.

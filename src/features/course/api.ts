@@ -76,8 +76,6 @@ export interface LessonFigure {
   readonly caption?: string;
   /** The runs that the image shows, from top to bottom. A design and a hand-drawn figure have none. */
   readonly runs: readonly RunConfig[];
-  /** It is set if the image shows a design that the design lab can open. */
-  readonly isDesign?: true;
 }
 
 export interface ReadingProgress {
@@ -111,8 +109,6 @@ export type CourseApi = {
   /** The id may also be that of the lesson's scenario or of a topic. The output has the lesson's own id. */
   'learn/lesson': { input: { id: string }; output: LessonArticle };
   'learn/figure': { input: { lessonId: string; figureId: string; theme: ColorTheme }; output: LessonFigure };
-  /** Saves the design that a figure shows, so that the design lab can open it. */
-  'learn/design': { input: { lessonId: string; figureId: string }; output: { designId: string } };
   'learn/search': { input: { question: string }; output: LessonSearchResults };
   'learn/placement': { input: Record<never, never>; output: Placement };
   /** Starts the placement quiz, and returns its first question for the `quiz/…` endpoints unless none is left. */

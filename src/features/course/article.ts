@@ -143,7 +143,6 @@ export async function drawFigure(
       alt,
       caption: formatDesignCaption(reports[0]),
       runs: [],
-      isDesign: true,
     };
   }
   const command =

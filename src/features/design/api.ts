@@ -1,29 +1,9 @@
-/** The JSON API of the sandbox and the judge. This file has only types, so that the browser can import it. */
+/** The JSON API of the judge and of saved designs. This file has only types, so that the browser can import it. */
 import type { Brief } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import type { Verdict } from '@quorum/judge/verdict';
-import type { DesignReportText } from '../../design/verdict/report-text.ts';
 
-export type DesignApi = SandboxApi & JudgeApi;
-
-export type SandboxApi = {
-  /** Opens a saved or reference design by any id that chat accepts, such as `chat:working`. */
-  'design/open': {
-    input: { id: string };
-    /** `faults` describes the faults that were saved with the design. */
-    output: { text: string; faults: readonly string[] };
-  };
-  'design/list': {
-    input: Record<string, never>;
-    output: {
-      /** The user's own designs, most recent first. `ranAt` is in epoch milliseconds. */
-      saved: readonly { id: string; title: string; ranAt: number }[];
-      references: readonly { id: string; title: string }[];
-    };
-  };
-  /** Simulates a design and saves it as the user's current one. */
-  'design/run': { input: { text: string; experiment: DesignExperiment }; output: DesignRunResult };
-};
+export type DesignApi = SavedDesignsApi & JudgeApi;
 
 /** Reads what learners saved in the free-form workspace of earlier versions. Nothing runs or changes it. */
 export type SavedDesignsApi = {
@@ -65,45 +45,6 @@ export type JudgeApi = {
   /** Saves one of the user's own submissions for the operator. The note has up to 1,000 characters, and may be empty. */
   'design/dispute': { input: { id: number; note: string }; output: { submission: DesignSubmission } };
 };
-
-export type DesignExperiment =
-  | { readonly type: 'run' | 'load-test' | 'worst-fault' }
-  /** The fields are those of `/design break`. `at` and `duration` are in seconds, and empty for the default. */
-  | {
-      readonly type: 'fault';
-      readonly fault: string;
-      readonly component: string;
-      readonly at: string;
-      readonly duration: string;
-    }
-  /** Uses the seed and the faults of a saved design. */
-  | { readonly type: 'replay'; readonly id: string };
-
-/** A run's results. A load test has no verdict. */
-export interface DesignRunResult extends DesignReportText {
-  /** The id of the saved design, which anyone can open. */
-  readonly id: string;
-  readonly faults: readonly string[];
-  readonly diagram: DesignDiagramResult;
-}
-
-export interface DesignDiagramResult {
-  /** Says which run the diagram shows. */
-  readonly caption: string;
-  readonly components: readonly ComponentResult[];
-  readonly failingCalls: readonly Readonly<Record<'from' | 'to' | 'label', string>>[];
-}
-
-export interface ComponentResult {
-  readonly name: string;
-  /** The most relevant measurement, such as `45% utilization` or `12% rejected`. */
-  readonly metric: string;
-  /** It ranges from 0 to 1, and is absent for a client. */
-  readonly utilization?: number;
-  readonly role?: 'bottleneck' | 'affected';
-  /** The worst loss of instances, such as `2 of 4 down`. */
-  readonly down?: string;
-}
 
 /** A problem or tutorial, or its follow-up. Endpoints also accept an alias as `problem`. */
 export interface JudgeTarget {

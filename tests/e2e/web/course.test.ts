@@ -49,7 +49,7 @@ describe('the course in the web app', () => {
     await page.getByRole('heading', { name: 'Continue Raft' }).waitFor();
   });
 
-  it('redirects an alias, opens a comparison, a quiz and a design, and explains an unknown lesson', async () => {
+  it('redirects an alias, opens a comparison and a quiz, and explains an unknown lesson', async () => {
     const page = await workspace.openPage('Ben', '/learn/cache');
     await page.waitForURL('**/learn/caching');
     await page
@@ -61,9 +61,6 @@ describe('the course in the web app', () => {
     await page.getByRole('button', { name: 'Start the quiz' }).click();
     await page.locator('.practice .question-card').scrollIntoViewIfNeeded();
     expect.soft(await auditViewState(page, 'lesson-practice')).toEqual([]);
-    await page.goto('/learn/load-balancing#round-robin');
-    await page.locator('#round-robin').getByRole('button', { name: 'Open in the design lab' }).click();
-    await page.waitForURL('**/designs/*');
     await page.goto('/learn/no-such-lesson');
     expect(await page.getByRole('alert').innerText()).toContain('There is no lesson named no-such-lesson');
   });

@@ -2,8 +2,6 @@ import { stripMarkdown } from '@quorum/util';
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
-import { buildQuestionDesignRunConfig } from '../../../../design/examples/question-runs.ts';
-import { saveDesign } from '../../../design/index.ts';
 import { toQuizItemArgs } from '../../../practice/index.ts';
 import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';
 import { buildArticle, drawFigure, summarizeLesson } from '../../article.ts';
@@ -43,15 +41,6 @@ export const courseEndpoints = defineEndpoints<CourseApi, CourseServices>({
     policy: allowAll,
     run: ({ lessonId, figureId, theme }, context) =>
       drawFigure(requireLesson(lessonId, context), figureId, theme, context),
-  },
-  'learn/design': {
-    input: z.object({ lessonId: idSchema, figureId: idSchema }),
-    policy: allowAll,
-    async run({ lessonId, figureId }, context) {
-      const design = requireLesson(lessonId, context).pages.find(({ id }) => id === figureId)?.design;
-      if (!design) throw new UserError('That design no longer exists. Please reload the page.');
-      return { designId: await saveDesign(buildQuestionDesignRunConfig(design), context) };
-    },
   },
   'learn/search': {
     input: z.object({ question: z.string().max(MAX_QUESTION_LENGTH) }),
