@@ -1,4 +1,4 @@
-import type { RunConfig, Scenario, SimulationRun } from '@quorum/sim';
+import type { RunConfig, Scenario, UnknownMetrics } from '@quorum/sim';
 import { createRunConfig, simulate } from '@quorum/sim';
 
 /**
@@ -26,9 +26,9 @@ export interface QueueingTheoryResult extends QueueingTheoryCase {
 }
 
 /** Several cases read different metrics from the same long run, so each run is simulated only once. */
-const metricsByConfig = new Map<string, SimulationRun['metrics']>();
+const metricsByConfig = new Map<string, UnknownMetrics>();
 
-function measureRun(scenario: Scenario, config: RunConfig): SimulationRun['metrics'] {
+function measureRun(scenario: Scenario, config: RunConfig): UnknownMetrics {
   const key = JSON.stringify(config);
   const metrics = metricsByConfig.get(key) ?? simulate(scenario, config, { traceLimit: 0 }).metrics;
   metricsByConfig.set(key, metrics);

@@ -83,6 +83,7 @@ export default defineScenario({
     lanes: ['sender', 'bank'],
     states: {},
     messages: { Deposit: { style: 'data', legend: 'deposit' }, Ack: RESPONSE_STYLE },
+    // The type of `metrics` comes from the definitions above, so a misspelled name doesn't compile.
     headline: ({ metrics }) => `Copies of the deposit sent: ${metrics.deposits}`,
   },
 });

@@ -1,8 +1,9 @@
 import type { NumericQuestionGenerator } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
+import type { BulkheadMetrics } from './metrics.ts';
 import type { BulkheadParams } from './params.ts';
 
-const rejectedShareUnderOverload: NumericQuestionGenerator<BulkheadParams> = {
+const rejectedShareUnderOverload: NumericQuestionGenerator<BulkheadParams, BulkheadMetrics> = {
   id: 'overload-share-refused',
   topic: 'operations',
   level: 2,
@@ -35,7 +36,7 @@ const rejectedShareUnderOverload: NumericQuestionGenerator<BulkheadParams> = {
   },
 };
 
-const queueWaitUnderOverload: NumericQuestionGenerator<BulkheadParams> = {
+const queueWaitUnderOverload: NumericQuestionGenerator<BulkheadParams, BulkheadMetrics> = {
   id: 'overload-queue-wait',
   topic: 'operations',
   level: 3,

@@ -1,10 +1,11 @@
 import type { QuestionGenerator } from '@quorum/sim';
 import { formatUsAsSeconds } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { BulkheadMetrics } from './metrics.ts';
 import type { BulkheadParams } from './params.ts';
 
 /** Asks what happens to a healthy dependency when another one in the same pool becomes slow. */
-const sharedPoolQuestion: QuestionGenerator<BulkheadParams> = {
+const sharedPoolQuestion: QuestionGenerator<BulkheadParams, BulkheadMetrics> = {
   id: 'bulkhead-who-suffers',
   topic: 'patterns',
   level: 3,
@@ -51,7 +52,7 @@ const sharedPoolQuestion: QuestionGenerator<BulkheadParams> = {
 };
 
 /** Asks for the mean number of permits in use, which follows from Little's law. */
-const littlesLawQuestion: QuestionGenerator<BulkheadParams> = {
+const littlesLawQuestion: QuestionGenerator<BulkheadParams, BulkheadMetrics> = {
   id: 'bulkhead-littles-law',
   topic: 'patterns',
   level: 2,

@@ -7,6 +7,7 @@ import {
 } from '@quorum/sim';
 import { formatPercent, formatThousands } from '@quorum/util';
 import { bulkheadCalculations } from './calculations.ts';
+import { type BulkheadMetrics, bulkheadMetrics, createBulkheadMetricsCollector } from './metrics.ts';
 import { type BulkheadParams, bulkheadParams, estimateBulkheadCallCount } from './params.ts';
 import { createBulkheadProtocol } from './protocol.ts';
 import { bulkheadQuestionGenerators } from './question-generators.ts';
@@ -143,71 +144,8 @@ export default defineScenario({
       preset: 'isolated',
     },
   },
-  metrics: {
-    rejected_share: {
-      title: 'catalog calls rejected',
-      unit: 'share',
-      description: 'fraction of calls to catalog that were rejected',
-    },
-    waited_share: {
-      unit: 'share',
-      description: 'fraction of all calls to catalog that waited for a permit',
-    },
-    mean_in_system: {
-      unit: 'calls',
-      description: 'time-averaged number of calls to catalog that were queued or in flight',
-    },
-    calls: { unit: 'calls', description: 'calls to catalog after the warm-up' },
-    other_rejected_share: {
-      title: 'reports calls rejected',
-      unit: 'share',
-      description: 'fraction of calls to reports that were rejected',
-    },
-    failed_share: {
-      title: 'catalog calls failed',
-      unit: 'share',
-      description: 'fraction of completed calls to catalog that failed',
-    },
-    latency_p50_ms: {
-      title: 'median latency',
-      unit: 'ms',
-      description: 'median latency of calls to catalog, including queueing (accurate to 1%)',
-    },
-    latency_p99_ms: {
-      title: 'p99 latency',
-      unit: 'ms',
-      description: 'p99 latency of calls to catalog, including queueing (accurate to 1%)',
-    },
-    wait_mean_ms: {
-      title: 'mean wait for a permit',
-      unit: 'ms',
-      description: 'mean queueing delay of accepted calls',
-    },
-    wait_p99_ms: { unit: 'ms', description: 'p99 queueing delay (accurate to 1%)' },
-  },
-  createMetricsCollector: () => ({
-    end(world) {
-      const service = getService(world);
-      if (!service) return {};
-      const divideOrZero = (count: number, total: number) => (total > 0 ? count / total : 0);
-      return {
-        rejected_share: divideOrZero(service.rejected, service.offered),
-        waited_share: divideOrZero(service.queuedCalls, service.offered),
-        mean_in_system: service.inSystem.getAverage(world.now),
-        calls: service.offered,
-        ...(service.otherOffered > 0 && {
-          other_rejected_share: divideOrZero(service.otherRejected, service.otherOffered),
-        }),
-        ...(service.latency.count > 0 && {
-          failed_share: divideOrZero(service.failed, service.latency.count),
-          latency_p50_ms: service.latency.quantile(0.5) / 1000,
-          latency_p99_ms: service.latency.quantile(0.99) / 1000,
-          wait_mean_ms: service.queueWait.mean / 1000,
-          wait_p99_ms: service.queueWait.quantile(0.99) / 1000,
-        }),
-      };
-    },
-  }),
+  metrics: bulkheadMetrics,
+  createMetricsCollector: createBulkheadMetricsCollector,
   warnings: [
     { metric: 'rejected_share', text: 'calls rejected' },
     { metric: 'other_rejected_share', text: 'calls rejected' },
@@ -266,16 +204,16 @@ export default defineScenario({
   calculations: bulkheadCalculations,
 });
 
-function formatHeadline(run: SimulationRun<BulkheadParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+function formatHeadline(run: SimulationRun<BulkheadParams, BulkheadMetrics>): string {
+  const { rejected_share = 0, other_rejected_share = 0, wait_p99_ms = 0 } = run.metrics;
   const params = run.params;
   if (params.otherRate > 0) {
-    const catalogSummary = `${formatPercent(getMetric('rejected_share'))} of catalog calls rejected`;
+    const catalogSummary = `${formatPercent(rejected_share)} of catalog calls rejected`;
     return params.pool === 'shared'
       ? `Shared pool exhausted: ${catalogSummary}`
-      : `Separate pools: ${catalogSummary} vs. ${formatPercent(getMetric('other_rejected_share'))} for reports`;
+      : `Separate pools: ${catalogSummary} vs. ${formatPercent(other_rejected_share)} for reports`;
   }
-  return `${formatPercent(getMetric('rejected_share'))} of calls rejected; p99 queueing delay is ${Math.round(getMetric('wait_p99_ms'))} ms`;
+  return `${formatPercent(rejected_share)} of calls rejected; p99 queueing delay is ${Math.round(wait_p99_ms)} ms`;
 }
 
 function findSlowdownSpan({ params, durationUs }: SimulationRun<BulkheadParams>) {

@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import {
   countMessages,
   highlightLostOperations,
@@ -9,7 +9,7 @@ import type { CapParams } from './params.ts';
 import { AcknowledgedWriteTracker, formatCapReplicaData } from './properties.ts';
 import type { CapStates } from './roles.ts';
 
-export const capMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const capMetrics = {
   ops_ok: {
     title: 'successful operations',
     unit: 'operations',
@@ -52,15 +52,12 @@ export const capMetrics: Readonly<Record<string, MetricDefinition>> = {
     description: 'time from the end of the last partition until the replicas converged, if they did',
   },
   messages: { unit: 'messages', description: 'total messages sent', counter: countMessages() },
-};
+} satisfies MetricDefinitions;
 
-export function createCapMetricsCollector(params: CapParams): MetricsCollector<CapStates> {
-  const values: Record<string, number> = {
-    ops_ok: 0,
-    ops_failed: 0,
-    ops_unknown: 0,
-    stale_reads: 0,
-  };
+export function createCapMetricsCollector(params: CapParams) {
+  const counts = { ops_ok: 0, ops_failed: 0, ops_unknown: 0, stale_reads: 0 };
+  let siblings: number | undefined;
+  let convergedMs: number | undefined;
   const calls = new PendingOperationTracker();
   /** The acknowledged writes of each key, with their invocation and return times in µs. */
   const writes = new Map<string, { value: string; invokedAt: number; returnedAt: number }[]>();
@@ -74,13 +71,13 @@ export function createCapMetricsCollector(params: CapParams): MetricsCollector<C
       if (role === 'client' || !after) return undefined;
       if (role === 'eventual')
         for (const copies of Object.values(after.versionsByKey))
-          if (copies.length > 1) values.siblings = Math.max(values.siblings ?? 0, copies.length);
-      if (healedAt === undefined || values.converged_ms !== undefined) return undefined;
+          if (copies.length > 1) siblings = Math.max(siblings ?? 0, copies.length);
+      if (healedAt === undefined || convergedMs !== undefined) return undefined;
       const replicaContents = world
         .listStates('quorum', 'eventual')
         .map(({ state }) => formatCapReplicaData(state));
       if (replicaContents.every((data) => data === replicaContents[0]))
-        values.converged_ms = (world.now - healedAt) / 1000;
+        convergedMs = (world.now - healedAt) / 1000;
       return undefined;
     },
     event(event) {
@@ -90,13 +87,12 @@ export function createCapMetricsCollector(params: CapParams): MetricsCollector<C
         case 'fault':
           if (event.fault === 'heal') {
             healedAt = event.at;
-            delete values.converged_ms;
+            convergedMs = undefined;
           }
           break;
         case 'return': {
           if (!call) break;
-          const name = OUTCOME_METRIC_NAMES[event.outcome];
-          values[name] = (values[name] ?? 0) + 1;
+          counts[OUTCOME_METRIC_NAMES[event.outcome]]++;
           if (event.outcome !== 'ok') break;
           const latency = call.f === 'put' ? latencies.put : latencies.get;
           latency.sum += event.at - call.at;
@@ -113,7 +109,7 @@ export function createCapMetricsCollector(params: CapParams): MetricsCollector<C
               since !== undefined &&
               keyWrites.some((w) => w !== sourceWrite && w.invokedAt >= since && w.returnedAt < call.at)
             )
-              values.stale_reads = (values.stale_reads ?? 0) + 1;
+              counts.stale_reads++;
           }
           break;
         }
@@ -122,10 +118,17 @@ export function createCapMetricsCollector(params: CapParams): MetricsCollector<C
     },
     evidence: (world) => highlightLostOperations(writeTracker.findLostWrites(world).map(({ op }) => op)),
     end(world) {
-      if (params.mode === 'ap') values.lost_writes = writeTracker.findLostWrites(world).length;
-      for (const [name, { sum, n }] of Object.entries(latencies))
-        if (n > 0) values[`${name}_ms`] = sum / n / 1000;
-      return values;
+      const { put, get } = latencies;
+      return {
+        ...counts,
+        ...(put.n > 0 && { put_ms: put.sum / put.n / 1000 }),
+        ...(get.n > 0 && { get_ms: get.sum / get.n / 1000 }),
+        ...(params.mode === 'ap' && { lost_writes: writeTracker.findLostWrites(world).length }),
+        siblings,
+        converged_ms: convergedMs,
+      };
     },
-  };
+  } satisfies MetricsCollector<CapStates>;
 }
+
+export type CapMetrics = RunMetrics<typeof capMetrics, typeof createCapMetricsCollector>;

@@ -2,9 +2,10 @@ import type { SimulationRun } from '@quorum/sim';
 import { getCompletedOperations, getFaultEvents } from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
+import type { CapMetrics } from './metrics.ts';
 import type { CapParams } from './params.ts';
 
-type CapRun = SimulationRun<CapParams>;
+type CapRun = SimulationRun<CapParams, CapMetrics>;
 
 export function listCapHeadlineChecks({ params, metrics }: CapRun): string[] | undefined {
   if (params.mode === 'cp') return undefined;
@@ -72,14 +73,7 @@ function findConvergenceSpan(run: CapRun) {
 
 export function formatCapHeadline(run: CapRun): string {
   const { mode } = run.params;
-  const {
-    ops_failed = 0,
-    ops_unknown = 0,
-    lost_writes = 0,
-    siblings = 0,
-    stale_reads = 0,
-    put_ms = 0,
-  } = run.metrics;
+  const { ops_failed, ops_unknown, lost_writes = 0, siblings = 0, stale_reads, put_ms = 0 } = run.metrics;
   const violation = run.verdicts.find((v) => !v.holds && v.isGuaranteed);
   if (violation)
     return violation.property === 'linearizable'

@@ -2,16 +2,16 @@ import {
   defineScenario,
   getEventsOfKind,
   getNetworkConfig,
-  type MetricsCollector,
   RESPONSE_STYLE,
   type SimulationRun,
 } from '@quorum/sim';
 import { formatPercent } from '@quorum/util';
+import { type CircuitBreakerMetrics, circuitBreakerMetrics, createMetricsCollector } from './metrics.ts';
 import { type CircuitBreakerParams, circuitBreakerParams, MAX_SIMULATED_CALLS } from './params.ts';
 import { circuitBreakerProperties } from './properties.ts';
 import { CORRECT_BREAKER_RULES, createBreakerCallerProtocol } from './protocol.ts';
 import { circuitBreakerCalculations, circuitBreakerQuestionGenerators } from './question-generators.ts';
-import { type CircuitBreakerStates, circuitBreakerRoles, describeNode } from './roles.ts';
+import { circuitBreakerRoles, describeNode } from './roles.ts';
 
 export default defineScenario({
   id: 'circuit-breaker',
@@ -174,39 +174,7 @@ export default defineScenario({
       preset: 'trip-and-recover',
     },
   },
-  metrics: {
-    rejected_share: {
-      title: 'calls rejected',
-      unit: 'share',
-      description: 'fraction of calls that the breaker or the bulkhead rejected',
-    },
-    failed_share: {
-      title: 'calls failed',
-      unit: 'share',
-      description: 'fraction of calls that failed or timed out',
-    },
-    opened: {
-      title: 'breaker opened',
-      unit: 'times',
-      description: 'number of times that the breaker opened',
-    },
-    open_ms: {
-      title: 'time open or half-open',
-      unit: 'ms',
-      description: 'total time that the breaker was open or half-open',
-    },
-    recovered_ms: {
-      title: 'time to recover',
-      unit: 'ms',
-      description: 'time from the dependency’s recovery to the first successful call',
-    },
-    waited_ms: {
-      title: 'mean caller latency',
-      unit: 'ms',
-      description: 'mean latency seen by callers, including rejected calls',
-    },
-    calls: { unit: 'calls', description: 'calls that the web service attempted, including rejected calls' },
-  },
+  metrics: circuitBreakerMetrics,
   createMetricsCollector,
   warnings: [
     { metric: 'failed_share', text: 'calls failed' },
@@ -248,67 +216,22 @@ export default defineScenario({
   calculations: circuitBreakerCalculations,
 });
 
-function createMetricsCollector(params: CircuitBreakerParams): MetricsCollector<CircuitBreakerStates> {
-  let opened = 0;
-  let notClosedUs = 0;
-  let notClosedSince: number | undefined;
-  let recoveryUs: number | undefined;
-  let totalWaitUs = 0;
-  return {
-    changed({ role, before, after }, world) {
-      if (role !== 'caller' || !before || !after) return undefined;
-      if (before.breaker.status !== after.breaker.status) {
-        if (after.breaker.status === 'open') opened++;
-        if (before.breaker.status === 'closed') notClosedSince = world.now;
-        if (after.breaker.status === 'closed' && notClosedSince !== undefined) {
-          notClosedUs += world.now - notClosedSince;
-          notClosedSince = undefined;
-        }
-      }
-      if (
-        after.counts.ok > before.counts.ok &&
-        recoveryUs === undefined &&
-        world.now >= params.degradedUntil * 1000
-      )
-        recoveryUs = world.now - params.degradedUntil * 1000;
-      for (const [id, call] of Object.entries(before.inFlight))
-        if (!(id in after.inFlight)) totalWaitUs += world.now - call.sentAtUs;
-      return undefined;
-    },
-    end(world) {
-      const caller = world.getState('caller');
-      if (!caller || caller.callCount === 0) return {};
-      if (notClosedSince !== undefined) notClosedUs += world.now - notClosedSince;
-      return {
-        rejected_share: caller.counts.rejected / caller.callCount,
-        failed_share: caller.counts.failed / caller.callCount,
-        opened,
-        open_ms: notClosedUs / 1000,
-        ...(recoveryUs !== undefined &&
-          params.degradedUntil > params.degradedFrom && { recovered_ms: recoveryUs / 1000 }),
-        waited_ms: totalWaitUs / 1000 / caller.callCount,
-        calls: caller.callCount,
-      };
-    },
-  };
-}
-
-function formatHeadline(run: SimulationRun<CircuitBreakerParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+function formatHeadline(run: SimulationRun<CircuitBreakerParams, CircuitBreakerMetrics>): string {
+  const { failed_share = 0, waited_ms = 0, opened = 0, rejected_share = 0 } = run.metrics;
   if (run.params.breaker === 'off')
-    return `No breaker: ${formatPercent(getMetric('failed_share'), 0)} of calls fail, with a mean latency of ${Math.round(getMetric('waited_ms'))} ms`;
-  const openCountText = ['once', 'twice'][getMetric('opened') - 1] ?? `${getMetric('opened')} times`;
-  if (getMetric('opened') === 0)
-    return getMetric('rejected_share') > 0
-      ? `The breaker stays closed: the bulkhead rejects ${formatPercent(getMetric('rejected_share'), 0)} of calls`
+    return `No breaker: ${formatPercent(failed_share, 0)} of calls fail, with a mean latency of ${Math.round(waited_ms)} ms`;
+  const openCountText = ['once', 'twice'][opened - 1] ?? `${opened} times`;
+  if (opened === 0)
+    return rejected_share > 0
+      ? `The breaker stays closed: the bulkhead rejects ${formatPercent(rejected_share, 0)} of calls`
       : 'The breaker stays closed';
   const { bulkhead, degradedFrom, degradedUntil } = run.params;
-  const rejected = `${formatPercent(getMetric('rejected_share'), 0)} of calls rejected`;
-  if (getMetric('failed_share') === 0 && bulkhead === 0)
+  const rejected = `${formatPercent(rejected_share, 0)} of calls rejected`;
+  if (failed_share === 0 && bulkhead === 0)
     return `Slow calls open the breaker ${openCountText}: ${rejected}`;
-  if (getMetric('failed_share') === 0 && degradedUntil <= degradedFrom)
+  if (failed_share === 0 && degradedUntil <= degradedFrom)
     return `The breaker opens on a healthy service: ${rejected}`;
-  return `The breaker opens ${openCountText}: ${rejected}, ${formatPercent(getMetric('failed_share'), 0)} failed`;
+  return `The breaker opens ${openCountText}: ${rejected}, ${formatPercent(failed_share, 0)} failed`;
 }
 
 /** Finds the period from the breaker's first opening until it closes for the last time. */
@@ -324,7 +247,7 @@ function findOpenSpan(run: SimulationRun<CircuitBreakerParams>) {
 }
 
 /** Finds the period from the end of the outage to the first successful call. */
-function findRecoverySpan(run: SimulationRun<CircuitBreakerParams>) {
+function findRecoverySpan(run: SimulationRun<CircuitBreakerParams, CircuitBreakerMetrics>) {
   const params = run.params;
   const recoveryMs = run.metrics.recovered_ms;
   if (recoveryMs === undefined || params.degradedUntil <= params.degradedFrom) return undefined;

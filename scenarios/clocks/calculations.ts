@@ -2,6 +2,7 @@ import type { NumericQuestionGenerator, SimulationRun } from '@quorum/sim';
 import { pickRandom } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
+import type { ClocksMetrics } from './metrics.ts';
 import { type CausalEvent, HappensBeforeOracle } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import { formatClockTimestamp } from './timestamps.ts';
@@ -66,7 +67,7 @@ const commonPastCalculation: NumericQuestionGenerator<ClocksParams> = {
   },
 };
 
-const commitWaitCalculation: NumericQuestionGenerator<ClocksParams> = {
+const commitWaitCalculation: NumericQuestionGenerator<ClocksParams, ClocksMetrics> = {
   id: 'clocks-commit-wait',
   topic: 'clocks',
   level: 3,

@@ -1,5 +1,5 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
-import { highlightLostOperations, PendingOperationTracker } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
+import { highlightLostOperations, MetricCounters, PendingOperationTracker } from '@quorum/sim';
 import {
   CAUSALITY_EVENT_KINDS,
   HappensBeforeOracle,
@@ -11,7 +11,7 @@ import { createLostWriteMonitor } from './register-properties.ts';
 import type { ClocksStates } from './roles.ts';
 import { isTimestampBefore } from './timestamps.ts';
 
-export const clocksMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const clocksMetrics = {
   skew_ms: {
     title: 'maximum clock skew',
     unit: 'ms',
@@ -56,21 +56,24 @@ export const clocksMetrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'tasks',
     description: 'tasks whose measured duration was off by more than 1 ms',
   },
-};
+} satisfies MetricDefinitions;
 
-export function createClocksMetricsCollector(params: ClocksParams): MetricsCollector<ClocksStates> {
-  const values: Record<string, number> = {};
-  const add = (name: string, n: number) => {
-    values[name] = (values[name] ?? 0) + n;
-  };
-  const recordMax = (name: string, n: number) => {
-    values[name] = Math.max(values[name] ?? 0, n);
+type TalliedMetricName = Exclude<
+  keyof typeof clocksMetrics,
+  'skew_ms' | 'concurrent_pairs' | 'commit_wait_ms'
+>;
+
+export function createClocksMetricsCollector(params: ClocksParams) {
+  const tally = new MetricCounters<TalliedMetricName>();
+  const { counts } = tally;
+  const recordMax = (name: TalliedMetricName, n: number) => {
+    counts[name] = Math.max(counts[name] ?? 0, n);
   };
   const oracle = new HappensBeforeOracle();
   const lostOps: number[] = [];
   const lostWriteMonitor = createLostWriteMonitor(params, (text, op) => {
     lostOps.push(op);
-    add('lost_writes', 1);
+    tally.add('lost_writes');
     return text;
   });
   const calls = new PendingOperationTracker();
@@ -88,20 +91,20 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
       if (params.work === 'messages') {
         const current = oracle.observe(event);
         if (!current) return undefined;
-        add('events', 1);
+        tally.add('events');
         for (const [node, count] of current.causalPast) {
           const predecessor =
             oracle.history.get(node)?.[(node === current.node ? current.positionOnNode - 1 : count) - 1];
           if (!predecessor || isTimestampBefore(predecessor.stamp, current.stamp, params.clock)) continue;
-          add('inversions', 1);
+          tally.add('inversions');
           break;
         }
       }
       const call = calls.track(event);
       if (event.kind === 'return') {
         if (call?.f === 'put' && event.outcome === 'ok') {
-          add('writes', 1);
-          add('write_ms', (event.at - call.at) / 1000);
+          tally.add('writes');
+          tally.add('write_ms', (event.at - call.at) / 1000);
         }
       }
       if (event.kind === 'invoke' || event.kind === 'return') lostWriteMonitor.event?.(event, world);
@@ -119,7 +122,7 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
         commitWaits.n++;
       } else if (role === 'lock' && after.latestGrantNumber > grant.n) {
         grant = { n: after.latestGrantNumber, at: world.now };
-        values.grants = after.latestGrantNumber;
+        counts.grants = after.latestGrantNumber;
       } else if (role === 'holder') {
         if (after.lastTask && after.lastTask !== before?.lastTask && after.lastTask.grantNumber < grant.n)
           recordMax('overlap_ms', (world.now - grant.at) / 1000);
@@ -129,7 +132,7 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
           after.lastDuration !== before?.lastDuration &&
           start?.taskId === after.lastDuration.taskId
         )
-          add(
+          tally.add(
             'false_durations',
             Math.abs(after.lastDuration.durationUs - (world.now - start.at)) > 1000 ? 1 : 0,
           );
@@ -142,7 +145,7 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
     end(world) {
       clocks ??= new WallClockReconstructor(listNonClientNodes(world));
       clocks.sampleClocks(world.now);
-      const { writes = 0, write_ms = 0, ...rest } = values;
+      const { writes = 0, write_ms = 0, ...rest } = counts;
       return {
         skew_ms: clocks.maxSkewUs / 1000,
         ...(params.work === 'messages' && { inversions: 0, concurrent_pairs: oracle.concurrentPairs }),
@@ -156,5 +159,7 @@ export function createClocksMetricsCollector(params: ClocksParams): MetricsColle
         ...rest,
       };
     },
-  };
+  } satisfies MetricsCollector<ClocksStates>;
 }
+
+export type ClocksMetrics = RunMetrics<typeof clocksMetrics, typeof createClocksMetricsCollector>;

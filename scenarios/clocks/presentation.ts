@@ -2,6 +2,7 @@ import type { SimulationRun, TraceEventOfKind } from '@quorum/sim';
 import { getEventsOfKind, getFaultEvents } from '@quorum/sim';
 import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
+import type { ClocksMetrics } from './metrics.ts';
 import type { ClocksParams } from './params.ts';
 import { REFUSED_EVENT_LABEL } from './process.ts';
 import { COMMIT_WAIT_LABEL } from './register.ts';
@@ -11,9 +12,9 @@ type StateEvent = TraceEventOfKind<'state'>;
 const round = (n: number | undefined) => Math.round(n ?? 0);
 
 /** Summarizes the run in one sentence of at most 72 characters. */
-export function formatClocksHeadline(run: SimulationRun<ClocksParams>): string {
+export function formatClocksHeadline(run: SimulationRun<ClocksParams, ClocksMetrics>): string {
   const { work, clock } = run.params;
-  const { inversions = 0, concurrent_pairs = 0, skew_ms = 0, lost_writes = 0, overlap_ms = 0 } = run.metrics;
+  const { inversions = 0, concurrent_pairs = 0, skew_ms, lost_writes = 0, overlap_ms = 0 } = run.metrics;
   const violation = run.verdicts.find((v) => !v.holds && v.isGuaranteed);
   if (work === 'lease') {
     if (overlap_ms > 0) return `A clock jump leaves two lease holders for ${round(overlap_ms)} ms`;
@@ -59,7 +60,9 @@ export function formatClocksHeadline(run: SimulationRun<ClocksParams>): string {
   }
 }
 
-export function listClocksHeadlineChecks(run: SimulationRun<ClocksParams>): string[] | undefined {
+export function listClocksHeadlineChecks(
+  run: SimulationRun<ClocksParams, ClocksMetrics>,
+): string[] | undefined {
   if ((run.metrics.overlap_ms ?? 0) > 0) return ['one lease holder at a time'];
   if ((run.metrics.lost_writes ?? 0) > 0) return ['later writes win'];
   return findLamportRestart(run) ? [] : undefined;
@@ -94,7 +97,7 @@ function findBackwardClockJump(run: SimulationRun<ClocksParams>) {
 }
 
 /** Finds the interval to highlight: a lease overlap, a commit wait, a restart, or a stalled hybrid clock. */
-export function findClocksHighlightSpan(run: SimulationRun<ClocksParams>) {
+export function findClocksHighlightSpan(run: SimulationRun<ClocksParams, ClocksMetrics>) {
   const states = getEventsOfKind(run, 'state');
   const formatInterval = (from: number, to: number) => `${round((to - from) / 1000)} ms`;
   if (run.params.work === 'lease') {

@@ -1,11 +1,11 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { computeMean } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
 import type { ConsistencyParams } from './params.ts';
 import { listReplicaContents } from './properties.ts';
 import type { ConsistencyStates } from './roles.ts';
 
-export const consistencyMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const consistencyMetrics = {
   put_ms: {
     title: 'mean write latency',
     unit: 'ms',
@@ -31,7 +31,7 @@ export const consistencyMetrics: Readonly<Record<string, MetricDefinition>> = {
   ops_failed: { unit: 'operations', description: 'gets that received no response from any replica' },
   ops_unknown: { unit: 'operations', description: 'puts that may or may not have taken effect' },
   messages: { unit: 'messages', description: 'messages between replicas' },
-};
+} satisfies MetricDefinitions;
 
 interface InvokedOperation {
   readonly operationName: string;
@@ -42,9 +42,7 @@ interface InvokedOperation {
   readonly overwrittenValues: ReadonlySet<unknown>;
 }
 
-export function createConsistencyMetricsCollector(
-  _params: ConsistencyParams,
-): MetricsCollector<ConsistencyStates> {
+export function createConsistencyMetricsCollector(_params: ConsistencyParams) {
   const calls = new Map<number, InvokedOperation>();
   const latenciesMs: Record<'put' | 'get', number[]> = { put: [], get: [] };
   const outcomes = { ok: 0, fail: 0, unknown: 0 };
@@ -117,5 +115,10 @@ export function createConsistencyMetricsCollector(
         messages: traffic,
       };
     },
-  };
+  } satisfies MetricsCollector<ConsistencyStates>;
 }
+
+export type ConsistencyMetrics = RunMetrics<
+  typeof consistencyMetrics,
+  typeof createConsistencyMetricsCollector
+>;

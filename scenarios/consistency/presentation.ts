@@ -2,9 +2,10 @@ import type { SimulationRun } from '@quorum/sim';
 import { describeDurationDistribution, getCompletedOperations, getEventsOfKind } from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { ConsistencyMetrics } from './metrics.ts';
 import type { ConsistencyParams } from './params.ts';
 
-type ConsistencyRun = SimulationRun<ConsistencyParams>;
+type ConsistencyRun = SimulationRun<ConsistencyParams, ConsistencyMetrics>;
 
 interface HighlightedTimeSpan {
   readonly from: number;

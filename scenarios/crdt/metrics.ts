@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { countMessages } from '@quorum/sim';
 import { CRDT_DEFINITIONS } from './data-types.ts';
 import type { CrdtParams } from './params.ts';
@@ -14,7 +14,7 @@ import {
   findAddsSurvivingConcurrentRemoves,
 } from './spec.ts';
 
-export const crdtMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const crdtMetrics = {
   updates: { title: 'updates applied', unit: 'updates', description: 'updates accepted by any replica' },
   refused: { unit: 'operations', description: 'operations that a replica rejected' },
   lost: {
@@ -57,9 +57,9 @@ export const crdtMetrics: Readonly<Record<string, MetricDefinition>> = {
     description: 'how far the highest counter value exceeded the true total',
   },
   lowest: { unit: '', description: 'the lowest counter value, if it went negative (pn-counter)' },
-};
+} satisfies MetricDefinitions;
 
-export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector<CrdtStates> {
+export function createCrdtMetricsCollector(params: CrdtParams) {
   let registry: CrdtUpdateRegistry = {};
   let lastChangeAt = 0;
   let convergedAt: number | undefined;
@@ -129,5 +129,7 @@ export function createCrdtMetricsCollector(params: CrdtParams): MetricsCollector
         ...(lowest < 0 && { lowest }),
       };
     },
-  };
+  } satisfies MetricsCollector<CrdtStates>;
 }
+
+export type CrdtMetrics = RunMetrics<typeof crdtMetrics, typeof createCrdtMetricsCollector>;

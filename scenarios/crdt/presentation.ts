@@ -2,13 +2,14 @@ import type { SimulationRun } from '@quorum/sim';
 import { getEventsOfKind, getFaultEvents } from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
 import { getDisplayedCrdtValue } from './event-data.ts';
+import type { CrdtMetrics } from './metrics.ts';
 import type { CrdtParams } from './params.ts';
 import { LOCAL_UPDATE_LABEL, MERGED_STATE_LABEL } from './protocol.ts';
 
 /** Summarizes the run in one sentence of at most 72 characters. */
-export function formatCrdtHeadline(run: SimulationRun<CrdtParams>): string {
+export function formatCrdtHeadline(run: SimulationRun<CrdtParams, CrdtMetrics>): string {
   const {
-    updates = 0,
+    updates,
     converged_ms,
     overwritten = 0,
     add_wins = 0,
@@ -59,11 +60,11 @@ function getFinalValues(run: SimulationRun<CrdtParams>): Map<string, string> {
   return valueByNode;
 }
 
-export const listCrdtHeadlineChecks = (run: SimulationRun<CrdtParams>): string[] | undefined =>
+export const listCrdtHeadlineChecks = (run: SimulationRun<CrdtParams, CrdtMetrics>): string[] | undefined =>
   (run.metrics.excess ?? 0) > 0 ? ['correct merged value'] : undefined;
 
 /** Finds the interval to highlight: an add that survives until the replicas converge, or the time to converge. */
-export function findCrdtHighlightSpan(run: SimulationRun<CrdtParams>) {
+export function findCrdtHighlightSpan(run: SimulationRun<CrdtParams, CrdtMetrics>) {
   // The headline of an oversold counter is about the failed check and not about convergence.
   if (run.params.type === 'pn-counter' && (run.metrics.lowest ?? 0) < 0) return undefined;
   const convergence = findCrdtConvergenceSpan(run);
@@ -78,7 +79,7 @@ export function findCrdtHighlightSpan(run: SimulationRun<CrdtParams>) {
 }
 
 /** Finds the interval from the last update or partition heal until all replicas were equal. */
-function findCrdtConvergenceSpan(run: SimulationRun<CrdtParams>) {
+function findCrdtConvergenceSpan(run: SimulationRun<CrdtParams, CrdtMetrics>) {
   const since = findLastUpdateOrHealTime(run);
   const convergedMs = run.metrics.converged_ms;
   if (convergedMs === undefined || since === undefined) return undefined;
@@ -97,7 +98,7 @@ function findLastUpdateOrHealTime(run: SimulationRun<CrdtParams>): number | unde
 }
 
 /** Crops the timeline shortly after convergence, because replicas only repeat themselves afterward. */
-export function getCrdtTimelineCrop(run: SimulationRun<CrdtParams>) {
+export function getCrdtTimelineCrop(run: SimulationRun<CrdtParams, CrdtMetrics>) {
   const convergence = findCrdtConvergenceSpan(run);
   return convergence && { from: 0, to: Math.min(run.durationUs, convergence.to + 150_000) };
 }

@@ -1,4 +1,4 @@
-import type { MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { computeMean, countMessages } from '@quorum/sim';
 import { sum, sumBy } from 'es-toolkit/math';
 import type { AccountCommandResult, BalanceRead } from './client.ts';
@@ -55,9 +55,9 @@ export const eventSourcingMetrics = {
     unit: 'emails',
     description: 'receipts that were sent more than once',
   },
-} as const;
+} satisfies MetricDefinitions;
 
-export function createEventSourcingMetricsCollector(): MetricsCollector<EventSourcingStates> {
+export function createEventSourcingMetricsCollector() {
   let log: readonly StoredAccountEvent[] = [];
   let initialEventCount = 0;
   const appendedAtUs = new Map<number, number>();
@@ -160,5 +160,10 @@ export function createEventSourcingMetricsCollector(): MetricsCollector<EventSou
         }),
       };
     },
-  };
+  } satisfies MetricsCollector<EventSourcingStates>;
 }
+
+export type EventSourcingMetrics = RunMetrics<
+  typeof eventSourcingMetrics,
+  typeof createEventSourcingMetricsCollector
+>;

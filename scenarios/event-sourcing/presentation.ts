@@ -3,6 +3,7 @@ import { RESPONSE_STYLE } from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
 import { formatCentsAsEuros } from './domain.ts';
 import { findEvents } from './event-data.ts';
+import type { EventSourcingMetrics } from './metrics.ts';
 import type { EventSourcingParams } from './params.ts';
 import { BALANCE_PROJECTION_NODE } from './protocol.ts';
 
@@ -10,7 +11,7 @@ const READ_MODEL_SERIES = 'read model';
 
 type Timestamped = { readonly at: number };
 
-export const eventSourcingPresentation: ScenarioDisplayConfig<EventSourcingParams> = {
+export const eventSourcingPresentation: ScenarioDisplayConfig<EventSourcingParams, EventSourcingMetrics> = {
   lanes: ['handler', 'cache', 'store', 'projection', 'mailer', 'provider'],
   states: {
     idle: { tone: 'quiet' },
@@ -67,7 +68,7 @@ export const eventSourcingPresentation: ScenarioDisplayConfig<EventSourcingParam
 /** The headline for each violated property, in order of priority. */
 const VIOLATION_HEADLINES: readonly (readonly [
   property: string,
-  formatHeadline: (run: SimulationRun<EventSourcingParams>) => string,
+  formatHeadline: (run: SimulationRun<EventSourcingParams, EventSourcingMetrics>) => string,
 ])[] = [
   [
     'no overdrafts',
@@ -96,21 +97,23 @@ const VIOLATION_HEADLINES: readonly (readonly [
   ['projections catch up', () => 'The projection misses an event and never catches up'],
 ];
 
-const countLegacyEvents = (run: SimulationRun<EventSourcingParams>): number => run.metrics.old_events ?? 0;
+const countLegacyEvents = (run: SimulationRun<EventSourcingParams, EventSourcingMetrics>): number =>
+  run.metrics.old_events;
 
-function formatHeadline(run: SimulationRun<EventSourcingParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+function formatHeadline(run: SimulationRun<EventSourcingParams, EventSourcingMetrics>): string {
+  const { metrics } = run;
+  const { tail_read, most_read = 0, lag_ms = 0 } = metrics;
   for (const [property, formatViolation] of VIOLATION_HEADLINES)
     if (run.verdicts.some((v) => v.property === property && !v.holds)) return formatViolation(run);
-  if (getMetric('replayed') > 0) {
+  if (metrics.replayed > 0) {
     const { mailer } = run.params;
-    const events = formatCountWithNoun(getMetric('replayed') / (mailer ? 2 : 1), 'event');
+    const events = formatCountWithNoun(metrics.replayed / (mailer ? 2 : 1), 'event');
     return `Replaying ${events} rebuilds the same view${mailer ? ' and sends no emails' : ''}`;
   }
-  if (getMetric('stale_reads') > 0)
-    return `Projection lag: ${getMetric('stale_reads')} of ${getMetric('events_stored')} reads miss the client’s own write`;
-  if (getMetric('tail_read') < getMetric('most_read') && run.metrics.tail_read !== undefined)
-    return `A snapshot cuts the replay from ${formatCountWithNoun(getMetric('most_read'), 'event')} to at most ${getMetric('tail_read')}`;
+  if (metrics.stale_reads > 0)
+    return `Projection lag: ${metrics.stale_reads} of ${metrics.events_stored} reads miss the client’s own write`;
+  if (tail_read !== undefined && tail_read < most_read)
+    return `A snapshot cuts the replay from ${formatCountWithNoun(most_read, 'event')} to at most ${tail_read}`;
   if (countLegacyEvents(run) > 0)
     return `Upcasting reads ${formatCountWithNoun(countLegacyEvents(run), 'old event')} without rewriting the log`;
   const inDoubtCount = findEvents(run, 'append timed out').length;
@@ -119,15 +122,15 @@ function formatHeadline(run: SimulationRun<EventSourcingParams>): string {
   const duplicateCount = findEvents(run, 'skip').length;
   if (duplicateCount > 0)
     return `The projection skips ${formatCountWithNoun(duplicateCount, 'duplicate event')} after a crash`;
-  if (getMetric('conflicts') > 0)
-    return `Optimistic concurrency: ${formatCountWithNoun(getMetric('conflicts'), 'conflict')} retried, no overdraft`;
-  return `The read model lags the log by ${Math.round(getMetric('lag_ms'))} ms on average`;
+  if (metrics.conflicts > 0)
+    return `Optimistic concurrency: ${formatCountWithNoun(metrics.conflicts, 'conflict')} retried, no overdraft`;
+  return `The read model lags the log by ${Math.round(lag_ms)} ms on average`;
 }
 
 const listSamples = (run: SimulationRun<EventSourcingParams>, series: string) =>
   run.events.filter((e): e is TraceEventOfKind<'sample'> => e.kind === 'sample' && e.series === series);
 
-function findHighlightSpan(run: SimulationRun<EventSourcingParams>) {
+function findHighlightSpan(run: SimulationRun<EventSourcingParams, EventSourcingMetrics>) {
   const createSpan = (from: Timestamped | undefined, to: Timestamped | undefined, description: string) =>
     from && to && to.at > from.at
       ? { from: from.at, to: to.at, label: `${Math.round((to.at - from.at) / 1000)} ms ${description}` }

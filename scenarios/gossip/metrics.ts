@@ -1,4 +1,4 @@
-import type { MetricDefinition } from '@quorum/sim';
+import type { MetricDefinitions } from '@quorum/sim';
 
 /** The metrics that rumor spreading and SWIM both report, each with its own definition. */
 export const sharedGossipMetrics = {
@@ -14,4 +14,4 @@ export const sharedGossipMetrics = {
     description:
       'messages sent per node until the rumor reaches every node (or the run ends) or, in membership mode, per second',
   },
-} as const satisfies Readonly<Record<string, MetricDefinition>>;
+} satisfies MetricDefinitions;

@@ -1,13 +1,13 @@
 import type { ScenarioDisplayConfig, SimulationRun, Transcript, TranscriptEntry } from '@quorum/sim';
 import { getFaultEvents } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
-import { ANOMALY_METRICS } from './metrics.ts';
+import { ANOMALY_METRICS, type IsolationMetrics } from './metrics.ts';
 import { type IsolationParams, TURN_MS } from './params.ts';
 import { CHECKS } from './properties.ts';
 import { DATABASE_ID, findEvents } from './protocol.ts';
 import { ERROR_NAMES, formatResult, formatRow, formatSql, type Row } from './sql.ts';
 
-type Run = SimulationRun<IsolationParams>;
+type Run = SimulationRun<IsolationParams, IsolationMetrics>;
 
 const findFailure = (run: Run, check: string) =>
   run.verdicts.find(({ property, holds }) => property === check && !holds);
@@ -91,7 +91,7 @@ function buildTranscript(run: Run): Transcript {
   };
 }
 
-export const presentation: ScenarioDisplayConfig<IsolationParams> = {
+export const presentation: ScenarioDisplayConfig<IsolationParams, IsolationMetrics> = {
   lanes: ['client', 'database'],
   states: {
     idle: { tone: 'quiet' },

@@ -1,4 +1,4 @@
-import type { MetricChartDefinition, MetricDefinition, ScenarioDisplayConfig } from '@quorum/sim';
+import type { MetricChartDefinition, MetricDefinitions, ScenarioDisplayConfig } from '@quorum/sim';
 import { pickRoundRobin } from '@quorum/sim';
 
 /** Chart colors, assigned to shards in rotation. */
@@ -48,7 +48,7 @@ export const sharedKinesisMetrics = {
     unit: 's',
     description: 'peak iterator age, measured per shard with source=workers',
   },
-} as const satisfies Readonly<Record<string, MetricDefinition>>;
+} satisfies MetricDefinitions;
 
 export const formatMsOrSeconds = (ms: number): string =>
   ms >= 1000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms)} ms`;

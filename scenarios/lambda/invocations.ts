@@ -1,9 +1,10 @@
 import type {
   CorrectnessProperty,
   LiveSimulationState,
-  MetricDefinition,
+  MetricDefinitions,
   MetricsCollector,
   PropertyMonitor,
+  RunMetrics,
 } from '@quorum/sim';
 import type { AsyncInvocationStates } from './events/roles.ts';
 import type { LambdaFunctionParams } from './params.ts';
@@ -84,7 +85,7 @@ export const invocationProperties: Readonly<
   },
 };
 
-export const invocationMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const invocationMetrics = {
   cold_share: {
     title: 'cold starts',
     unit: 'share',
@@ -135,15 +136,16 @@ export const invocationMetrics: Readonly<Record<string, MetricDefinition>> = {
     description: 'fraction of the other function’s requests throttled with a 429',
   },
   timed_out: { unit: 'requests', description: 'requests that hit the function timeout' },
-};
+} satisfies MetricDefinitions;
 
-export const collectInvocationMetrics = (
-  world: LiveSimulationState<InvocationStates>,
-): Record<string, number> => {
+export const collectInvocationMetrics = (world: LiveSimulationState<InvocationStates>) => {
   const account = getRecorders(world);
-  return account ? account.stats.toMetrics(world.now, account.audit.peak) : {};
+  return account?.stats.toMetrics(world.now, account.audit.peak);
 };
 
-export const createInvocationMetricsCollector = (): MetricsCollector<InvocationStates> => ({
-  end: collectInvocationMetrics,
-});
+export const createInvocationMetricsCollector = () =>
+  ({
+    end: collectInvocationMetrics,
+  }) satisfies MetricsCollector<InvocationStates>;
+
+export type InvocationMetrics = RunMetrics<typeof invocationMetrics, typeof createInvocationMetricsCollector>;

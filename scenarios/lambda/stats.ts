@@ -63,7 +63,7 @@ export class InvocationStats {
     this.#inFlight.set(nowUs, inFlight);
   }
 
-  toMetrics(nowUs: number, peak: number): Record<string, number> {
+  toMetrics(nowUs: number, peak: number) {
     const divide = (n: number, total: number) => (total > 0 ? n / total : 0);
     return {
       requests: this.offered,

@@ -1,9 +1,9 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { computeMean, countMessages } from '@quorum/sim';
 import { detectLockGrant, detectStorageWrite, LeaseHolderTracker } from './properties.ts';
 import type { LockStates } from './roles.ts';
 
-export const metrics: Readonly<Record<string, MetricDefinition>> = {
+export const metrics = {
   overlap_ms: {
     title: 'time with two holders',
     unit: 'ms',
@@ -32,9 +32,9 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'updates',
     description: 'updates overwritten by a client that had not read them',
   },
-};
+} satisfies MetricDefinitions;
 
-export function createLockMetricsCollector(): MetricsCollector<LockStates> {
+export function createLockMetricsCollector() {
   const holders = new LeaseHolderTracker();
   const waitingSinceUs = new Map<string, number>();
   const waitsUs: number[] = [];
@@ -90,5 +90,7 @@ export function createLockMetricsCollector(): MetricsCollector<LockStates> {
         updates_lost: lostUpdates,
       };
     },
-  };
+  } satisfies MetricsCollector<LockStates>;
 }
+
+export type LockMetrics = RunMetrics<typeof metrics, typeof createLockMetricsCollector>;

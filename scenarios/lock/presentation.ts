@@ -2,6 +2,7 @@ import type { SimulationRun } from '@quorum/sim';
 import { describeDurationDistribution, getFaultEvents, getViolationHeadline } from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { LockMetrics } from './metrics.ts';
 import { getLeaseDriftMarginFraction, type LockParams } from './params.ts';
 
 /** Derives a run's headline and highlights from its trace. */
@@ -62,10 +63,10 @@ const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {
   'lock is eventually released': 'The lock is never released',
 };
 
-export function formatLockHeadline(run: SimulationRun<LockParams>): string {
+export function formatLockHeadline(run: SimulationRun<LockParams, LockMetrics>): string {
   const violation = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violation) return violation;
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+  const { metrics } = run;
   const overlap = findLongestHoldOverlap(run);
   const violatedProperty = run.verdicts.find((v) => !v.holds)?.property;
   const tokens = findEvents(run, 'grant').map((grant) => grant.token);
@@ -74,11 +75,11 @@ export function formatLockHeadline(run: SimulationRun<LockParams>): string {
   if (violatedProperty === 'monotonic fencing tokens')
     return 'Split brain: two lock servers each grant the lock';
   if (overlap && hasDeposedLeaderRenewed(run))
-    return `A deposed leader renews a lease, ${getMetric('updates_lost') > 0 ? 'and an update is lost' : 'leaving two lock holders'}`;
+    return `A deposed leader renews a lease, ${metrics.updates_lost > 0 ? 'and an update is lost' : 'leaving two lock holders'}`;
   const [fenced] = findEvents(run, 'fence');
   if (overlap && fenced)
     return `Fencing: storage has seen token ${fenced.highestToken} and rejects the stale write`;
-  if (overlap && getMetric('updates_lost') > 0)
+  if (overlap && metrics.updates_lost > 0)
     return `${overlap.first.node} pauses past its lease and overwrites a newer update`;
   if (overlap)
     return `Two clients both believe they hold the lock for ${formatUsAsMs(overlap.endUs - overlap.startUs)}`;
@@ -97,8 +98,8 @@ export function formatLockHeadline(run: SimulationRun<LockParams>): string {
   const crash = getFaultEvents(run, 'crash')[0];
   if (crash && gap)
     return `The holder crashes, and the lock is granted again ${formatUsAsMs(gap.to - gap.from)} later`;
-  if (getMetric('grants') === 0) return 'No client acquires the lock';
-  return `${getMetric('grants')} lock grants and ${getMetric('updates')} updates, with none lost`;
+  if (metrics.grants === 0) return 'No client acquires the lock';
+  return `${metrics.grants} lock grants and ${metrics.updates} updates, with none lost`;
 }
 
 /** Checks whether a server renewed a lease after another server had replaced it as leader. */

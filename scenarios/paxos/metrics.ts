@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector, SimulationRun } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, SimulationRun } from '@quorum/sim';
 import {
   computeMean,
   defineMessageCountMetric,
@@ -20,9 +20,7 @@ import {
   updatePaxosVoteHistory,
 } from './vote-history.ts';
 
-/** Maps each message type to the metric that counts it. */
-
-export const metrics: Readonly<Record<string, MetricDefinition>> = {
+export const metrics = {
   chosen_ms: {
     title: 'time to choose a value',
     unit: 'ms',
@@ -55,10 +53,10 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   sent_heartbeat: defineMessageCountMetric('Heartbeat', 'Heartbeat'),
   sent_missing: defineMessageCountMetric('catch-up requests', 'Missing'),
   sent_client: defineMessageCountMetric('client requests and responses', 'Request', 'Answer', 'Refusal'),
-};
+} satisfies MetricDefinitions;
 
-export function createPaxosMetricsCollector(params: PaxosParams): MetricsCollector<PaxosStates> {
-  const tally = new MetricCounters();
+export function createPaxosMetricsCollector(params: PaxosParams) {
+  const tally = new MetricCounters<keyof typeof metrics>();
   const { counts } = tally;
   const calls = new PendingOperationTracker();
   const latenciesUs = { put: [] as number[], get: [] as number[] };
@@ -128,9 +126,9 @@ export function createPaxosMetricsCollector(params: PaxosParams): MetricsCollect
       return run.params.multi ? slotRecorder.buildFinalLogs() : undefined;
     },
     end() {
-      for (const [f, times] of Object.entries(latenciesUs))
-        if (times.length > 0) counts[`${f}_ms`] = computeMean(times) / 1000;
+      for (const f of ['put', 'get'] as const)
+        if (latenciesUs[f].length > 0) counts[`${f}_ms`] = computeMean(latenciesUs[f]) / 1000;
       return counts;
     },
-  };
+  } satisfies MetricsCollector<PaxosStates>;
 }

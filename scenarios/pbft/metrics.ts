@@ -1,12 +1,10 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { computeMean, defineMessageCountMetric, MetricCounters, PendingOperationTracker } from '@quorum/sim';
 import { matchEvent } from './event-data.ts';
 import { ByzantineNodeTracker } from './monitors.ts';
 import type { PbftStates } from './roles.ts';
 
-/** Maps each message type to the metric that counts it. */
-
-export const metrics: Readonly<Record<string, MetricDefinition>> = {
+export const metrics = {
   request_ms: {
     title: 'mean latency',
     unit: 'ms',
@@ -46,10 +44,10 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   sent_view_change: defineMessageCountMetric('ViewChange', 'ViewChange'),
   sent_new_view: defineMessageCountMetric('NewView', 'NewView'),
   sent_state: defineMessageCountMetric('state transfer requests and responses', 'Fetch', 'State'),
-};
+} satisfies MetricDefinitions;
 
-export function createPbftMetricsCollector(): MetricsCollector<PbftStates> {
-  const tally = new MetricCounters();
+export function createPbftMetricsCollector() {
+  const tally = new MetricCounters<keyof typeof metrics>();
   const { counts } = tally;
   const calls = new PendingOperationTracker();
   const latenciesMs: number[] = [];
@@ -82,9 +80,6 @@ export function createPbftMetricsCollector(): MetricsCollector<PbftStates> {
       return undefined;
     },
     end(world) {
-      counts.ops_ok = latenciesMs.length;
-      counts.ops_open = calls.open.size;
-      counts.view_changes = startedViews.size;
       if (latenciesMs.length > 0) {
         counts.request_ms = computeMean(latenciesMs);
         counts.request_max_ms = Math.max(...latenciesMs);
@@ -99,7 +94,14 @@ export function createPbftMetricsCollector(): MetricsCollector<PbftStates> {
       let sum = 0;
       for (let seq = 1; seq <= executedEverywhere; seq++) sum += messagesBySeq.get(seq) ?? 0;
       if (executedEverywhere > 0) counts.agreement_messages = sum / executedEverywhere;
-      return counts;
+      return {
+        ...counts,
+        ops_ok: latenciesMs.length,
+        ops_open: calls.open.size,
+        view_changes: startedViews.size,
+      };
     },
-  };
+  } satisfies MetricsCollector<PbftStates>;
 }
+
+export type PbftMetrics = RunMetrics<typeof metrics, typeof createPbftMetricsCollector>;

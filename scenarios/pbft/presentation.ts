@@ -2,6 +2,7 @@ import type { SimulationRun, TraceEventOfKind } from '@quorum/sim';
 import { describeDurationDistribution, getEventsOfKind } from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
+import type { PbftMetrics } from './metrics.ts';
 import { getPbftQuorumSize, type PbftParams } from './params.ts';
 
 /** Derives a run's headline and highlights from its trace. */
@@ -46,7 +47,7 @@ function buildTimeline(run: SimulationRun<PbftParams>): PbftRunTimeline {
   };
 }
 
-export function formatPbftHeadline(run: SimulationRun<PbftParams>): string {
+export function formatPbftHeadline(run: SimulationRun<PbftParams, PbftMetrics>): string {
   const violation = run.verdicts.find((v) => !v.holds);
   const { byzantineFault, crash, nextHonestPrimary } = buildTimeline(run);
   const reproposal = findEvents(run, 'start view').find((e) => e.reproposedCount > 0);

@@ -1,11 +1,11 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { countMessages, highlightLostOperations } from '@quorum/sim';
 import { QuorumStaleReadTracker } from './history.ts';
 import type { QuorumParams } from './params.ts';
 import { listHomeReplicaIds } from './properties.ts';
 import type { QuorumStates } from './roles.ts';
 
-export const quorumMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const quorumMetrics = {
   fresh: {
     unit: '',
     description:
@@ -52,12 +52,12 @@ export const quorumMetrics: Readonly<Record<string, MetricDefinition>> = {
     counter: countMessages('Hint'),
   },
   messages: { unit: 'messages', description: 'total messages sent', counter: countMessages() },
-};
+} satisfies MetricDefinitions;
 
-export function createQuorumMetricsCollector(params: QuorumParams): MetricsCollector<QuorumStates> {
+export function createQuorumMetricsCollector(params: QuorumParams) {
   const history = new QuorumStaleReadTracker();
   const lastValue = params.writes;
-  const values: Record<string, number> = {};
+  const values: Partial<Record<keyof typeof quorumMetrics, number>> = {};
   const holders = new Set<string>();
   let fullyReplicatedAt: number | undefined;
   let lostValues: number[] = [];
@@ -106,7 +106,6 @@ export function createQuorumMetricsCollector(params: QuorumParams): MetricsColle
       if (committedAt !== undefined && fullyReplicatedAt !== undefined)
         values.window_ms = Math.max(0, fullyReplicatedAt - committedAt) / 1000;
       if (values.fresh !== undefined && copiesAtRead !== undefined) values.copies_at_read = copiesAtRead;
-      values.stale_reads = staleReads;
       const storedValues = world
         .listStates('replica', 'standin')
         .flatMap(({ state }) => [state.disk.version.value, ...state.disk.hints.map((h) => h.version.value)]);
@@ -118,7 +117,9 @@ export function createQuorumMetricsCollector(params: QuorumParams): MetricsColle
           );
         values.lost_writes = lostValues.length;
       }
-      return values;
+      return { ...values, stale_reads: staleReads };
     },
-  };
+  } satisfies MetricsCollector<QuorumStates>;
 }
+
+export type QuorumMetrics = RunMetrics<typeof quorumMetrics, typeof createQuorumMetricsCollector>;

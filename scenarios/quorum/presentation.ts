@@ -7,6 +7,7 @@ import {
 } from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { QuorumMetrics } from './metrics.ts';
 import { doQuorumsOverlap, type QuorumParams } from './params.ts';
 
 const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {
@@ -21,7 +22,7 @@ const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {
 const formatReadDelay = (params: QuorumParams) =>
   params.readAfter === 0 ? 'right after the commit' : `${params.readAfter} ms after the commit`;
 
-export function formatQuorumHeadline(run: SimulationRun<QuorumParams>): string {
+export function formatQuorumHeadline(run: SimulationRun<QuorumParams, QuorumMetrics>): string {
   const { params, metrics } = run;
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
@@ -33,16 +34,16 @@ export function formatQuorumHeadline(run: SimulationRun<QuorumParams>): string {
   if (isViolated('no stale reads')) {
     if (params.sloppy && doQuorumsOverlap(params))
       return `Sloppy quorum: the read is stale even though ${quorumRelation}`;
-    if ((metrics.repairs ?? 0) > 0) return 'A stale read triggers read repair on the lagging replica';
+    if (metrics.repairs > 0) return 'A stale read triggers read repair on the lagging replica';
     return `Stale read ${formatReadDelay(params)} with ${quorumRelation}`;
   }
   if (isViolated('linearizable'))
     return 'Even with R + W > N, a client reads a new value and then an old one';
   if (params.writeBack) return 'Writing back before returning makes reads linearizable';
   if (params.versions === 'ask') return 'Reading the version first protects writes from clock skew';
-  if ((metrics.hints ?? 0) > 0) return 'Hinted handoff delivers the write that replicas missed';
+  if (metrics.hints > 0) return 'Hinted handoff delivers the write that replicas missed';
   if (hasCrash) return 'The acknowledged write survives a power failure';
-  if ((metrics.repairs ?? 0) > 0) return 'Read repair updates the replica that missed the write';
+  if (metrics.repairs > 0) return 'Read repair updates the replica that missed the write';
   return doQuorumsOverlap(params)
     ? `${quorumRelation}: the quorums overlap, so the read is fresh`
     : `${quorumRelation}, but a read ${formatReadDelay(params)} is fresh`;
@@ -60,7 +61,7 @@ export const listQuorumHeadlineChecks = (run: SimulationRun<QuorumParams>): stri
  * Finds the interval to highlight: from the commit until the last replica has the write, or a reader's
  * write-back.
  */
-export function findQuorumHighlightSpan(run: SimulationRun<QuorumParams>) {
+export function findQuorumHighlightSpan(run: SimulationRun<QuorumParams, QuorumMetrics>) {
   if (run.params.writeBack) return findWriteBackSpan(run);
   const write = getCompletedOperations(run).find(
     ({ call }) => call.f === 'write' && call.value === run.params.writes,

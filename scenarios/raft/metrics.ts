@@ -1,4 +1,4 @@
-import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { LiveSimulationState, MetricDefinitions, MetricsCollector } from '@quorum/sim';
 import {
   defineMessageCountMetric,
   KEY_VALUE_CLIENT_METRICS,
@@ -11,9 +11,7 @@ import type { RaftParams } from './params.ts';
 import { findHeadlineLogChangeKind, RaftLogChangeRecorder } from './presentation.ts';
 import type { RaftStates } from './roles.ts';
 
-/** Maps each message type to the metric that counts it. */
-
-export const metrics: Readonly<Record<string, MetricDefinition>> = {
+export const metrics = {
   leader_elected_ms: {
     title: 'time to elect a leader',
     unit: 'ms',
@@ -49,10 +47,10 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
   ),
   sent_install_snapshot: defineMessageCountMetric('InstallSnapshot', 'InstallSnapshot'),
   sent_client: defineMessageCountMetric('client requests and responses', 'Request', 'Answer', 'Refusal'),
-};
+} satisfies MetricDefinitions;
 
-export function createRaftMetricsCollector(params: RaftParams): MetricsCollector<RaftStates> {
-  const tally = new MetricCounters();
+export function createRaftMetricsCollector(params: RaftParams) {
+  const tally = new MetricCounters<keyof typeof metrics>();
   const { counts } = tally;
   const logRecorder = new RaftLogChangeRecorder();
   const calls = new PendingOperationTracker();
@@ -139,11 +137,11 @@ export function createRaftMetricsCollector(params: RaftParams): MetricsCollector
     },
     end(world) {
       if (world.traffic.lost > 0) tally.add('messages_lost', world.traffic.lost);
-      for (const [name, mean] of Object.entries(means))
-        if (mean.count > 0) counts[`${name}_ms`] = mean.value / 1000;
+      for (const name of ['put', 'get', 'commit'] as const)
+        if (means[name].count > 0) counts[`${name}_ms`] = means[name].value / 1000;
       return counts;
     },
-  };
+  } satisfies MetricsCollector<RaftStates>;
 }
 
 /**

@@ -1,9 +1,9 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
 import { WINDOW_US } from './params.ts';
 import { countEvents, matchEvent } from './protocol.ts';
 
-export const rateLimiterMetrics: Record<string, MetricDefinition> = {
+export const rateLimiterMetrics = {
   sent: { unit: 'requests', description: 'requests that the client sent', counter: countEvents('request') },
   allowed: { title: 'allowed', unit: 'requests', description: 'requests that were allowed' },
   rejected: {
@@ -26,7 +26,7 @@ export const rateLimiterMetrics: Record<string, MetricDefinition> = {
     unit: 'requests',
     description: 'requests that were decided without the store after a timeout',
   },
-};
+} satisfies MetricDefinitions;
 
 /** Returns the times within the earliest one-second interval that has the most. `timesUs` must be sorted. */
 export function findBusiestSecond(timesUs: readonly number[]): readonly number[] {
@@ -39,7 +39,7 @@ export function findBusiestSecond(timesUs: readonly number[]): readonly number[]
   return busiest;
 }
 
-export function createMetricsCollector(): MetricsCollector {
+export function createMetricsCollector() {
   let fallbacks = 0;
   const allowedAtUs: number[] = [];
   let maxDelayUs = 0;
@@ -60,5 +60,7 @@ export function createMetricsCollector(): MetricsCollector {
       peak: findBusiestSecond(allowedAtUs).length,
       ...(maxDelayUs > 0 && { max_delay_ms: maxDelayUs / 1000 }),
     }),
-  };
+  } satisfies MetricsCollector;
 }
+
+export type RateLimiterMetrics = RunMetrics<typeof rateLimiterMetrics, typeof createMetricsCollector>;

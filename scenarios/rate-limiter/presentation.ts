@@ -1,7 +1,7 @@
 import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { isBucket } from './algorithms.ts';
-import { findBusiestSecond } from './metrics.ts';
+import { findBusiestSecond, type RateLimiterMetrics } from './metrics.ts';
 import type { RateLimiterParams } from './params.ts';
 import { findEvents } from './protocol.ts';
 
@@ -13,7 +13,7 @@ const ALGORITHM_NAMES: Record<RateLimiterParams['algorithm'], string> = {
   'sliding-counter': 'Sliding window counter',
 };
 
-export const rateLimiterPresentation: ScenarioDisplayConfig<RateLimiterParams> = {
+export const rateLimiterPresentation: ScenarioDisplayConfig<RateLimiterParams, RateLimiterMetrics> = {
   lanes: ['client', 'gateway', 'store'],
   states: {
     'using the store': { tone: 'quiet', legend: 'using the store' },
@@ -63,9 +63,9 @@ export const rateLimiterPresentation: ScenarioDisplayConfig<RateLimiterParams> =
     `One client, which never retries. ${isBucket(params) ? `The bucket’s capacity is ${params.capacity}.` : 'The window is one second.'}`,
 };
 
-function formatHeadline(run: SimulationRun<RateLimiterParams>): string {
+function formatHeadline(run: SimulationRun<RateLimiterParams, RateLimiterMetrics>): string {
   const { algorithm, limit, gateways, counters, fallback } = run.params;
-  const { sent = 0, allowed = 0, rejected = 0, peak = 0, fallbacks = 0, max_delay_ms: delayMs } = run.metrics;
+  const { sent, allowed, rejected, peak, fallbacks, max_delay_ms: delayMs } = run.metrics;
   const unanswered = sent - allowed - rejected;
   if (unanswered > 0) return `No response to ${unanswered} of ${formatCountWithNoun(sent, 'request')}`;
   const peakText = `${peak} allowed in one second, limit ${limit}`;

@@ -1,4 +1,5 @@
 import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
+import type { RateLimiterMetrics } from './metrics.ts';
 import type { RateLimiterParams } from './params.ts';
 import { findEvents } from './protocol.ts';
 
@@ -71,7 +72,7 @@ const secondBurstQuestion: NumericQuestionGenerator<RateLimiterParams> = {
   },
 };
 
-const localCountersQuestion: NumericQuestionGenerator<RateLimiterParams> = {
+const localCountersQuestion: NumericQuestionGenerator<RateLimiterParams, RateLimiterMetrics> = {
   id: 'local-counters',
   topic: 'networking',
   level: 2,

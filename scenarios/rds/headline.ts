@@ -3,9 +3,8 @@ import { getFaultEvents, getViolationHeadline } from '@quorum/sim';
 import { RDS_LIMITS } from '@quorum/sim/aws/rds';
 import { formatCountWithNoun, formatUsAsSeconds } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { RdsMetrics } from './metrics.ts';
 import { listAuroraStorageNodes, type RdsParams } from './params.ts';
-
-const getMetric = (run: SimulationRun<RdsParams>, name: string) => run.metrics[name] ?? 0;
 
 export interface CommitOutage {
   readonly appServerId: string;
@@ -98,20 +97,20 @@ function findSelfFencing(
   return stop && choice ? { node: stop.node, fencedAt: stop.at, failoverAt: choice.at } : undefined;
 }
 
-export function formatRdsHeadline(run: SimulationRun<RdsParams>): string {
+export function formatRdsHeadline(run: SimulationRun<RdsParams, RdsMetrics>): string {
   const params = run.params;
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
-  const lost = getMetric(run, 'lost_commits');
+  const lost = run.metrics.lost_commits;
   if (hasSplitBrain(run) && lost > 0)
     return `Split brain: ${formatCountWithNoun(lost, 'commit')} stranded on the old primary`;
   const crash = getFaultEvents(run, 'crash')[0];
   if (lost > 0)
     return `${formatCountWithNoun(lost, 'acknowledged commit')} lost to ${Math.round(getReplicaLagAt(run, crash?.at ?? 0))} s of replication lag`;
-  const lagSeconds = getMetric(run, 'replica_lag');
-  if (params.mode === 'replica' && lagSeconds > 3 && getMetric(run, 'failovers') === 0)
+  const lagSeconds = run.metrics.replica_lag ?? 0;
+  if (params.mode === 'replica' && lagSeconds > 3 && run.metrics.failovers === 0)
     return params.reads === 'reader'
-      ? `Replication lag reaches ${Math.round(lagSeconds)} s: ${getMetric(run, 'stale_reads')} of ${formatCountWithNoun(getMetric(run, 'reads'), 'read')} are stale`
+      ? `Replication lag reaches ${Math.round(lagSeconds)} s: ${run.metrics.stale_reads} of ${formatCountWithNoun(run.metrics.reads, 'read')} are stale`
       : `Replication lag reaches ${Math.round(lagSeconds)} s, but reads go to the writer`;
   const outages = listLongestOutagePerApp(run);
   const [worst, best] = [outages[0], outages.at(-1)];
@@ -119,10 +118,10 @@ export function formatRdsHeadline(run: SimulationRun<RdsParams>): string {
   if (params.mode === 'aurora' && getFaultEvents(run, 'partition')[0])
     return `No write quorum on either side: ${formatUsAsSeconds(getDurationUs(worst), 0)} outage, no data loss`;
   const fence = findSelfFencing(run);
-  if (fence && getMetric(run, 'failovers') > 0)
+  if (fence && run.metrics.failovers > 0)
     return `Network partition: ${fence.node} fences itself ${((fence.failoverAt - fence.fencedAt) / 1e6).toFixed(1)} s before failover`;
-  if (params.proxy && getMetric(run, 'failovers') > 0)
-    return `${formatUsAsSeconds(getDurationUs(worst), 0)} outage with RDS Proxy: ${formatCountWithNoun(getMetric(run, 'refused'), 'commit')} rejected, ${getMetric(run, 'unknown')} in doubt`;
+  if (params.proxy && run.metrics.failovers > 0)
+    return `${formatUsAsSeconds(getDurationUs(worst), 0)} outage with RDS Proxy: ${formatCountWithNoun(run.metrics.refused, 'commit')} rejected, ${run.metrics.unknown} in doubt`;
   if (outages.length > 1 && getDurationUs(worst) > getDurationUs(best) + 15e6)
     return `Cached DNS: ${best.appServerId} recovers in ${formatUsAsSeconds(getDurationUs(best), 0)}, ${worst.appServerId} in ${formatUsAsSeconds(getDurationUs(worst), 0)}`;
   const { downCount, remaining } = findWorstStorageFailure(run);
@@ -135,7 +134,7 @@ export function formatRdsHeadline(run: SimulationRun<RdsParams>): string {
     return `Writes are still down after ${formatUsAsSeconds(getDurationUs(worst), 0)}, with no data loss`;
   if (getDurationUs(worst) > 4 * params.tick * 1000)
     return `Writes are down for ${formatUsAsSeconds(getDurationUs(worst), 0)}, with no data loss`;
-  return `${formatCountWithNoun(getMetric(run, 'committed'), 'commit')} with no data loss`;
+  return `${formatCountWithNoun(run.metrics.committed, 'commit')} with no data loss`;
 }
 
 const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {
@@ -149,13 +148,13 @@ const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {
 };
 
 /** Marks the event that the headline is about, which is usually the longest write outage. */
-export function findRdsHighlightSpan(run: SimulationRun<RdsParams>) {
-  if (run.params.mode === 'replica' && getMetric(run, 'failovers') === 0) return undefined;
+export function findRdsHighlightSpan(run: SimulationRun<RdsParams, RdsMetrics>) {
+  if (run.params.mode === 'replica' && run.metrics.failovers === 0) return undefined;
   return findDataLossSpan(run) ?? findSelfFencingSpan(run) ?? findOutageSpan(run);
 }
 
-function findDataLossSpan(run: SimulationRun<RdsParams>) {
-  if (getMetric(run, 'lost_commits') === 0) return undefined;
+function findDataLossSpan(run: SimulationRun<RdsParams, RdsMetrics>) {
+  if (run.metrics.lost_commits === 0) return undefined;
   const period = hasSplitBrain(run) && findTwoPrimariesPeriod(run);
   if (period)
     return {
@@ -173,8 +172,8 @@ function findDataLossSpan(run: SimulationRun<RdsParams>) {
   };
 }
 
-function findSelfFencingSpan(run: SimulationRun<RdsParams>) {
-  const fence = run.params.mode !== 'aurora' && getMetric(run, 'failovers') > 0 && findSelfFencing(run);
+function findSelfFencingSpan(run: SimulationRun<RdsParams, RdsMetrics>) {
+  const fence = run.params.mode !== 'aurora' && run.metrics.failovers > 0 && findSelfFencing(run);
   if (!fence) return undefined;
   return {
     from: fence.fencedAt,

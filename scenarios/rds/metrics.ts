@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { type HeadlineEvidence, MAX_VISIBLE_LOG_ENTRIES } from '@quorum/sim';
 import { getOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
@@ -6,7 +6,7 @@ import { listReadReplicas, type RdsParams } from './params.ts';
 import { type AcknowledgedLog, EMPTY_ACKNOWLEDGED_LOG, isServingPrimary } from './properties.ts';
 import type { RdsStates } from './roles.ts';
 
-export const rdsMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const rdsMetrics = {
   downtime_ms: {
     title: 'longest write outage',
     unit: 'ms',
@@ -49,9 +49,9 @@ export const rdsMetrics: Readonly<Record<string, MetricDefinition>> = {
     description: 'mean time from sending a commit to receiving its acknowledgment',
   },
   failovers: { unit: 'failovers', description: 'number of times a new primary started accepting writes' },
-};
+} satisfies MetricDefinitions;
 
-export function createRdsMetricsCollector(params: RdsParams): MetricsCollector<RdsStates> {
+export function createRdsMetricsCollector(params: RdsParams) {
   const lastCommitUs = new Map<string, number>();
   const longestOutageUs = new Map<string, number>();
   const totals = new Map<string, { committed: number; refused: number; unknown: number }>();
@@ -150,8 +150,10 @@ export function createRdsMetricsCollector(params: RdsParams): MetricsCollector<R
         failovers,
       };
     },
-  };
+  } satisfies MetricsCollector<RdsStates>;
 }
+
+export type RdsMetrics = RunMetrics<typeof rdsMetrics, typeof createRdsMetricsCollector>;
 
 /**
  * Shows where an earlier primary's log diverges from the newest one. Returns `undefined` if no acknowledged

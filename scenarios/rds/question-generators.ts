@@ -4,6 +4,7 @@ import { formatUsAsSeconds } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { findEvents, matchEvent } from './event-data.ts';
 import { getReplicaLagAt, listLongestOutagePerApp } from './headline.ts';
+import type { RdsMetrics } from './metrics.ts';
 import type { RdsParams } from './params.ts';
 
 /** These generators build quiz questions from the trace of a run. */
@@ -29,7 +30,7 @@ function listAcknowledgedGroups(run: SimulationRun<RdsParams>, until: number): {
 }
 
 /** Asks how many commits a synchronous standby can miss. */
-const standbyDataLossQuestion: QuestionGenerator<RdsParams> = {
+const standbyDataLossQuestion: QuestionGenerator<RdsParams, RdsMetrics> = {
   id: 'rds-standby-misses',
   topic: 'aws',
   level: 2,
@@ -80,14 +81,14 @@ const standbyDataLossQuestion: QuestionGenerator<RdsParams> = {
 };
 
 /** Asks how many commits are lost when an asynchronous replica is promoted. */
-const replicaDataLossQuestion: QuestionGenerator<RdsParams> = {
+const replicaDataLossQuestion: QuestionGenerator<RdsParams, RdsMetrics> = {
   id: 'rds-promoted-without',
   topic: 'aws',
   level: 3,
   preset: 'promote-replica-loss',
   generate(run) {
     const crash = getFaultEvents(run, 'crash')[0];
-    const lost = run.metrics.lost_commits ?? 0;
+    const lost = run.metrics.lost_commits;
     const outage = listLongestOutagePerApp(run)[0];
     if (!crash || !outage || lost < 50) return undefined;
     const lag = Math.round(getReplicaLagAt(run, crash.at));
@@ -232,7 +233,7 @@ const cachedDnsQuestion: QuestionGenerator<RdsParams> = {
   },
 };
 
-export const questionGenerators: readonly QuestionGenerator<RdsParams>[] = [
+export const questionGenerators: readonly QuestionGenerator<RdsParams, RdsMetrics>[] = [
   standbyDataLossQuestion,
   replicaDataLossQuestion,
   staleReadQuestion,

@@ -1,6 +1,7 @@
-import type { MetricDefinition } from '@quorum/sim';
+import type { MetricDefinitions, RunMetrics } from '@quorum/sim';
+import type { createMetricsCollector } from './properties.ts';
 
-export const metrics: Readonly<Record<string, MetricDefinition>> = {
+export const metrics = {
   orders_done: {
     title: 'orders completed',
     unit: 'orders',
@@ -39,4 +40,6 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'ms',
     description: 'longest time from an order’s first compensation to its last',
   },
-};
+} satisfies MetricDefinitions;
+
+export type SagaMetrics = RunMetrics<typeof metrics, typeof createMetricsCollector>;

@@ -257,7 +257,7 @@ export const properties: Record<string, CorrectnessProperty<SagaParams, SagaStat
   },
 };
 
-export function createMetricsCollector(): MetricsCollector<SagaStates> {
+export function createMetricsCollector() {
   const observer = new SagaObserver();
   const placedAtUs = new Map<number, number>();
   const latenciesMs: number[] = [];
@@ -317,5 +317,5 @@ export function createMetricsCollector(): MetricsCollector<SagaStates> {
         ...(countEntries('undo') > 0 && { undo_ms: Math.max(0, ...compensationTimesMs) }),
       };
     },
-  };
+  } satisfies MetricsCollector<SagaStates>;
 }

@@ -12,7 +12,7 @@ import { formatCountWithNoun } from '@quorum/util';
 import { CORRECT_CHOREOGRAPHY_RULES, createChoreographedServiceProtocol } from './choreography.ts';
 import { findEvents } from './event-data.ts';
 import { CORRECT_SAGA_LEDGER_RULES } from './ledger.ts';
-import { metrics } from './metrics.ts';
+import { metrics, type SagaMetrics } from './metrics.ts';
 import { CORRECT_SAGA_ORCHESTRATOR_RULES, createSagaOrchestratorProtocol } from './orchestrator.ts';
 import { params, type SagaParams } from './params.ts';
 import { RESERVE_STOCK_STEP, SAGA_SERVICES, SAGA_STEPS } from './plan.ts';
@@ -297,44 +297,44 @@ export default defineScenario({
   questionGenerators,
 });
 
-function formatHeadline(run: SimulationRun<SagaParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+function formatHeadline(run: SimulationRun<SagaParams, SagaMetrics>): string {
+  const { metrics } = run;
   // The metrics below would make these two violations look like a normal run.
   const isViolated = (property: string) => run.verdicts.some((v) => v.property === property && !v.holds);
   if (isViolated('idempotent steps')) return 'A duplicate request runs a step or compensation twice';
   if (isViolated('compensations in reverse order')) return 'Compensations run in the wrong order';
-  if (getMetric('misled') > 0)
-    return `Dirty read: ${formatCountWithNoun(getMetric('misled'), 'order')} rejected for stock that was later released`;
-  if (getMetric('orders_stuck') > 0 && run.params.style === 'choreographed')
-    return `The choreography stalls with ${formatCountWithNoun(getMetric('left_standing'), 'step')} uncompensated`;
-  if (getMetric('orders_stuck') > 0 && getMetric('compensations') > 0 && getMetric('left_standing') === 0)
-    return `${formatCountWithNoun(getMetric('orders_stuck'), 'stuck order')} compensated after an operator steps in`;
-  if (getMetric('orders_stuck') > 0)
-    return `${formatCountWithNoun(getMetric('orders_stuck'), 'order')} stuck and escalated to an operator`;
-  if (getMetric('orders_undone') > 0 && getMetric('left_standing') > 0)
-    return `Reported as compensated, but ${formatCountWithNoun(getMetric('left_standing'), 'step')} ${getMetric('left_standing') === 1 ? 'is' : 'are'} still in effect`;
-  if (getMetric('orders_undone') > 0 && getMetric('orders_done') > 0)
-    return `${formatCountWithNoun(getMetric('orders_done'), 'order')} completed and ${getMetric('orders_undone')} fully compensated`;
-  if (run.params.style === 'choreographed' && getMetric('compensations') > 0)
-    return `The services compensate ${formatCountWithNoun(getMetric('compensations'), 'step')} without an orchestrator`;
-  if (getMetric('blocked') > 0) return 'A tombstone blocks a step that arrives after its compensation';
-  if (getMetric('orders_undone') > 0 && getMetric('compensations') > 0 && getMetric('repeats_absorbed') > 0)
-    return `${formatCountWithNoun(getMetric('compensations'), 'step')} compensated once despite ${formatCountWithNoun(getMetric('repeats_absorbed'), 'duplicate request')}`;
-  if (getMetric('orders_undone') > 0)
-    return getMetric('compensations') > 0
-      ? `${formatCountWithNoun(getMetric('compensations'), 'step')} compensated in reverse order`
+  if (metrics.misled > 0)
+    return `Dirty read: ${formatCountWithNoun(metrics.misled, 'order')} rejected for stock that was later released`;
+  if (metrics.orders_stuck > 0 && run.params.style === 'choreographed')
+    return `The choreography stalls with ${formatCountWithNoun(metrics.left_standing, 'step')} uncompensated`;
+  if (metrics.orders_stuck > 0 && metrics.compensations > 0 && metrics.left_standing === 0)
+    return `${formatCountWithNoun(metrics.orders_stuck, 'stuck order')} compensated after an operator steps in`;
+  if (metrics.orders_stuck > 0)
+    return `${formatCountWithNoun(metrics.orders_stuck, 'order')} stuck and escalated to an operator`;
+  if (metrics.orders_undone > 0 && metrics.left_standing > 0)
+    return `Reported as compensated, but ${formatCountWithNoun(metrics.left_standing, 'step')} ${metrics.left_standing === 1 ? 'is' : 'are'} still in effect`;
+  if (metrics.orders_undone > 0 && metrics.orders_done > 0)
+    return `${formatCountWithNoun(metrics.orders_done, 'order')} completed and ${metrics.orders_undone} fully compensated`;
+  if (run.params.style === 'choreographed' && metrics.compensations > 0)
+    return `The services compensate ${formatCountWithNoun(metrics.compensations, 'step')} without an orchestrator`;
+  if (metrics.blocked > 0) return 'A tombstone blocks a step that arrives after its compensation';
+  if (metrics.orders_undone > 0 && metrics.compensations > 0 && metrics.repeats_absorbed > 0)
+    return `${formatCountWithNoun(metrics.compensations, 'step')} compensated once despite ${formatCountWithNoun(metrics.repeats_absorbed, 'duplicate request')}`;
+  if (metrics.orders_undone > 0)
+    return metrics.compensations > 0
+      ? `${formatCountWithNoun(metrics.compensations, 'step')} compensated in reverse order`
       : 'The first step is rejected, so there is nothing to compensate';
-  if (getMetric('orders_done') > 0)
-    return getMetric('repeats_absorbed') > 0
-      ? `The order completes once despite ${formatCountWithNoun(getMetric('repeats_absorbed'), 'duplicate request')}`
+  if (metrics.orders_done > 0)
+    return metrics.repeats_absorbed > 0
+      ? `The order completes once despite ${formatCountWithNoun(metrics.repeats_absorbed, 'duplicate request')}`
       : 'All four steps commit and the order completes';
-  return getMetric('left_standing') > 0
-    ? `The saga never finishes, leaving ${formatCountWithNoun(getMetric('left_standing'), 'step')} uncompensated`
+  return metrics.left_standing > 0
+    ? `The saga never finishes, leaving ${formatCountWithNoun(metrics.left_standing, 'step')} uncompensated`
     : 'No order has finished yet';
 }
 
 /** Finds the period from an order's rejection until the item that it needed is released. */
-function findDirtyReadSpan(run: SimulationRun<SagaParams>) {
+function findDirtyReadSpan(run: SimulationRun<SagaParams, SagaMetrics>) {
   if (!run.metrics.misled) return undefined;
   const rejection = findEvents(run, 'run step').find(
     (e) => e.step === RESERVE_STOCK_STEP && e.outcome === 'rejected',
@@ -370,7 +370,7 @@ function findTombstoneSpan(run: SimulationRun<SagaParams>) {
 }
 
 /** Finds the period from a step until its first duplicate, unless the run has a bigger problem to show. */
-function findDuplicateSpan(run: SimulationRun<SagaParams>) {
+function findDuplicateSpan(run: SimulationRun<SagaParams, SagaMetrics>) {
   if (run.params.style === 'choreographed' || run.metrics.orders_stuck || run.verdicts.some((v) => !v.holds))
     return undefined;
   const steps = findEvents(run, 'run step');

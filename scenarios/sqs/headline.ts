@@ -3,25 +3,27 @@ import { getFaultEvents } from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import { formatRoundedSeconds } from './messages.ts';
+import type { SqsMetrics } from './metrics.ts';
 import { isFairQueue, type SqsParams } from './params.ts';
 
 const formatMs = (n: number) => formatRoundedSeconds(n * 1000);
 /** Shorter backlogs are not mentioned in the headline. */
 const MIN_NOTABLE_BACKLOG_US = 5_000_000;
 
-export function formatHeadline(run: SimulationRun<SqsParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
-  const duplicates = getMetric('duplicates');
-  const hasExpiredReceives = getMetric('redelivered_share') > 0;
+export function formatHeadline(run: SimulationRun<SqsParams, SqsMetrics>): string {
+  const { metrics } = run;
+  const { redelivered_share = 0, noisy_wait_max_ms = 0, quiet_wait_max_ms = 0 } = metrics;
+  const duplicates = metrics.duplicates;
+  const hasExpiredReceives = redelivered_share > 0;
   if (duplicates > 0 && !hasExpiredReceives)
     return `SQS delivers ${formatCountWithNoun(duplicates, 'duplicate')} even though every delete was on time`;
   if (duplicates > 0)
     return `Visibility timeout too short: ${formatCountWithNoun(duplicates, 'duplicate side effect')}`;
-  const deadLetter = getMetric('dlq') === 1 ? findFirstDeadLetter(run) : undefined;
+  const deadLetter = metrics.dlq === 1 ? findFirstDeadLetter(run) : undefined;
   if (deadLetter)
     return `Poison message ${deadLetter.key} goes to the DLQ after ${formatCountWithNoun(run.params.maxReceives, 'receive')} in ${formatRoundedSeconds(deadLetter.endUs - deadLetter.startUs)}`;
-  if (getMetric('dlq') > 0)
-    return `${formatCountWithNoun(getMetric('dlq'), 'message')} moved to the DLQ after ${formatCountWithNoun(run.params.maxReceives, 'receive')}`;
+  if (metrics.dlq > 0)
+    return `${formatCountWithNoun(metrics.dlq, 'message')} moved to the DLQ after ${formatCountWithNoun(run.params.maxReceives, 'receive')}`;
   const redelivery = findFirstRedelivery(run);
   if (run.params.kind === 'fifo' && hasExpiredReceives && redelivery) {
     const cause = getFaultEvents(run, 'crash').length > 0 ? 'crashed' : 'slow';
@@ -30,19 +32,19 @@ export function formatHeadline(run: SimulationRun<SqsParams>): string {
   }
   if (run.params.tenants > 1 && run.params.flood > 0)
     return isFairQueue(run.params)
-      ? `Fair queue: noisy tenant A waits up to ${formatMs(getMetric('noisy_wait_max_ms'))}, others ${formatMs(getMetric('quiet_wait_max_ms'))}`
-      : `Noisy neighbor: ${run.params.flood} messages from A delay others by up to ${formatMs(getMetric('quiet_wait_max_ms'))}`;
-  if (getMetric('absorbed') > 0)
-    return `Idempotent consumers ignore ${formatCountWithNoun(getMetric('absorbed'), 'duplicate')}`;
-  const extraReceives = getMetric('receives') - getMetric('sent');
-  if (extraReceives > 0 && getMetric('processed') < getMetric('sent'))
-    return `${formatCountWithNoun(extraReceives, 'extra receive')}, and ${formatCountWithNoun(getMetric('sent') - getMetric('processed'), 'message')} still unprocessed`;
+      ? `Fair queue: noisy tenant A waits up to ${formatMs(noisy_wait_max_ms)}, others ${formatMs(quiet_wait_max_ms)}`
+      : `Noisy neighbor: ${run.params.flood} messages from A delay others by up to ${formatMs(quiet_wait_max_ms)}`;
+  if (metrics.absorbed > 0)
+    return `Idempotent consumers ignore ${formatCountWithNoun(metrics.absorbed, 'duplicate')}`;
+  const extraReceives = metrics.receives - metrics.sent;
+  if (extraReceives > 0 && metrics.processed < metrics.sent)
+    return `${formatCountWithNoun(extraReceives, 'extra receive')}, and ${formatCountWithNoun(metrics.sent - metrics.processed, 'message')} still unprocessed`;
   if (extraReceives > 0)
     return `${formatCountWithNoun(extraReceives, 'redelivery', 'redeliveries')}, but no duplicate side effects`;
   const backlog = findLongestBacklog(run);
   if (backlog)
-    return `${formatCountWithNoun(run.params.consumers, 'consumer')} cannot keep up: backlog of ${getMetric('backlog_max')}, waits up to ${formatMs(getMetric('wait_max_ms'))}`;
-  return `${formatCountWithNoun(getMetric('processed'), 'message')} processed with no duplicates`;
+    return `${formatCountWithNoun(run.params.consumers, 'consumer')} cannot keep up: backlog of ${metrics.backlog_max}, waits up to ${formatMs(metrics.wait_max_ms)}`;
+  return `${formatCountWithNoun(metrics.processed, 'message')} processed with no duplicates`;
 }
 
 /**

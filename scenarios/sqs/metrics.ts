@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { computeMean } from '@quorum/sim';
 import { sum } from 'es-toolkit/math';
 import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
@@ -54,7 +54,7 @@ export const sqsMetrics = {
     unit: 'ms',
     description: 'maximum time to first receive for the other tenants',
   },
-} as const satisfies Record<string, MetricDefinition>;
+} satisfies MetricDefinitions;
 
 /** Tracks the longest wait before a first receive, for tenant A and for everyone else. */
 class WaitTracker {
@@ -71,7 +71,7 @@ class WaitTracker {
     }
   }
 
-  toMetrics(params: SqsParams): Record<string, number> {
+  toMetrics(params: SqsParams) {
     return {
       wait_max_ms: Math.max(this.#noisyMaxMs, this.#quietMaxMs),
       ...(params.tenants > 0 && { noisy_wait_max_ms: this.#noisyMaxMs }),
@@ -80,7 +80,7 @@ class WaitTracker {
   }
 }
 
-export function createMetricsCollector(params: SqsParams): MetricsCollector<SqsStates> {
+export function createMetricsCollector(params: SqsParams) {
   const latest = new LastKnownSqsStates();
   const waits = new WaitTracker();
   const storedAtUs = new Map<string, number>();
@@ -126,5 +126,7 @@ export function createMetricsCollector(params: SqsParams): MetricsCollector<SqsS
         }),
       };
     },
-  };
+  } satisfies MetricsCollector<SqsStates>;
 }
+
+export type SqsMetrics = RunMetrics<typeof sqsMetrics, typeof createMetricsCollector>;

@@ -1,9 +1,10 @@
 import type { NumericQuestionGenerator } from '@quorum/sim';
 import { getEventsOfKind } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
+import type { TimeoutRetryMetrics } from './metrics.ts';
 import type { TimeoutRetryParams } from './params.ts';
 
-const retryAmplification: NumericQuestionGenerator<TimeoutRetryParams> = {
+const retryAmplification: NumericQuestionGenerator<TimeoutRetryParams, TimeoutRetryMetrics> = {
   id: 'retries-multiply',
   topic: 'patterns',
   level: 2,
@@ -28,7 +29,7 @@ const retryAmplification: NumericQuestionGenerator<TimeoutRetryParams> = {
   },
 };
 
-const callRateUnderRetryBudget: NumericQuestionGenerator<TimeoutRetryParams> = {
+const callRateUnderRetryBudget: NumericQuestionGenerator<TimeoutRetryParams, TimeoutRetryMetrics> = {
   id: 'retries-under-budget',
   topic: 'patterns',
   level: 3,

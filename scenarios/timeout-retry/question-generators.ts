@@ -1,4 +1,5 @@
 import type { QuestionGenerator } from '@quorum/sim';
+import type { TimeoutRetryMetrics } from './metrics.ts';
 import type { TimeoutRetryParams } from './params.ts';
 
 const metastableFailureQuestion: QuestionGenerator<TimeoutRetryParams> = {
@@ -46,7 +47,7 @@ const metastableFailureQuestion: QuestionGenerator<TimeoutRetryParams> = {
   },
 };
 
-const attemptCountQuestion: QuestionGenerator<TimeoutRetryParams> = {
+const attemptCountQuestion: QuestionGenerator<TimeoutRetryParams, TimeoutRetryMetrics> = {
   id: 'how-many-attempts',
   topic: 'patterns',
   level: 3,

@@ -2,15 +2,13 @@ import {
   defineScenario,
   getEventsOfKind,
   getNetworkConfig,
-  type MetricsCollector,
   PERCENTILE_SERIES,
   type SimulationRun,
 } from '@quorum/sim';
 import { formatCountWithNoun, formatPercent, formatThousands } from '@quorum/util';
-import { sumBy } from 'es-toolkit/math';
 import { timeoutRetryCalculations } from './calculations.ts';
 import { createContendedRowProtocol } from './contention.ts';
-import { timeoutRetryMetrics } from './metrics.ts';
+import { createMetricsCollector, type TimeoutRetryMetrics, timeoutRetryMetrics } from './metrics.ts';
 import {
   getMaxAttemptsPerRequest,
   MAX_SIMULATED_ATTEMPTS,
@@ -18,9 +16,9 @@ import {
   type TimeoutRetryParams,
   timeoutRetryParams,
 } from './params.ts';
-import { getRetryLoadModel, timeoutRetryProperties } from './properties.ts';
+import { timeoutRetryProperties } from './properties.ts';
 import { timeoutRetryQuestionGenerators } from './question-generators.ts';
-import { describeNode, type TimeoutRetryStates, timeoutRetryRoles } from './roles.ts';
+import { describeNode, timeoutRetryRoles } from './roles.ts';
 import { CORRECT_RETRY_RULES, createRetryLoadProtocol } from './service.ts';
 
 export default defineScenario({
@@ -260,68 +258,29 @@ export default defineScenario({
   calculations: timeoutRetryCalculations,
 });
 
-function createMetricsCollector(params: TimeoutRetryParams): MetricsCollector<TimeoutRetryStates> {
-  let lastDoneAt: number | undefined;
-  /** A client that is down at the end is counted as it was when it crashed. */
-  const statesAtCrash = new Map<string, TimeoutRetryStates['client'] | undefined>();
-  return {
-    end(world): Record<string, number> {
-      if (params.workload === 'contended') {
-        const clients = world.actors
-          .filter((a) => a.role === 'client')
-          .flatMap((a) => world.getState('client', a.id) ?? statesAtCrash.get(a.id) ?? []);
-        const calls = sumBy(clients, (c) => c.attempt);
-        const finishedAt = lastDoneAt ?? world.now;
-        return {
-          calls,
-          completion_ms: finishedAt / 1000,
-          amplification: calls / clients.length,
-          answered_share: clients.filter((c) => c.done).length / clients.length,
-          failed_share: clients.filter((c) => c.gaveUp).length / clients.length,
-        };
-      }
-      const model = getRetryLoadModel(world);
-      if (!model || model.arrivals === 0) return {};
-      return {
-        calls: model.attempts,
-        completion_ms: model.lastFinishedAt / 1000,
-        amplification: model.attempts / model.arrivals,
-        answered_share: model.ok / model.arrivals,
-        failed_share: model.failed / model.arrivals,
-        wasted_share: model.wasted / model.attempts,
-        ...(model.latency.count > 0 && { latency_p99_ms: model.latency.quantile(0.99) / 1000 }),
-        ...(model.recoveredAt !== undefined && {
-          recovered_ms: model.recoveredAt / 1000 - params.triggerUntil,
-        }),
-      };
-    },
-    changed({ role, node, before, after }, world) {
-      if (role !== 'client') return undefined;
-      if (!after) statesAtCrash.set(node, before);
-      // The completion time is when the last client succeeds or gives up.
-      if (after && ((after.done && !before?.done) || (after.gaveUp && !before?.gaveUp)))
-        lastDoneAt = world.now;
-      return undefined;
-    },
-  };
-}
-function formatHeadline(run: SimulationRun<TimeoutRetryParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+function formatHeadline(run: SimulationRun<TimeoutRetryParams, TimeoutRetryMetrics>): string {
+  const {
+    calls = 0,
+    completion_ms = 0,
+    answered_share = 0,
+    latency_p99_ms = 0,
+    amplification = 0,
+  } = run.metrics;
   if (run.params.workload === 'contended')
-    return `${hasJitter(run.params) ? 'With' : 'Without'} jitter, ${run.params.clients} writes take ${getMetric('calls')} attempts and ${formatThousands(Math.round(getMetric('completion_ms')))} ms`;
-  const answered = `${formatPercent(getMetric('answered_share'), 0)} of requests succeed`;
+    return `${hasJitter(run.params) ? 'With' : 'Without'} jitter, ${run.params.clients} writes take ${calls} attempts and ${formatThousands(Math.round(completion_ms))} ms`;
+  const answered = `${formatPercent(answered_share, 0)} of requests succeed`;
   if (run.params.timeout === 0)
-    return `With no timeout, overall p99 latency is ${(getMetric('latency_p99_ms') / 1000).toFixed(1)} s`;
+    return `With no timeout, overall p99 latency is ${(latency_p99_ms / 1000).toFixed(1)} s`;
   if (run.params.layers > 1)
-    return `${run.params.layers} retry layers amplify average load ${Math.round(getMetric('amplification'))}×, and ${answered}`;
+    return `${run.params.layers} retry layers amplify average load ${Math.round(amplification)}×, and ${answered}`;
   if (run.verdicts.some((v) => v.property === 'recovery after the slowdown' && !v.holds))
     return `The service never recovers, and only ${answered}`;
-  return `${answered}, with ${getMetric('amplification').toFixed(1)} attempts per request`;
+  return `${answered}, with ${amplification.toFixed(1)} attempts per request`;
 }
 
 const hasJitter = ({ backoff }: TimeoutRetryParams) => backoff !== 'none' && backoff !== 'exponential';
 
-function findContentionSpan(run: SimulationRun<TimeoutRetryParams>) {
+function findContentionSpan(run: SimulationRun<TimeoutRetryParams, TimeoutRetryMetrics>) {
   const conflicts = getEventsOfKind(run, 'sample').findLast((e) => e.series === 'conflicts')?.value ?? 0;
   if (conflicts === 0) return undefined;
   const cause = hasJitter(run.params) ? 'jitter spreads out the retries' : 'clients retry at the same time';
@@ -332,7 +291,7 @@ function findContentionSpan(run: SimulationRun<TimeoutRetryParams>) {
   };
 }
 
-function findRecoverySpan(run: SimulationRun<TimeoutRetryParams>) {
+function findRecoverySpan(run: SimulationRun<TimeoutRetryParams, TimeoutRetryMetrics>) {
   const recoveryMs = run.metrics.recovered_ms;
   const from = run.params.triggerUntil * 1000;
   if (run.params.triggerUntil <= run.params.triggerFrom) return undefined;

@@ -1,11 +1,11 @@
-import type { MetricDefinition, MetricsCollector, StateChange } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics, StateChange } from '@quorum/sim';
 import { computeMean, countMessages } from '@quorum/sim';
 import { getOrThrow } from '@quorum/util';
 import { InDoubtTracker } from './properties.ts';
 import { COMMIT_PROTOCOL_MESSAGE_TYPES, COORDINATOR_NODE_ID } from './protocol.ts';
 import type { TwoPhaseCommitStates } from './roles.ts';
 
-export const metrics: Readonly<Record<string, MetricDefinition>> = {
+export const metrics = {
   blocked_ms: {
     title: 'longest time in doubt',
     unit: 'ms',
@@ -40,10 +40,10 @@ export const metrics: Readonly<Record<string, MetricDefinition>> = {
     description: 'requests for the decision sent by in-doubt participants',
     counter: countMessages('Inquire'),
   },
-};
+} satisfies MetricDefinitions;
 
 const FORCED_WRITE_STAGES = ['starting', 'committing', 'aborting', 'preparing'];
-export function createMetricsCollector(): MetricsCollector<TwoPhaseCommitStates> {
+export function createMetricsCollector() {
   const doubts = new InDoubtTracker();
   let longestDoubtUs = 0;
   let forcedWrites = 0;
@@ -112,5 +112,7 @@ export function createMetricsCollector(): MetricsCollector<TwoPhaseCommitStates>
         aborted: countOutcomes('aborted'),
       };
     },
-  };
+  } satisfies MetricsCollector<TwoPhaseCommitStates>;
 }
+
+export type TwoPhaseCommitMetrics = RunMetrics<typeof metrics, typeof createMetricsCollector>;

@@ -7,6 +7,7 @@ import {
 } from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { TwoPhaseCommitMetrics } from './metrics.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { COMMIT_PROTOCOL_MESSAGE_TYPES, COORDINATOR_NODE_ID } from './protocol.ts';
 
@@ -67,7 +68,7 @@ function findDeadlock(run: SimulationRun<TwoPhaseCommitParams>) {
   return waits.find((a) => waits.some((b) => b.at <= a.at && a.tx === b.holder && a.holder === b.tx));
 }
 
-export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams>): string {
+export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams, TwoPhaseCommitMetrics>): string {
   const violation = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violation) return violation;
   const doubt = findLongestDoubt(run);
@@ -100,7 +101,7 @@ export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams>): string
   const [recovery] = findEvents(run, 'recover in doubt');
   if (recovery) return `${recovery.node} recovers in doubt and asks for the decision`;
   const noVote = findEvents(run, 'vote').find((v) => !v.yes);
-  const { committed = 0, aborted = 0 } = run.metrics;
+  const { committed, aborted } = run.metrics;
   if (committed + aborted > 1) return `${committed} committed and ${aborted} aborted, all atomically`;
   if (noVote) return `${noVote.node} votes no, so the transaction aborts`;
   if (aborted > 0) return 'The transaction aborts because a vote timed out';

@@ -2,6 +2,7 @@ import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
 import { getEventsOfKind, getFaultEvents, getTimeBeforeArrival } from '@quorum/sim';
 import { formatUsAsMs, getElementOrThrow } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { TwoPhaseCommitMetrics } from './metrics.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import { listStateEvents } from './presentation.ts';
 import { COORDINATOR_NODE_ID } from './protocol.ts';
@@ -170,7 +171,7 @@ const messageCount: NumericQuestionGenerator<TwoPhaseCommitParams> = {
   },
 };
 
-const forcedWrites: NumericQuestionGenerator<TwoPhaseCommitParams> = {
+const forcedWrites: NumericQuestionGenerator<TwoPhaseCommitParams, TwoPhaseCommitMetrics> = {
   id: '2pc-forced-writes',
   topic: 'consensus',
   level: 4,

@@ -315,6 +315,11 @@ describe('deterministic simulation', () => {
       }),
     ).toEqual([]);
   });
+
+  // These types accept any name, so a misspelled metric would compile.
+  it('a scenario reads its metrics only through their own type', () => {
+    expect(findCode({ in: /^scenarios\//, forbidden: /\b(?:RunWithMetrics|UnknownMetrics)\b/ })).toEqual([]);
+  });
 });
 
 describe('global state', () => {

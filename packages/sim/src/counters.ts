@@ -1,19 +1,18 @@
 /** Metrics that only count messages or events. A scenario declares them, and the simulator does the counting. */
 import { sumBy } from 'es-toolkit/math';
-import type { MetricCounter, MetricDefinition, MetricsCollector } from './scenario.ts';
+import type { MetricCounter, MetricDefinition } from './metrics.ts';
+import type { MetricsCollector } from './scenario.ts';
 
 /** Counts the messages of the given types, or all messages if none are given. Lost ones and duplicates count too. */
 export const countMessages = (...messageTypes: readonly string[]): MetricCounter => ({ messageTypes });
 
 /** Defines one row of a breakdown of messages by type. A run that sends none of them omits the row. */
-export const defineMessageCountMetric = (
-  description: string,
-  ...messageTypes: readonly string[]
-): MetricDefinition => ({
-  unit: 'messages',
-  description,
-  counter: { messageTypes, isOmittedIfZero: true },
-});
+export const defineMessageCountMetric = (description: string, ...messageTypes: readonly string[]) =>
+  ({
+    unit: 'messages',
+    description,
+    counter: { messageTypes, isOmittedIfZero: true },
+  }) satisfies MetricDefinition;
 
 /** Creates a collector for those of the metrics that have a `counter`. */
 export function createCounterCollector(

@@ -5,6 +5,7 @@
  *   protocol.ts     Handlers return effects as data, and the kernel performs them.
  *   scenario.ts     A protocol with its properties, mutants, and presentation (also `scenario-group.ts`).
  *                   Scenarios share `network-params.ts`, `counters.ts`, `message-styles.ts` and `client.ts`.
+ *   metrics.ts      How a scenario's metrics are defined, and how their type is inferred.
  *   run-types.ts    The run config, which `run-config.ts` parses and `run.ts` executes.
  *   kernel.ts       The event loop.
  *   trace.ts        The events of a run, queried by `trace-queries.ts` and described by `summary.ts`.
@@ -77,6 +78,7 @@ export {
 } from './load.ts';
 export { type ResolvedMark, resolveMarks } from './marks.ts';
 export { CLIENT_MESSAGE_STYLES, REJECTION_STYLE, REQUEST_STYLE, RESPONSE_STYLE } from './message-styles.ts';
+export type { MetricDefinition, MetricDefinitions, RunMetrics, UnknownMetrics } from './metrics.ts';
 export { type AggregateVerdict, type MultiSeedResult, simulateSeeds } from './multi-seed.ts';
 export { NetworkLinkSimulator } from './network.ts';
 export {
@@ -196,7 +198,6 @@ export {
   type LiveSimulationState,
   type MessageStyle,
   type MetricChartDefinition,
-  type MetricDefinition,
   type MetricsCollector,
   type Mutant,
   type NetworkConfig,
@@ -207,6 +208,7 @@ export {
   type ProtocolsByRole,
   type PureMonitorReducer,
   type QuestionGenerator,
+  type RunWithMetrics,
   type Scenario,
   type ScenarioDisplayConfig,
   type ScenarioPreset,

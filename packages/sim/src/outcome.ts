@@ -1,6 +1,6 @@
 /** Summarizes how a run turned out, for the diagram's badge and the chat message. */
 
-import type { PropertyVerdict, SimulationRun } from './scenario.ts';
+import type { PropertyVerdict, RunWithMetrics, SimulationRun } from './scenario.ts';
 
 /** Returns the failed checks, starting with those that the configuration guarantees. */
 export const listFailedChecks = (verdicts: readonly PropertyVerdict[]): PropertyVerdict[] =>
@@ -13,7 +13,7 @@ export const formatAllChecksPassed = (count: number): string =>
   count === 1 ? 'The check passed' : count === 2 ? 'Both checks passed' : `All ${count} checks passed`;
 
 /** Returns the first of the scenario's warnings that applies to the run, such as `requests throttled`. */
-export const findRunWarning = ({ scenario, metrics }: SimulationRun): string | undefined =>
+export const findRunWarning = ({ scenario, metrics }: RunWithMetrics): string | undefined =>
   scenario.warnings?.find(({ metric, threshold = 0 }) => (metrics[metric] ?? 0) > threshold)?.text;
 
 /** Returns whether an operation failed or timed out, or a node entered a state that is drawn as a failure. */

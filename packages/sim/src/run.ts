@@ -5,6 +5,7 @@ import { suggestSettingToShortenRun } from './budget.ts';
 import { createCounterCollector } from './counters.ts';
 import { findExemptionReason } from './exemptions.ts';
 import { type RunInspector, SimulationKernel } from './kernel.ts';
+import type { CollectedMetrics, UnknownMetrics } from './metrics.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import { parseDistribution } from './random.ts';
 import type { AttachedPropertyMonitor } from './recorder.ts';
@@ -22,8 +23,9 @@ import type {
   PropertyVerdict,
   PureMonitorReducer,
   RunConfig,
+  RunWithMetrics,
   Scenario,
-  SimulationRun,
+  ScenarioWithMetrics,
 } from './scenario.ts';
 
 export interface SimulationOptions extends RunFileReaderOptions {
@@ -55,12 +57,14 @@ const MUTANT_PRESET_REASON = 'This preset removes a rule from the protocol to sh
  * @example
  * const { verdicts } = simulate(raft, createRunConfig(raft, 'leader-crash', { seed: 7 }));
  */
-export function simulate(
-  scenario: Scenario,
+export function simulate<M>(
+  scenario: ScenarioWithMetrics<M>,
   runConfig: RunConfig,
   options: SimulationOptions = {},
-): SimulationRun {
-  return requireDefined(simulateIncrementally(scenario, runConfig, options).next().value, 'the finished run');
+): RunWithMetrics<M> {
+  const run = simulateIncrementally(scenario as Scenario, runConfig, options).next().value;
+  // `M` was inferred from the counters and the collector that produced these values.
+  return requireDefined(run, 'the finished run') as RunWithMetrics<M>;
 }
 
 /**
@@ -71,7 +75,7 @@ export function* simulateIncrementally(
   scenario: Scenario,
   requestedConfig: RunConfig,
   options: SimulationOptions & { readonly eventsPerYield?: number },
-): Generator<undefined, SimulationRun> {
+): Generator<undefined, RunWithMetrics> {
   const runConfig = resolveConfigAliases(scenario, requestedConfig);
   const { params, actors, faults, endUs } = validateAndResolveRunConfig(scenario, runConfig, options);
   const properties = createPropertyMonitors(scenario, params);
@@ -154,8 +158,8 @@ export function* simulateIncrementally(
 function attachEvidence(
   collector: MetricsCollector | undefined,
   kernel: SimulationKernel,
-  run: SimulationRun,
-): SimulationRun {
+  run: RunWithMetrics,
+): RunWithMetrics {
   const evidence = run.events.length > 0 && collector?.evidence?.(kernel, run);
   return evidence ? { ...run, evidence } : run;
 }
@@ -187,15 +191,12 @@ function createFoldMonitor(fold: PureMonitorReducer): PropertyMonitor {
  * Sorts metrics in the scenario's order and rounds them to six decimals, which hides floating-point
  * differences between machines.
  */
-function normalizeMetrics(
-  scenario: Scenario,
-  metrics: Readonly<Record<string, number>>,
-): Record<string, number> {
+function normalizeMetrics(scenario: Scenario, metrics: NonNullable<CollectedMetrics>): UnknownMetrics {
   const positions = new Map(Object.keys(scenario.metrics).map((name, i) => [name, i]));
   return Object.fromEntries(
     Object.entries(metrics)
       .sort(([a], [b]) => (positions.get(a) ?? positions.size) - (positions.get(b) ?? positions.size))
-      .map(([name, value]) => [name, Math.round(value * 1e6) / 1e6]),
+      .flatMap(([name, value]) => (value === undefined ? [] : [[name, Math.round(value * 1e6) / 1e6]])),
   );
 }
 
@@ -207,7 +208,7 @@ export interface ScenarioRegistry {
   /** @throws InvalidInputError if the id is unknown. The message suggests the closest id. */
   get(id: string): Scenario;
   /** @throws InvalidInputError if the config is invalid. */
-  run(runConfig: RunConfig, options?: SimulationOptions): SimulationRun;
+  run(runConfig: RunConfig, options?: SimulationOptions): RunWithMetrics;
 }
 
 /**

@@ -1,11 +1,21 @@
 import { getElementOrThrow, requireDefined } from '@quorum/util';
+import type {
+  CollectedMetrics,
+  CountedAndCollected,
+  MetricDefinitions,
+  NoMetrics,
+  UnknownMetrics,
+} from './metrics.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import type {
   CorrectnessProperty,
+  InferredFields,
   MetricsCollector,
   Mutant,
   ProtocolsByRole,
+  RunWarning,
   Scenario,
+  ScenarioWithMetrics,
   StatesByRole,
   UnknownStates,
 } from './scenario.ts';
@@ -15,10 +25,17 @@ import type {
  * `dynamodb` but have nothing else in common. Each variant is written as its own scenario, and a run's
  * parameters select one.
  */
-export interface ScenarioVariant<P extends AnyParamDefinitions = AnyParamDefinitions, S = UnknownStates>
-  extends Omit<
-    Scenario<P, S>,
-    keyof GroupInfo | 'byzantineBehaviors' | 'isIgnorableChange' | 'createMetricsCollector'
+export interface ScenarioVariant<
+  P extends AnyParamDefinitions = AnyParamDefinitions,
+  S = UnknownStates,
+  M = UnknownMetrics,
+> extends Omit<
+    Scenario<P, S, M>,
+    | keyof GroupInfo
+    | 'byzantineBehaviors'
+    | 'isIgnorableChange'
+    | 'listActiveMetrics'
+    | 'createMetricsCollector'
   > {
   createMetricsCollector(params: ParamValues<P>): MetricsCollector<S>;
   /** The parameter values that select this variant. */
@@ -40,23 +57,40 @@ type GroupInfo = Pick<
   | 'countdowns'
 >;
 
-/** Infers the parameter and state types of a variant, as `defineScenario` does for a standalone scenario. */
-export const defineVariant = <const P extends AnyParamDefinitions, R extends ProtocolsByRole>(
-  definition: ScenarioVariant<NoInfer<P>, NoInfer<StatesByRole<R>>> & {
-    readonly params: P;
-    readonly roles: R;
-  },
-): ScenarioVariant => definition as unknown as ScenarioVariant;
+type VariantWithMetrics<M> = ScenarioVariant<AnyParamDefinitions, UnknownStates, M>;
+
+/** The name of any metric of any of the variants `V`. */
+type MetricNameOf<V> = V extends VariantWithMetrics<infer M> ? keyof M & string : never;
+
+interface VariantDefinition<P extends AnyParamDefinitions, R extends ProtocolsByRole, D, C>
+  extends Required<InferredFields<P, R, D, C>>,
+    Omit<
+      ScenarioVariant<NoInfer<P>, NoInfer<StatesByRole<R>>, NoInfer<CountedAndCollected<D, C>>>,
+      keyof InferredFields<P, R, D, C>
+    > {}
+
+/** Infers the types of a variant's parameters, states and metrics, as `defineScenario` does for a standalone scenario. */
+export const defineVariant = <
+  const P extends AnyParamDefinitions,
+  R extends ProtocolsByRole,
+  D extends MetricDefinitions,
+  C extends CollectedMetrics = NoMetrics,
+>(
+  definition: VariantDefinition<P, R, D, C>,
+) => definition as unknown as VariantWithMetrics<CountedAndCollected<D, C>>;
 
 /**
  * Combines variants into one scenario. Anything that two variants share, such as a parameter or a property,
- * has the same name in both.
+ * has the same name in both. A run has only the metrics of its variant, so all of the scenario's are optional.
  * @throws Error if one name has two different definitions.
  */
-export function mergeVariantsIntoScenario(
-  info: GroupInfo & Pick<Scenario, 'rejectFault'>,
-  variants: readonly ScenarioVariant[],
-): Scenario {
+export function mergeVariantsIntoScenario<const V extends readonly ScenarioVariant[]>(
+  info: GroupInfo &
+    Pick<Scenario, 'rejectFault'> & {
+      readonly warnings?: readonly RunWarning<NoInfer<MetricNameOf<V[number]>>>[];
+    },
+  variants: V,
+): ScenarioWithMetrics<Readonly<Partial<Record<MetricNameOf<V[number]>, number>>>> {
   const mergeField = <T>(
     label: string,
     getField: (variant: ScenarioVariant) => Readonly<Record<string, T>> | undefined,
@@ -71,7 +105,7 @@ export function mergeVariantsIntoScenario(
       `${info.id}: no member matches these options; loosen the \`when\` condition of one of them`,
     );
   };
-  return {
+  const scenario: Scenario = {
     ...info,
     params: mergeField('parameter', (variant) => variant.params),
     listActiveParams: (params) => [
@@ -117,6 +151,7 @@ export function mergeVariantsIntoScenario(
     questionGenerators: variants.flatMap((variant) => variant.questionGenerators ?? []),
     calculations: variants.flatMap((variant) => variant.calculations ?? []),
   };
+  return scenario;
 }
 
 /** Returns the variant's presets, each with the parameter values that select the variant. */

@@ -1,5 +1,13 @@
 import type { RunControl } from './controls.ts';
 import type { HeadlineEvidence } from './evidence.ts';
+import type {
+  CollectedMetrics,
+  CountedAndCollected,
+  MetricDefinitions,
+  MetricMismatches,
+  NoMetrics,
+  UnknownMetrics,
+} from './metrics.ts';
 import type { DescribedNode, NodeDescription } from './node-description.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import type { DistributionSampler, NodeContext, Protocol, ProtocolMessage } from './protocol.ts';
@@ -190,37 +198,21 @@ export interface Mutant<P extends AnyParamDefinitions> {
   readonly seed?: number;
 }
 
-export interface MetricDefinition {
-  /**
-   * The metric's name in chat. Metrics that are not worth citing in an interview have none and appear only on
-   * the command line.
-   */
-  readonly title?: string;
-  readonly unit: string;
-  readonly description: string;
-  /** Has the simulator compute the metric, instead of the scenario's collector. */
-  readonly counter?: MetricCounter;
-}
-
-/** What a metric counts. Create one with `countMessages`, or with a scenario's `countEvents`. */
-export interface MetricCounter {
-  /** An empty list stands for all types. */
-  readonly messageTypes?: readonly string[];
-  matchesEvent?(event: TraceEvent): boolean;
-  readonly isOmittedIfZero?: boolean;
-}
-
-interface RunWarning {
-  readonly metric: string;
+export interface RunWarning<MetricName = string> {
+  readonly metric: MetricName;
   /** The warning applies if the metric exceeds this value. The default is 0. */
   readonly threshold?: number;
   /** A short lowercase phrase, such as `requests throttled`. */
   readonly text: string;
 }
 
-/** Collects metrics during a run. A metric that does not apply is omitted. */
-export interface MetricsCollector<in S = UnknownStates> extends Omit<PropertyMonitor<S>, 'end'> {
-  end(world: LiveSimulationState<S>): Readonly<Record<string, number>>;
+/**
+ * Collects metrics during a run. Check a collector with `satisfies MetricsCollector<S>` instead of annotating it,
+ * because the scenario's metrics get their type from what `end` returns.
+ */
+export interface MetricsCollector<in S = UnknownStates, C = CollectedMetrics>
+  extends Omit<PropertyMonitor<S>, 'end'> {
+  end(world: LiveSimulationState<S>): C;
   /** Called after `end`, and only for a run that has a trace. */
   evidence?(world: LiveSimulationState<S>, run: SimulationRun): HeadlineEvidence | undefined;
 }
@@ -229,7 +221,7 @@ export interface MetricsCollector<in S = UnknownStates> extends Omit<PropertyMon
 export type StateStyle = 'quiet' | 'warning' | 'strong' | 'faded' | 'good' | 'bad' | 'accent' | 'secondary';
 export type MessageStyle = 'quiet' | 'reply' | 'request' | 'grant' | 'data' | 'decide' | 'bad';
 
-export interface ScenarioDisplayConfig<P> {
+export interface ScenarioDisplayConfig<P, M = NoMetrics> {
   /** The roles whose actors get a lane in the diagram, in order. Other roles' operations are drawn below. */
   readonly lanes: readonly string[];
   /**
@@ -253,17 +245,17 @@ export interface ScenarioDisplayConfig<P> {
   /** The charts of `sample` events, drawn below the lanes. */
   readonly charts?: readonly MetricChartDefinition[];
   /** Lists the nodes' actions as a table, which is drawn below the lanes. */
-  transcript?(run: SimulationRun<P>): Transcript;
+  transcript?(run: SimulationRun<P, M>): Transcript;
   /** Summarizes the run in about 60 characters or fewer, such as `The majority elects a new leader`. */
-  headline(run: SimulationRun<P>): string;
+  headline(run: SimulationRun<P, M>): string;
   /**
    * Returns the checks that the headline is about. Unless a guarantee was violated, the diagram points only
    * to failures of these checks, and the badge still counts the others. By default, it points to all of them.
    */
-  headlineChecks?(run: SimulationRun<P>): readonly string[] | undefined;
+  headlineChecks?(run: SimulationRun<P, M>): readonly string[] | undefined;
   /** Returns the time interval that shows the run's key metric. */
   span?(
-    run: SimulationRun<P>,
+    run: SimulationRun<P, M>,
   ): { readonly from: number; readonly to: number; readonly label: string } | undefined;
   /**
    * One line on what is simplified and where the constants come from. Under a question (`isQuestion`), it
@@ -271,7 +263,7 @@ export interface ScenarioDisplayConfig<P> {
    */
   readonly footer?: string | ((params: P, isQuestion?: boolean) => string | undefined);
   /** Returns the time range to draw, in µs. By default, a busy run is zoomed in on its key event. */
-  window?(run: SimulationRun<P>): { readonly from: number; readonly to: number } | undefined;
+  window?(run: SimulationRun<P, M>): { readonly from: number; readonly to: number } | undefined;
 }
 
 export interface MetricChartDefinition {
@@ -291,14 +283,14 @@ export interface MetricChartDefinition {
 }
 
 /** Generates a multiple-choice question from a run of this scenario. */
-export interface QuestionGenerator<P> {
+export interface QuestionGenerator<P, M = NoMetrics> {
   readonly id: string;
   readonly topic: string;
   readonly level: 1 | 2 | 3 | 4 | 5;
   readonly preset: string;
   /** Returns undefined if this seed's run has no suitable moment. */
   generate(
-    run: SimulationRun<P>,
+    run: SimulationRun<P, M>,
     random: () => number,
   ):
     | {
@@ -319,17 +311,22 @@ export interface QuestionGenerator<P> {
 }
 
 /** Generates a numeric question, which is asked only if the calculation and the run agree. */
-export interface NumericQuestionGenerator<P> extends Omit<QuestionGenerator<P>, 'generate'> {
+export interface NumericQuestionGenerator<P, M = NoMetrics>
+  extends Omit<QuestionGenerator<P, M>, 'generate'> {
   /** Chooses random parameter values for each run. */
   chooseSettings?(pickOne: (...values: number[]) => number): Partial<Record<keyof P, string | number>>;
-  generate(run: SimulationRun<P>, random: () => number): CalculatedVsMeasuredResult | undefined;
+  generate(run: SimulationRun<P, M>, random: () => number): CalculatedVsMeasuredResult | undefined;
 }
 
 export type RenamableKind = 'presets' | 'mutants' | 'params';
 
 type CurrentNameByFormerName = Readonly<Record<string, string>>;
 
-export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions, S = UnknownStates> {
+export interface Scenario<
+  P extends AnyParamDefinitions = AnyParamDefinitions,
+  S = UnknownStates,
+  M = UnknownMetrics,
+> {
   readonly id: string;
   readonly title: string;
   /** A one-line description for lists. */
@@ -388,7 +385,7 @@ export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions, S
     /** The renamed values of each parameter, under the parameter's current name. */
     readonly values?: Readonly<Record<string, CurrentNameByFormerName>>;
   };
-  readonly metrics: Readonly<Record<string, MetricDefinition>>;
+  readonly metrics: MetricDefinitions;
   /** Returns the names of the metrics that a run with these values can have. By default, it can have all of them. */
   listActiveMetrics?(params: ParamValues<P>): readonly string[];
   createMetricsCollector?(params: ParamValues<P>): MetricsCollector<S>;
@@ -397,7 +394,7 @@ export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions, S
    * first one that applies replaces the diagram's green badge.
    */
   readonly warnings?: readonly RunWarning[];
-  readonly presentation: ScenarioDisplayConfig<ParamValues<P>>;
+  readonly presentation: ScenarioDisplayConfig<ParamValues<P>, M>;
   /**
    * Describes a node's state for the live simulator, or returns undefined if there is nothing to show. It is called
    * after the node's handlers, so it must be cheap and must not change the state.
@@ -407,8 +404,8 @@ export interface Scenario<P extends AnyParamDefinitions = AnyParamDefinitions, S
   readonly countdowns?: Readonly<Record<string, string>>;
   /** Returns the changes to the parameters that the live simulator offers as buttons above the run. */
   listControls?(params: ParamValues<P>): readonly RunControl[];
-  readonly questionGenerators?: readonly QuestionGenerator<ParamValues<P>>[];
-  readonly calculations?: readonly NumericQuestionGenerator<ParamValues<P>>[];
+  readonly questionGenerators?: readonly QuestionGenerator<ParamValues<P>, M>[];
+  readonly calculations?: readonly NumericQuestionGenerator<ParamValues<P>, M>[];
 }
 
 export interface NetworkConfig {
@@ -427,8 +424,9 @@ export interface NetworkConfig {
   readonly disk?: DistributionSampler;
 }
 
+/** A finished run. Code that reads its metrics by name passes their type as `M` (see `RunMetrics`). */
 // biome-ignore lint/suspicious/noExplicitAny: a run is read by code that does not know its scenario's parameters
-export interface SimulationRun<P = any> {
+export interface SimulationRun<P = any, M = NoMetrics> {
   readonly runConfig: RunConfig;
   readonly scenario: Scenario;
   readonly params: P;
@@ -437,7 +435,7 @@ export interface SimulationRun<P = any> {
   readonly verdicts: readonly PropertyVerdict[];
   /** Whether each `sometimes` property was observed. */
   readonly observedProperties: Readonly<Record<string, boolean>>;
-  readonly metrics: Readonly<Record<string, number>>;
+  readonly metrics: M;
   readonly actors: readonly Actor[];
   /** The reason that the run or its trace was cut short, or undefined if it was not. */
   readonly truncationReason?: string;
@@ -445,10 +443,44 @@ export interface SimulationRun<P = any> {
   readonly evidence?: HeadlineEvidence;
 }
 
-/** Infers a scenario's parameter types from `params`, and its state types from `roles`. */
-export const defineScenario = <const P extends AnyParamDefinitions, R extends ProtocolsByRole>(
-  definition: Scenario<P, NoInfer<StatesByRole<R>>> & { readonly roles: R },
-): Scenario => definition as unknown as Scenario;
+/** A run of a scenario whose metrics have the type `M`. By default, any name can be looked up. */
+export type RunWithMetrics<M = UnknownMetrics> = SimulationRun<SimulationRun['params'], M>;
+
+/** A scenario as its users see it. Of its types, only that of its metrics matters to them. */
+export type ScenarioWithMetrics<M> = Scenario<AnyParamDefinitions, UnknownStates, M>;
+
+/** The fields from which the types of a scenario or a variant are inferred. */
+export interface InferredFields<P extends AnyParamDefinitions, R extends ProtocolsByRole, D, C> {
+  readonly params: P;
+  readonly roles: R;
+  readonly metrics: D;
+  /** If it is written inline, it must come before the fields that read the metrics. */
+  createMetricsCollector?(
+    params: ParamValues<NoInfer<P>>,
+  ): MetricsCollector<NoInfer<StatesByRole<R>>, C & NoInfer<MetricMismatches<D, C> | undefined>>;
+}
+
+interface ScenarioDefinition<P extends AnyParamDefinitions, R extends ProtocolsByRole, D, C>
+  extends InferredFields<P, R, D, C>,
+    Omit<
+      Scenario<NoInfer<P>, NoInfer<StatesByRole<R>>, NoInfer<CountedAndCollected<D, C>>>,
+      keyof InferredFields<P, R, D, C> | 'listActiveMetrics'
+    > {
+  readonly warnings?: readonly RunWarning<NoInfer<keyof D & string>>[];
+}
+
+/**
+ * Infers a scenario's parameter types from `params`, its state types from `roles`, and the type of its metrics from
+ * `metrics` and `createMetricsCollector`.
+ */
+export const defineScenario = <
+  const P extends AnyParamDefinitions,
+  R extends ProtocolsByRole,
+  D extends MetricDefinitions,
+  C extends CollectedMetrics = NoMetrics,
+>(
+  definition: ScenarioDefinition<P, R, D, C>,
+) => definition as unknown as ScenarioWithMetrics<CountedAndCollected<D, C>>;
 
 export type {
   AnyParamDefinitions,

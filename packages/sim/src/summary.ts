@@ -2,7 +2,7 @@ import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/uti
 import { type FaultOption, listInjectableFaults } from './fault-options.ts';
 import { findRunWarning } from './outcome.ts';
 import { describeDurationDistribution } from './params.ts';
-import type { PropertyVerdict, ScenarioDisplayConfig, SimulationRun } from './scenario.ts';
+import type { PropertyVerdict, RunWithMetrics, ScenarioDisplayConfig, SimulationRun } from './scenario.ts';
 import type { OperationValue, ResolvedFault, TraceEvent, TraceEventOfKind } from './trace.ts';
 
 /** What chat shows about a run. It is plain data, so it can be sent between threads. */
@@ -54,7 +54,7 @@ export interface MetricValue {
 }
 
 export function summarizeRun(
-  run: SimulationRun,
+  run: RunWithMetrics,
   options: { readonly step?: number; readonly until?: number } = {},
 ): RunSummary {
   const narrator = new TraceNarrator(run);

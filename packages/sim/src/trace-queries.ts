@@ -15,9 +15,10 @@ import {
 } from './histories/operation.ts';
 import { checkSequentialConsistency } from './histories/sequential.ts';
 import { checkSessionGuarantee, type SessionGuarantee } from './histories/sessions.ts';
+import type { MetricCounter, MetricDefinitions } from './metrics.ts';
 import { addTraceNote, type ProtocolEffect } from './protocol.ts';
 import type { PropertyVerdict } from './run-types.ts';
-import type { MetricCounter, MetricDefinition, PropertyMonitor } from './scenario.ts';
+import type { PropertyMonitor } from './scenario.ts';
 import type { FaultName, TraceEvent, TraceEventData, TraceEventOfKind } from './trace.ts';
 
 interface Trace {
@@ -227,10 +228,10 @@ export const createScenarioEventHelpers = <F extends TraceEventData>() => {
 export const computeMean = (values: readonly number[]): number => sum(values) / Math.max(1, values.length);
 
 /** A set of named counters. A counter that was never incremented is absent. */
-export class MetricCounters {
-  readonly counts: Record<string, number> = {};
+export class MetricCounters<Name extends string> {
+  readonly counts: Partial<Record<Name, number>> = {};
 
-  add(name: string, amount = 1): void {
+  add(name: Name, amount = 1): void {
     this.counts[name] = (this.counts[name] ?? 0) + amount;
   }
 }
@@ -255,7 +256,7 @@ export class PendingOperationTracker {
 export const OUTCOME_METRIC_NAMES = { ok: 'ops_ok', fail: 'ops_failed', unknown: 'ops_unknown' } as const;
 
 /** The metrics that clients of a key-value store observe: mean latencies and operation outcomes. */
-export const KEY_VALUE_CLIENT_METRICS: Readonly<Record<string, MetricDefinition>> = {
+export const KEY_VALUE_CLIENT_METRICS = {
   put_ms: {
     title: 'mean write latency',
     unit: 'ms',
@@ -273,4 +274,4 @@ export const KEY_VALUE_CLIENT_METRICS: Readonly<Record<string, MetricDefinition>
     unit: 'operations',
     description: 'operations that may or may not have taken effect',
   },
-};
+} satisfies MetricDefinitions;

@@ -1,7 +1,8 @@
 import type { QuestionGenerator, SimulationRun } from '@quorum/sim';
-import { computeMean, defineVariant, US_PER_MS } from '@quorum/sim';
+import { defineVariant, US_PER_MS } from '@quorum/sim';
 import { formatPercent, formatThousands } from '@quorum/util';
 import { type EvictionParams, evictionParams } from '../params.ts';
+import { createEvictionMetricsCollector, type EvictionMetrics, evictionMetrics } from './metrics.ts';
 import { LruCache } from './policies.ts';
 import {
   BATCH_COUNT,
@@ -16,10 +17,10 @@ import {
   WARMUP_BATCHES,
 } from './protocol.ts';
 
-const formatHitRatio = (run: SimulationRun, policy: Policy) =>
-  formatPercent(run.metrics[`${policy}_hit_ratio`] ?? 0);
+const formatHitRatio = (run: SimulationRun<EvictionParams, EvictionMetrics>, policy: Policy) =>
+  formatPercent(run.metrics[`${policy}_hit_ratio`]);
 
-function formatHeadline(run: SimulationRun<EvictionParams>): string {
+function formatHeadline(run: SimulationRun<EvictionParams, EvictionMetrics>): string {
   const { workload, capacity, keys } = run.params;
   const ratios = `LRU hits ${formatHitRatio(run, 'lru')} and LFU ${formatHitRatio(run, 'lfu')}`;
   if (workload === 'scan') return `During a scan, ${ratios}`;
@@ -27,13 +28,13 @@ function formatHeadline(run: SimulationRun<EvictionParams>): string {
   return `With room for ${formatPercent(Math.min(1, capacity / keys))} of the keys, ${ratios}`;
 }
 
-const scanQuestion: QuestionGenerator<EvictionParams> = {
+const scanQuestion: QuestionGenerator<EvictionParams, EvictionMetrics> = {
   id: 'cache-policy-under-scan',
   topic: 'storage',
   level: 3,
   preset: 'scan',
   generate(run) {
-    const getHitRatio = (policy: Policy) => run.metrics[`${policy}_hit_ratio`] ?? 0;
+    const getHitRatio = (policy: Policy) => run.metrics[`${policy}_hit_ratio`];
     const best = POLICIES.reduce((a, b) => (getHitRatio(b) > getHitRatio(a) ? b : a));
     const victims = {
       lru: 'The least recently used entry',
@@ -129,34 +130,8 @@ export const evictionVariant = defineVariant({
       preset: 'eviction',
     },
   },
-  metrics: {
-    ...Object.fromEntries(
-      POLICIES.map((policy) => [
-        `${policy}_hit_ratio`,
-        {
-          title: `${POLICY_NAMES[policy]} hit ratio`,
-          unit: 'share',
-          description: 'fraction of user reads that hit during the scan, or else after the warm-up',
-        },
-      ]),
-    ),
-    scan_hit_ratio_drop: { unit: 'share', description: 'how far the scan lowers LRU’s hit ratio' },
-    shift_hit_ratio_drop: { unit: 'share', description: 'how far the shift lowers LFU’s hit ratio' },
-  },
-  createMetricsCollector: (params) => ({
-    end(world) {
-      const hitRatios = world.getState('policies')?.hitRatios ?? [];
-      const getMean = (policy: Policy, [from, to] = getMeasuredBatches(params)) =>
-        computeMean(hitRatios.slice(from, to).map((batch) => batch[policy]));
-      const getDrop = (policy: Policy) =>
-        getMean(policy, [WARMUP_BATCHES / 2, WARMUP_BATCHES]) - getMean(policy);
-      return {
-        ...Object.fromEntries(POLICIES.map((policy) => [`${policy}_hit_ratio`, getMean(policy)])),
-        ...(params.workload === 'scan' && { scan_hit_ratio_drop: getDrop('lru') }),
-        ...(params.workload === 'shift' && { shift_hit_ratio_drop: getDrop('lfu') }),
-      };
-    },
-  }),
+  metrics: evictionMetrics,
+  createMetricsCollector: createEvictionMetricsCollector,
   presentation: {
     lanes: ['policies'],
     states: {

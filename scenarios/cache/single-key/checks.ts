@@ -1,9 +1,10 @@
 import type {
   CorrectnessProperty,
-  MetricDefinition,
+  MetricDefinitions,
   MetricsCollector,
   PlannedFault,
   PropertyMonitor,
+  RunMetrics,
 } from '@quorum/sim';
 import { canDelayProgress, computeMean, mayAffect, PendingOperationTracker, US_PER_MS } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
@@ -118,7 +119,7 @@ export const singleKeyProperties: Record<string, CorrectnessProperty<SingleKeyPa
   },
 };
 
-export const singleKeyMetrics: Record<string, MetricDefinition> = {
+export const singleKeyMetrics = {
   db_queries: {
     title: 'database queries',
     unit: 'queries',
@@ -137,9 +138,9 @@ export const singleKeyMetrics: Record<string, MetricDefinition> = {
     description: 'cache fills rejected because their lease was not valid',
     counter: countEvents('reject'),
   },
-};
+} satisfies MetricDefinitions;
 
-export function createSingleKeyMetricsCollector(params: SingleKeyParams): MetricsCollector<SingleKeyStates> {
+export function createSingleKeyMetricsCollector(params: SingleKeyParams) {
   let expiredAnswers = 0;
   const latenciesMs: number[] = [];
   let staleReads = 0;
@@ -160,5 +161,7 @@ export function createSingleKeyMetricsCollector(params: SingleKeyParams): Metric
       ...(latenciesMs.length > 0 && { mean_latency_ms: computeMean(latenciesMs) }),
       ...(hasWriter(params) && { stale_reads: staleReads }),
     }),
-  };
+  } satisfies MetricsCollector<SingleKeyStates>;
 }
+
+export type SingleKeyMetrics = RunMetrics<typeof singleKeyMetrics, typeof createSingleKeyMetricsCollector>;

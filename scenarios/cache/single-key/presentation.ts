@@ -2,9 +2,10 @@ import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
 import { getViolationHeadline } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import type { SingleKeyParams } from '../params.ts';
+import type { SingleKeyMetrics } from './checks.ts';
 import { findEvents, hasWriter, OLD_PRICE, RETRY_MS, usesLeases } from './messages.ts';
 
-type Run = SimulationRun<SingleKeyParams>;
+type Run = SimulationRun<SingleKeyParams, SingleKeyMetrics>;
 
 /** The run leaves time to recover from a crash, so the diagram ends shortly after the last activity. */
 const getWindowEndUs = ({ events, durationUs }: Run) =>
@@ -16,7 +17,7 @@ const getWindowEndUs = ({ events, durationUs }: Run) =>
   );
 
 function formatStampedeHeadline(run: Run): string {
-  const { db_queries: queryCount = 0, expired_answers: expiredAnswers = 0 } = run.metrics;
+  const { db_queries: queryCount, expired_answers: expiredAnswers } = run.metrics;
   const queries = formatCountWithNoun(queryCount, 'database query', 'database queries');
   const reads = formatCountWithNoun(run.params.requests, 'read');
   if (run.verdicts.some(({ kind, holds }) => kind === 'eventually' && !holds))
@@ -69,7 +70,7 @@ function findRefillSpan(run: Run) {
   );
 }
 
-export const singleKeyPresentation: ScenarioDisplayConfig<SingleKeyParams> = {
+export const singleKeyPresentation: ScenarioDisplayConfig<SingleKeyParams, SingleKeyMetrics> = {
   lanes: ['app', 'cache', 'database', 'writer'],
   states: {
     idle: { tone: 'quiet' },

@@ -1,6 +1,7 @@
 import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import type { SingleKeyParams } from '../params.ts';
+import type { SingleKeyMetrics } from './checks.ts';
 import { findEvents, NEW_PRICE, OLD_PRICE } from './messages.ts';
 
 /** Asks for the outcome of the race between a fill and a delete, which depends on the seed. */
@@ -43,7 +44,7 @@ export const nextReadQuestion: QuestionGenerator<SingleKeyParams> = {
   },
 };
 
-export const stampedeSizeCalculation: NumericQuestionGenerator<SingleKeyParams> = {
+export const stampedeSizeCalculation: NumericQuestionGenerator<SingleKeyParams, SingleKeyMetrics> = {
   id: 'cache-stampede-size',
   topic: 'storage',
   level: 2,

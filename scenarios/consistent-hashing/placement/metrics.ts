@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import type { PlacementParams } from '../params.ts';
 import { HASH_SPACE, hashText } from './algorithms.ts';
@@ -6,7 +6,7 @@ import { formatKey, type KeyAssignment, type PlacementStates } from './protocol.
 
 const SHOWN_KEY_COUNT = 24;
 
-export const placementMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const placementMetrics = {
   moved_share: { title: 'keys moved', unit: 'share', description: 'keys whose owner changed' },
   needlessly_moved_share: {
     title: 'keys moved needlessly',
@@ -23,7 +23,7 @@ export const placementMetrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'times',
     description: 'the busiest server’s load over the mean, after the change',
   },
-};
+} satisfies MetricDefinitions;
 
 /** Lists the keys whose owner changed. A move is needless if both servers exist before and after the change. */
 export function listMoves(before: KeyAssignment, after: KeyAssignment) {
@@ -44,7 +44,7 @@ function computeLoads({ servers, keyOwners }: KeyAssignment, { skew, keys }: Pla
   return servers.map((node) => ({ node, share: shares.get(node) ?? 0 }));
 }
 
-export function createPlacementMetricsCollector(params: PlacementParams): MetricsCollector<PlacementStates> {
+export function createPlacementMetricsCollector(params: PlacementParams) {
   const computePeakToMean = (assignment: KeyAssignment) =>
     Math.max(...computeLoads(assignment, params).map(({ share }) => share)) * assignment.servers.length;
   const describeRing = (moment: string, assignment: KeyAssignment) => ({
@@ -53,9 +53,9 @@ export function createPlacementMetricsCollector(params: PlacementParams): Metric
     loads: computeLoads(assignment, params),
   });
   return {
-    end(world): Record<string, number> {
+    end(world) {
       const { previousAssignment, currentAssignment } = world.getState('cluster') ?? {};
-      if (!previousAssignment || !currentAssignment) return {};
+      if (!previousAssignment || !currentAssignment) return undefined;
       const moves = listMoves(previousAssignment, currentAssignment);
       return {
         moved_share: moves.length / params.keys,
@@ -80,5 +80,7 @@ export function createPlacementMetricsCollector(params: PlacementParams): Metric
         })),
       };
     },
-  };
+  } satisfies MetricsCollector<PlacementStates>;
 }
+
+export type PlacementMetrics = RunMetrics<typeof placementMetrics, typeof createPlacementMetricsCollector>;

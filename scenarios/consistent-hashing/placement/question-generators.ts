@@ -2,9 +2,10 @@ import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
 import { US_PER_MS } from '@quorum/sim';
 import { formatPercent } from '@quorum/util';
 import type { PlacementParams } from '../params.ts';
+import type { PlacementMetrics } from './metrics.ts';
 import { CHANGE_AT_MS } from './protocol.ts';
 
-const hotKeyQuestion: QuestionGenerator<PlacementParams> = {
+const hotKeyQuestion: QuestionGenerator<PlacementParams, PlacementMetrics> = {
   id: 'sharding-hot-key-after-scaling',
   topic: 'storage',
   level: 3,
@@ -47,7 +48,7 @@ const hotKeyQuestion: QuestionGenerator<PlacementParams> = {
   },
 };
 
-const moduloKeysMoved: NumericQuestionGenerator<PlacementParams> = {
+const moduloKeysMoved: NumericQuestionGenerator<PlacementParams, PlacementMetrics> = {
   id: 'sharding-modulo-keys-moved',
   topic: 'storage',
   level: 2,
@@ -63,7 +64,7 @@ const moduloKeysMoved: NumericQuestionGenerator<PlacementParams> = {
   }),
 };
 
-const ringKeysMoved: NumericQuestionGenerator<PlacementParams> = {
+const ringKeysMoved: NumericQuestionGenerator<PlacementParams, PlacementMetrics> = {
   id: 'sharding-ring-keys-moved',
   topic: 'storage',
   level: 2,

@@ -3,14 +3,19 @@ import { createChoiceControl, defineVariant } from '@quorum/sim';
 import { formatPercent, formatThousands, formatUsAsSeconds } from '@quorum/util';
 import { type PlacementParams, placementParams } from '../params.ts';
 import { getLastChange, listNextChanges, validateChanges } from './changes.ts';
-import { createPlacementMetricsCollector, listMoves, placementMetrics } from './metrics.ts';
+import {
+  createPlacementMetricsCollector,
+  listMoves,
+  type PlacementMetrics,
+  placementMetrics,
+} from './metrics.ts';
 import { CLUSTER_NODE_ID, createClusterProtocol, findEvents, placementRoles } from './protocol.ts';
 import { placementCalculations, placementQuestionGenerators } from './question-generators.ts';
 
 /** With this seed and one point per server, the arcs are uneven but all wide enough to have a label. */
 const READABLE_RING_SEED = 3;
 
-function formatHeadline({ params, metrics }: SimulationRun<PlacementParams>): string {
+function formatHeadline({ params, metrics }: SimulationRun<PlacementParams, PlacementMetrics>): string {
   const { moved_share: moved, needlessly_moved_share: needless = 0, peak_to_mean: peak = 1 } = metrics;
   if (moved === undefined) return 'The run ends before the cluster changes';
   const { after, isAdding } = getLastChange(params);

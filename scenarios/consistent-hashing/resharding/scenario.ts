@@ -1,4 +1,10 @@
-import type { MetricsCollector, QuestionGenerator, SimulationRun } from '@quorum/sim';
+import type {
+  MetricDefinitions,
+  MetricsCollector,
+  QuestionGenerator,
+  RunMetrics,
+  SimulationRun,
+} from '@quorum/sim';
 import {
   canDelayProgress,
   createHistoryConsistencyMonitor,
@@ -29,7 +35,7 @@ function findBlockedSpan(run: SimulationRun) {
   return block && { from: block.at, to, label: `unavailable for ${formatUsAsMs(to - block.at)}` };
 }
 
-function formatHeadline(run: SimulationRun): string {
+function formatHeadline(run: SimulationRun<ReshardingParams, ReshardingMetrics>): string {
   const hasFailed = (name: string) => run.verdicts.some(({ property, holds }) => property === name && !holds);
   if (hasFailed('one owner at a time'))
     return hasFailed('linearizable')
@@ -37,10 +43,28 @@ function formatHeadline(run: SimulationRun): string {
       : 'Both servers serve the range at once';
   if (hasFailed('linearizable')) return 'An acknowledged write is lost in the move';
   if (hasFailed('range moves')) return 'The move does not finish';
-  return `The range moves and is unavailable for ${Math.round(run.metrics.blocked_ms ?? 0)} ms`;
+  return `The range moves and is unavailable for ${Math.round(run.metrics.blocked_ms)} ms`;
 }
 
-function createMetricsCollector(): MetricsCollector<ReshardingStates> {
+const reshardingMetrics = {
+  blocked_ms: {
+    title: 'unavailable',
+    unit: 'ms',
+    description: 'time during which neither server served the range',
+  },
+  changed_keys: {
+    title: 'keys to catch up',
+    unit: 'keys',
+    description: 'keys in the handoff that changed after the snapshot',
+  },
+  redirects: {
+    title: 'redirects',
+    unit: 'requests',
+    description: 'requests that the old owner sent to the new one',
+  },
+} satisfies MetricDefinitions;
+
+function createMetricsCollector() {
   let blockedAt: number | undefined;
   let ownedAt: number | undefined;
   let changedKeys = 0;
@@ -59,10 +83,12 @@ function createMetricsCollector(): MetricsCollector<ReshardingStates> {
       changed_keys: changedKeys,
       redirects,
     }),
-  };
+  } satisfies MetricsCollector<ReshardingStates>;
 }
 
-const cutoverQuestion: QuestionGenerator<ReshardingParams> = {
+type ReshardingMetrics = RunMetrics<typeof reshardingMetrics, typeof createMetricsCollector>;
+
+const cutoverQuestion: QuestionGenerator<ReshardingParams, ReshardingMetrics> = {
   id: 'sharding-cutover-order',
   topic: 'storage',
   level: 4,
@@ -77,7 +103,7 @@ const cutoverQuestion: QuestionGenerator<ReshardingParams> = {
         {
           text: 's1 blocks requests and sends the changes',
           isCorrect: true,
-          explanation: `Nothing can change after that, so s2 starts with every write. The range is unavailable for ${Math.round(run.metrics.blocked_ms ?? 0)} ms.`,
+          explanation: `Nothing can change after that, so s2 starts with every write. The range is unavailable for ${Math.round(run.metrics.blocked_ms)} ms.`,
         },
         {
           text: 's2 starts serving and fetches the rest later',
@@ -180,23 +206,7 @@ export const reshardingVariant = defineVariant({
       preset: 'live-resharding',
     },
   },
-  metrics: {
-    blocked_ms: {
-      title: 'unavailable',
-      unit: 'ms',
-      description: 'time during which neither server served the range',
-    },
-    changed_keys: {
-      title: 'keys to catch up',
-      unit: 'keys',
-      description: 'keys in the handoff that changed after the snapshot',
-    },
-    redirects: {
-      title: 'redirects',
-      unit: 'requests',
-      description: 'requests that the old owner sent to the new one',
-    },
-  },
+  metrics: reshardingMetrics,
   createMetricsCollector,
   presentation: {
     lanes: ['oldOwner', 'newOwner'],

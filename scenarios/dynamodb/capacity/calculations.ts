@@ -1,10 +1,11 @@
 import type { NumericQuestionGenerator } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
 import type { TableCapacityParams } from './params.ts';
+import type { TableCapacityMetrics } from './properties.ts';
 
 const STEADY_LOAD = { keys: 50, skew: 'uniform', simSeconds: 10 };
 
-const writeUnitsCalculation: NumericQuestionGenerator<TableCapacityParams> = {
+const writeUnitsCalculation: NumericQuestionGenerator<TableCapacityParams, TableCapacityMetrics> = {
   id: 'dynamodb-write-units',
   topic: 'aws',
   level: 2,
@@ -32,7 +33,7 @@ const writeUnitsCalculation: NumericQuestionGenerator<TableCapacityParams> = {
   },
 };
 
-const readUnitsCalculation: NumericQuestionGenerator<TableCapacityParams> = {
+const readUnitsCalculation: NumericQuestionGenerator<TableCapacityParams, TableCapacityMetrics> = {
   id: 'dynamodb-read-units',
   topic: 'aws',
   level: 3,
@@ -58,7 +59,7 @@ const readUnitsCalculation: NumericQuestionGenerator<TableCapacityParams> = {
   }),
 };
 
-const hotItemLimitCalculation: NumericQuestionGenerator<TableCapacityParams> = {
+const hotItemLimitCalculation: NumericQuestionGenerator<TableCapacityParams, TableCapacityMetrics> = {
   id: 'dynamodb-one-item-ceiling',
   topic: 'aws',
   level: 4,

@@ -2,6 +2,7 @@ import type { MetricChartDefinition, ScenarioDisplayConfig, SimulationRun, State
 import { formatPercent, formatThousands } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
+import type { TableCapacityMetrics } from './properties.ts';
 import { getInitialPartitionCount } from './table-model.ts';
 
 const PARTITION_STYLES: readonly StateStyle[] = ['strong', 'secondary', 'good', 'accent', 'warning', 'bad'];
@@ -92,22 +93,32 @@ export const capacityMessageStyles: ScenarioDisplayConfig<TableCapacityParams>['
   Split: { style: 'decide', legend: 'split' },
 };
 
-export function formatTableCapacityHeadline(run: SimulationRun<TableCapacityParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+export function formatTableCapacityHeadline(
+  run: SimulationRun<TableCapacityParams, TableCapacityMetrics>,
+): string {
+  const {
+    throttled_share = 0,
+    index_waits_most = 0,
+    partitions = 0,
+    hottest_share = 0,
+    failed_share = 0,
+    served_units = 0,
+    hot_throttled_share = 0,
+  } = run.metrics;
   const params = run.params;
-  const throttledShare = formatPercent(getMetric('throttled_share'));
+  const throttledShare = formatPercent(throttled_share);
   const partitionCount = getInitialPartitionCount(params);
-  if (getMetric('throttled_share') === 0 && params.indexes > 0)
-    return getMetric('index_waits_most') >= 1
-      ? `No throttling, but the index backlog peaks at ${formatThousands(getMetric('index_waits_most'))} units`
+  if (throttled_share === 0 && params.indexes > 0)
+    return index_waits_most >= 1
+      ? `No throttling, but the index backlog peaks at ${formatThousands(index_waits_most)} units`
       : 'No throttling: the index keeps up with the table';
-  if (getMetric('throttled_share') === 0)
-    return `No throttling: the hottest of ${getMetric('partitions')} partitions gets ${formatPercent(getMetric('hottest_share'))} of the load`;
+  if (throttled_share === 0)
+    return `No throttling: the hottest of ${partitions} partitions gets ${formatPercent(hottest_share)} of the load`;
   const mainReason = (['index', 'index_partition', 'quota', 'capacity', 'partition'] as const)
-    .map((name) => ({ name, count: getMetric(`throttled_${name}`) }))
+    .map((name) => ({ name, count: run.metrics[`throttled_${name}`] ?? 0 }))
     .reduce((a, b) => (b.count > a.count ? b : a)).name;
   if (params.retries === 'sdk')
-    return `${throttledShare} of attempts throttled; ${formatPercent(getMetric('failed_share'))} of requests fail after retries`;
+    return `${throttledShare} of attempts throttled; ${formatPercent(failed_share)} of requests fail after retries`;
   switch (mainReason) {
     case 'index':
       return `GSI backpressure throttles ${throttledShare} of table writes`;
@@ -126,16 +137,16 @@ export function formatTableCapacityHeadline(run: SimulationRun<TableCapacityPara
         const initialThroughput = formatThousands(
           partitionCount * (params.writeShare > 0.5 ? params.partitionWrites : params.partitionReads),
         );
-        return getMetric('partitions') > partitionCount
+        return partitions > partitionCount
           ? `${throttledShare} throttled before on-demand scales past ${initialThroughput} units/s`
           : `On-demand starts at ${initialThroughput}/s: ${throttledShare} of requests throttled`;
       }
       const used = formatPercent(
-        getMetric('served_units') / (params.writeShare > 0.5 ? params.writeCapacity : params.readCapacity),
+        served_units / (params.writeShare > 0.5 ? params.writeCapacity : params.readCapacity),
       );
-      return getMetric('hot_throttled_share') > 0.6
+      return hot_throttled_share > 0.6
         ? `Hot key: ${throttledShare} throttled at only ${used} table utilization`
-        : `One of ${partitionCount} partitions gets ${formatPercent(getMetric('hottest_share'))} of the load; ${throttledShare} is throttled`;
+        : `One of ${partitionCount} partitions gets ${formatPercent(hottest_share)} of the load; ${throttledShare} is throttled`;
     }
   }
 }

@@ -1,9 +1,10 @@
 import type {
   CorrectnessProperty,
   LiveSimulationState,
-  MetricDefinition,
+  MetricDefinitions,
   MetricsCollector,
   PropertyMonitor,
+  RunMetrics,
 } from '@quorum/sim';
 import type { TableCapacityParams } from './params.ts';
 import type { TableCapacityStates } from './protocol.ts';
@@ -104,7 +105,7 @@ export const tableCapacityProperties: Readonly<
   },
 };
 
-export const tableCapacityMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const tableCapacityMetrics = {
   requests: { unit: 'requests', description: 'requests after the warm-up, excluding retries' },
   throttled_share: {
     title: 'attempts throttled',
@@ -163,42 +164,46 @@ export const tableCapacityMetrics: Readonly<Record<string, MetricDefinition>> = 
   },
   wait_mean_ms: { unit: 'ms', description: 'mean time from the first attempt to the successful one' },
   index_waits_most: { unit: 'units', description: 'peak index backlog' },
-};
+} satisfies MetricDefinitions;
 
-export const createCapacityMetricsCollector = (
-  params: TableCapacityParams,
-): MetricsCollector<TableCapacityStates> => ({
-  end(world) {
-    const table = getTableModel(world);
-    if (!table) return {};
-    const stats = table.stats;
-    const divideOrZero = (count: number, total: number) => (total > 0 ? count / total : 0);
-    const seconds = (table.now - stats.warmupEndUs) / 1e6;
-    return {
-      requests: stats.requests,
-      throttled_share: divideOrZero(stats.throttled, stats.attempts),
-      failed_share: divideOrZero(stats.failed, stats.requests),
-      ...(params.retries === 'sdk' && {
-        tries_per_request: divideOrZero(stats.attempts, stats.requests),
-        wait_mean_ms: divideOrZero(stats.totalWaitUs, stats.served) / 1000,
-      }),
-      served_units: seconds > 0 ? stats.servedUnits / seconds : 0,
-      hottest_share: stats.hottestShare,
-      partitions: table.partitions.count,
-      ...(stats.throttledByReason.partition > 0 && {
-        throttled_partition: stats.throttledByReason.partition,
-      }),
-      ...(stats.throttledByReason.capacity > 0 && { throttled_capacity: stats.throttledByReason.capacity }),
-      ...(stats.throttledByReason.quota > 0 && { throttled_quota: stats.throttledByReason.quota }),
-      ...(stats.throttledByReason.index > 0 && { throttled_index: stats.throttledByReason.index }),
-      ...(stats.throttledByReason.indexPartition > 0 && {
-        throttled_index_partition: stats.throttledByReason.indexPartition,
-      }),
-      ...(stats.throttled > 0 && {
-        hot_throttled_share: divideOrZero(stats.hotKeyThrottled, stats.throttled),
-        first_throttle_s: stats.firstThrottleAt / 1e6,
-      }),
-      ...(table.index && { index_waits_most: stats.maxIndexBacklog }),
-    };
-  },
-});
+export const createCapacityMetricsCollector = (params: TableCapacityParams) =>
+  ({
+    end(world) {
+      const table = getTableModel(world);
+      if (!table) return undefined;
+      const stats = table.stats;
+      const divideOrZero = (count: number, total: number) => (total > 0 ? count / total : 0);
+      const seconds = (table.now - stats.warmupEndUs) / 1e6;
+      return {
+        requests: stats.requests,
+        throttled_share: divideOrZero(stats.throttled, stats.attempts),
+        failed_share: divideOrZero(stats.failed, stats.requests),
+        ...(params.retries === 'sdk' && {
+          tries_per_request: divideOrZero(stats.attempts, stats.requests),
+          wait_mean_ms: divideOrZero(stats.totalWaitUs, stats.served) / 1000,
+        }),
+        served_units: seconds > 0 ? stats.servedUnits / seconds : 0,
+        hottest_share: stats.hottestShare,
+        partitions: table.partitions.count,
+        ...(stats.throttledByReason.partition > 0 && {
+          throttled_partition: stats.throttledByReason.partition,
+        }),
+        ...(stats.throttledByReason.capacity > 0 && { throttled_capacity: stats.throttledByReason.capacity }),
+        ...(stats.throttledByReason.quota > 0 && { throttled_quota: stats.throttledByReason.quota }),
+        ...(stats.throttledByReason.index > 0 && { throttled_index: stats.throttledByReason.index }),
+        ...(stats.throttledByReason.indexPartition > 0 && {
+          throttled_index_partition: stats.throttledByReason.indexPartition,
+        }),
+        ...(stats.throttled > 0 && {
+          hot_throttled_share: divideOrZero(stats.hotKeyThrottled, stats.throttled),
+          first_throttle_s: stats.firstThrottleAt / 1e6,
+        }),
+        ...(table.index && { index_waits_most: stats.maxIndexBacklog }),
+      };
+    },
+  }) satisfies MetricsCollector<TableCapacityStates>;
+
+export type TableCapacityMetrics = RunMetrics<
+  typeof tableCapacityMetrics,
+  typeof createCapacityMetricsCollector
+>;

@@ -3,6 +3,7 @@ import { computeMean } from '@quorum/sim';
 import { formatPercent, formatThousands, formatUsAsSeconds } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { TableCapacityParams } from './params.ts';
+import type { TableCapacityMetrics } from './properties.ts';
 import { getInitialPartitionCount } from './table-model.ts';
 
 /** Returns the mean of the samples in a series after `from` and up to `to` (µs). */
@@ -119,7 +120,7 @@ const burstDurationQuestion: QuestionGenerator<TableCapacityParams> = {
 };
 
 /** Asks why a table with spare capacity throttles writes. */
-const indexBackPressureQuestion: QuestionGenerator<TableCapacityParams> = {
+const indexBackPressureQuestion: QuestionGenerator<TableCapacityParams, TableCapacityMetrics> = {
   id: 'dynamodb-who-is-short',
   topic: 'aws',
   level: 4,
@@ -162,8 +163,7 @@ const indexBackPressureQuestion: QuestionGenerator<TableCapacityParams> = {
   },
 };
 
-export const capacityQuestionGenerators: readonly QuestionGenerator<TableCapacityParams>[] = [
-  hotKeyQuestion,
-  burstDurationQuestion,
-  indexBackPressureQuestion,
-];
+export const capacityQuestionGenerators: readonly QuestionGenerator<
+  TableCapacityParams,
+  TableCapacityMetrics
+>[] = [hotKeyQuestion, burstDurationQuestion, indexBackPressureQuestion];

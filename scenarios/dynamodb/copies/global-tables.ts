@@ -1,7 +1,7 @@
 import type {
   CorrectnessProperty,
   LiveSimulationState,
-  MetricDefinition,
+  MetricDefinitions,
   PlannedFault,
   UnknownStates,
 } from '@quorum/sim';
@@ -124,7 +124,7 @@ export class RegionsByWriteTracker {
   }
 }
 
-export const globalTableMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const globalTableMetrics = {
   ...appLatencyMetrics,
   ...staleReadMetrics,
   replication_lag_ms: {
@@ -151,14 +151,6 @@ export const globalTableMetrics: Readonly<Record<string, MetricDefinition>> = {
     description: 'writes that were acknowledged while stored in only one Region',
   },
   ...unsuccessfulOperationMetrics,
-};
-
-/** These metrics are reported even if they stay at 0. */
-export const ZEROED_GLOBAL_TABLE_METRICS = {
-  stale_strong_reads: 0,
-  lost_updates: 0,
-  not_in_two_regions: 0,
-  conflicts: 0,
-};
+} satisfies MetricDefinitions;
 
 export const regionStateStyles = { Region: { tone: 'strong', legend: 'available', verb: 'has' } } as const;

@@ -1,9 +1,15 @@
-import type { MetricDefinition, OperationValue, TraceEvent, TraceEventOfKind } from '@quorum/sim';
-import { computeMean, MetricCounters, PendingOperationTracker } from '@quorum/sim';
+import type {
+  MetricDefinition,
+  MetricDefinitions,
+  OperationValue,
+  TraceEvent,
+  TraceEventOfKind,
+} from '@quorum/sim';
+import { computeMean, PendingOperationTracker } from '@quorum/sim';
 
 /** The latencies that applications see in every DynamoDB replication scenario. */
 
-export const appLatencyMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const appLatencyMetrics = {
   write_ms: {
     title: 'mean write latency',
     unit: 'ms',
@@ -19,12 +25,12 @@ export const appLatencyMetrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'ms',
     description: 'mean latency of eventually consistent reads',
   },
-};
+} satisfies MetricDefinitions;
 
-export const unsuccessfulOperationMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const unsuccessfulOperationMetrics = {
   failed: { unit: 'operations', description: 'operations that definitely failed' },
   unknown: { unit: 'operations', description: 'operations whose outcome is unknown' },
-};
+} satisfies MetricDefinitions;
 
 export const staleReadMetrics = {
   stale_strong_reads: {
@@ -36,7 +42,7 @@ export const staleReadMetrics = {
     unit: 'ms',
     description: 'longest time between an acknowledged write and the start of a read that missed it',
   },
-} as const satisfies Readonly<Record<string, MetricDefinition>>;
+} satisfies MetricDefinitions;
 
 export const conflictCountMetric: MetricDefinition = {
   title: 'conflicts',
@@ -44,7 +50,9 @@ export const conflictCountMetric: MetricDefinition = {
   description: 'transactions or writes rejected because of a concurrent one',
 };
 
-const LATENCY_METRIC_BY_OPERATION: Readonly<Record<string, string>> = {
+type LatencyMetricName = keyof typeof appLatencyMetrics;
+
+const LATENCY_METRIC_BY_OPERATION: Readonly<Record<string, LatencyMetricName>> = {
   put: 'write_ms',
   transfer: 'write_ms',
   read: 'eventual_read_ms',
@@ -52,15 +60,10 @@ const LATENCY_METRIC_BY_OPERATION: Readonly<Record<string, string>> = {
 };
 
 /** Counts operations by outcome and measures the latency of the successful ones. */
-export class AppOperationStats extends MetricCounters {
+export class AppOperationStats {
   readonly #calls = new PendingOperationTracker();
-  readonly #durationsMs = new Map<string, number[]>();
-
-  /** The metrics in `initialCounts` are reported even if they stay at 0. */
-  constructor(initialCounts: Readonly<Record<string, number>>) {
-    super();
-    Object.assign(this.counts, { failed: 0, unknown: 0 }, initialCounts);
-  }
+  readonly #durationsMs = new Map<LatencyMetricName, number[]>();
+  readonly #counts = { failed: 0, unknown: 0 };
 
   /** Returns the operation that this event completes successfully, if any. */
   observe(
@@ -69,7 +72,7 @@ export class AppOperationStats extends MetricCounters {
     const call = this.#calls.track(event);
     if (!call || event.kind !== 'return') return undefined;
     if (event.outcome !== 'ok') {
-      this.add(event.outcome === 'fail' ? 'failed' : 'unknown');
+      this.#counts[event.outcome === 'fail' ? 'failed' : 'unknown']++;
       return undefined;
     }
     const metricName = LATENCY_METRIC_BY_OPERATION[call.f] ?? 'strong_read_ms';
@@ -80,9 +83,10 @@ export class AppOperationStats extends MetricCounters {
     return { call, end: event };
   }
 
-  getMetrics(): Record<string, number> {
-    const means = [...this.#durationsMs].map(([metricName, list]) => [metricName, computeMean(list)]);
-    return { ...this.counts, ...Object.fromEntries(means) };
+  getMetrics() {
+    const means: Partial<Record<LatencyMetricName, number>> = {};
+    for (const [metricName, list] of this.#durationsMs) means[metricName] = computeMean(list);
+    return { ...this.#counts, ...means };
   }
 }
 
@@ -124,7 +128,7 @@ export class StaleReadTracker {
     return true;
   }
 
-  getMetrics(): Record<string, number> {
+  getMetrics() {
     return this.#maxStalenessMs > 0 ? { staleness_ms: this.#maxStalenessMs } : {};
   }
 }
@@ -146,11 +150,9 @@ export class ReplicationLagTracker {
     this.#inFlight.delete(change);
   }
 
-  getMetrics(name: string): Record<string, number> {
-    if (this.#durationsMs.length === 0) return {};
-    return {
-      [`${name}_ms`]: computeMean(this.#durationsMs),
-      [`${name}_max_ms`]: Math.max(...this.#durationsMs),
-    };
+  /** Returns undefined if no change has reached all of its destinations. */
+  getLag(): { meanMs: number; maxMs: number } | undefined {
+    if (this.#durationsMs.length === 0) return undefined;
+    return { meanMs: computeMean(this.#durationsMs), maxMs: Math.max(...this.#durationsMs) };
   }
 }

@@ -1,9 +1,9 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { sharedGossipMetrics } from '../metrics.ts';
 import type { RumorParams } from './params.ts';
 import type { RumorStates } from './protocol.ts';
 
-export const rumorMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const rumorMetrics = {
   converged_ms: sharedGossipMetrics.converged_ms,
   rounds: {
     title: 'rounds to converge',
@@ -16,9 +16,9 @@ export const rumorMetrics: Readonly<Record<string, MetricDefinition>> = {
     description: 'fraction of nodes that had not received the first write by the end of the run',
   },
   messages_per_node: sharedGossipMetrics.messages_per_node,
-};
+} satisfies MetricDefinitions;
 
-export function createRumorMetricsCollector(params: RumorParams): MetricsCollector<RumorStates> {
+export function createRumorMetricsCollector(params: RumorParams) {
   const informedNodes = new Set<string>();
   let writtenAt: number | undefined;
   let convergedAt: number | undefined;
@@ -58,5 +58,7 @@ export function createRumorMetricsCollector(params: RumorParams): MetricsCollect
         messages_per_node: sent / params.nodes,
       };
     },
-  };
+  } satisfies MetricsCollector<RumorStates>;
 }
+
+export type RumorMetrics = RunMetrics<typeof rumorMetrics, typeof createRumorMetricsCollector>;

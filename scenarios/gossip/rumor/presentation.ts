@@ -2,6 +2,7 @@ import type { SimulationRun } from '@quorum/sim';
 import { describeDurationDistribution, getViolationHeadline } from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { RumorMetrics } from './metrics.ts';
 import type { RumorParams } from './params.ts';
 
 const VIOLATION_HEADLINES = {
@@ -28,11 +29,11 @@ function findDeletion(run: SimulationRun<RumorParams>) {
   return { deleted, last };
 }
 
-export function formatRumorHeadline(run: SimulationRun<RumorParams>): string {
+export function formatRumorHeadline(run: SimulationRun<RumorParams, RumorMetrics>): string {
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
   const { nodes, exchange, story, interest } = run.params;
-  const { rounds, residue = 1 } = run.metrics;
+  const { rounds, residue } = run.metrics;
   const uninformedCount = Math.round(residue * nodes);
   if (story === 'delete') {
     const { last } = findDeletion(run);

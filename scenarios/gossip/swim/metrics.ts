@@ -1,10 +1,10 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { computeMean } from '@quorum/sim';
 import { sharedGossipMetrics } from '../metrics.ts';
 import type { SwimParams } from './params.ts';
 import type { SwimStates } from './protocol.ts';
 
-export const swimMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const swimMetrics = {
   ...sharedGossipMetrics,
   suspicions: { unit: 'members', description: 'number of times a member started to suspect another' },
   false_positives: {
@@ -21,9 +21,9 @@ export const swimMetrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'refutations',
     description: 'number of times a member incremented its incarnation number to show that it is alive',
   },
-};
+} satisfies MetricDefinitions;
 
-export function createSwimMetricsCollector(params: SwimParams): MetricsCollector<SwimStates> {
+export function createSwimMetricsCollector(params: SwimParams) {
   const crashTimeByNode = new Map<string, number>();
   const detectionTimesUs: number[] = [];
   const detectedNodes = new Set<string>();
@@ -95,5 +95,7 @@ export function createSwimMetricsCollector(params: SwimParams): MetricsCollector
         refutations,
       };
     },
-  };
+  } satisfies MetricsCollector<SwimStates>;
 }
+
+export type SwimMetrics = RunMetrics<typeof swimMetrics, typeof createSwimMetricsCollector>;

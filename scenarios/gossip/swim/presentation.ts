@@ -2,6 +2,7 @@ import type { SimulationRun } from '@quorum/sim';
 import { describeDurationDistribution, getFaultEvents, getViolationHeadline } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs, getElementOrThrow } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { SwimMetrics } from './metrics.ts';
 import type { SwimParams } from './params.ts';
 
 const VIOLATION_HEADLINES = {
@@ -20,10 +21,10 @@ function findFirstCrashOrPause(
   return undefined;
 }
 
-export function formatSwimHeadline(run: SimulationRun<SwimParams>): string {
+export function formatSwimHeadline(run: SimulationRun<SwimParams, SwimMetrics>): string {
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
-  const { false_positives: falsePositives = 0, refutations = 0, detected_ms: detected } = run.metrics;
+  const { false_positives: falsePositives, refutations, detected_ms: detected } = run.metrics;
   const failure = findFirstCrashOrPause(run);
   const slow = getFaultEvents(run, 'delay')[0];
   if (slow?.nodes[0]) {

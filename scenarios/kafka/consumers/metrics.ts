@@ -1,10 +1,10 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { MAX_VISIBLE_LOG_ENTRIES, type ReplicaLogCell, US_PER_MS } from '@quorum/sim';
 import { GroupAudit } from './audit.ts';
 import { countEvents, matchEvent, type TopicRecord } from './protocol.ts';
 import type { ConsumerGroupStates } from './roles.ts';
 
-export const groupMetrics: Record<string, MetricDefinition> = {
+export const groupMetrics = {
   records_processed: { title: 'processed', unit: 'records', description: 'records processed at least once' },
   records_reprocessed: {
     title: 'processed again',
@@ -34,9 +34,9 @@ export const groupMetrics: Record<string, MetricDefinition> = {
     description: 'commits from a consumer that had lost the partition',
     counter: countEvents('reject commit'),
   },
-};
+} satisfies MetricDefinitions;
 
-export function createGroupMetricsCollector(): MetricsCollector<ConsumerGroupStates> {
+export function createGroupMetricsCollector() {
   const audit = new GroupAudit();
   const revokedAtUs = new Map<number, number>();
   let longestPauseUs = 0;
@@ -89,5 +89,7 @@ export function createGroupMetricsCollector(): MetricsCollector<ConsumerGroupSta
         logs: [{ title: 'Which consumer processed each record', firstIndex: 0, rows }],
       };
     },
-  };
+  } satisfies MetricsCollector<ConsumerGroupStates>;
 }
+
+export type GroupMetrics = RunMetrics<typeof groupMetrics, typeof createGroupMetricsCollector>;

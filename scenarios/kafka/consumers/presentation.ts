@@ -2,10 +2,11 @@ import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
 import { getViolationHeadline } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { describeUnmodeledWipe } from '../faults.ts';
+import type { GroupMetrics } from './metrics.ts';
 import type { ConsumerParams } from './params.ts';
 import { findEvents } from './protocol.ts';
 
-type Run = SimulationRun<ConsumerParams>;
+type Run = SimulationRun<ConsumerParams, GroupMetrics>;
 
 const VIOLATION_HEADLINES = {
   'no record is skipped': 'The group skips records despite committing after processing',
@@ -54,7 +55,7 @@ function findSpan(run: Run) {
   return { from: start.at, to: end.at, label: `${formatUsAsMs(end.at - start.at)} to reassign` };
 }
 
-export const groupPresentation: ScenarioDisplayConfig<ConsumerParams> = {
+export const groupPresentation: ScenarioDisplayConfig<ConsumerParams, GroupMetrics> = {
   lanes: ['cluster', 'consumer'],
   states: {
     stable: { tone: 'quiet', legend: 'stable or idle' },

@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import {
   MAX_VISIBLE_LOG_ENTRIES,
   PendingOperationTracker,
@@ -10,7 +10,7 @@ import type { ReplicationParams } from './params.ts';
 import { countEvents, type KafkaLogEntry, matchEvent } from './protocol.ts';
 import type { ReplicationStates } from './roles.ts';
 
-export const replicationMetrics: Record<string, MetricDefinition> = {
+export const replicationMetrics = {
   records_written: {
     title: 'reported as written',
     unit: 'records',
@@ -37,7 +37,7 @@ export const replicationMetrics: Record<string, MetricDefinition> = {
     unit: 'ms',
     description: 'longest time from sending a record to its acknowledgment, including retries',
   },
-};
+} satisfies MetricDefinitions;
 
 type BrokerLogs = ReadonlyMap<string, readonly KafkaLogEntry[]>;
 
@@ -57,9 +57,7 @@ function buildLogsView(title: string, logs: BrokerLogs, marked: readonly number[
   return { title, firstIndex, rows };
 }
 
-export function createReplicationMetricsCollector(
-  params: ReplicationParams,
-): MetricsCollector<ReplicationStates> {
+export function createReplicationMetricsCollector(params: ReplicationParams) {
   const audit = new PartitionAudit();
   const operations = new PendingOperationTracker();
   const completedAtUs: number[] = [];
@@ -116,5 +114,10 @@ export function createReplicationMetricsCollector(
         ],
       };
     },
-  };
+  } satisfies MetricsCollector<ReplicationStates>;
 }
+
+export type ReplicationMetrics = RunMetrics<
+  typeof replicationMetrics,
+  typeof createReplicationMetricsCollector
+>;

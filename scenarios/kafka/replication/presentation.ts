@@ -2,10 +2,11 @@ import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
 import { getCompletedOperations, getFaultEvents, getViolationHeadline } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { describeUnmodeledWipe } from '../faults.ts';
+import type { ReplicationMetrics } from './metrics.ts';
 import { isIdempotent, type ReplicationParams } from './params.ts';
 import { findEvents } from './protocol.ts';
 
-type Run = SimulationRun<ReplicationParams>;
+type Run = SimulationRun<ReplicationParams, ReplicationMetrics>;
 
 const VIOLATION_HEADLINES = {
   'no acknowledged record is lost': 'An acknowledged record is lost despite acks=all',
@@ -22,7 +23,7 @@ function formatHeadline(run: Run): string {
   const violation = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violation) return violation;
   const { acks, minInsyncReplicas } = run.params;
-  const { records_lost = 0, records_duplicated = 0, records_written = 0, offline_ms = 0 } = run.metrics;
+  const { records_lost, records_duplicated, records_written, offline_ms } = run.metrics;
   const elections = findEvents(run, 'elect');
   const lost = formatCountWithNoun(records_lost, acks === '0' ? 'record' : 'acknowledged record');
   if (records_lost > 0) {
@@ -60,7 +61,7 @@ function findSpan(run: Run) {
   return { from: call.at, to: end.at, label: `${call.value} waits ${formatUsAsMs(end.at - call.at)}` };
 }
 
-export const replicationPresentation: ScenarioDisplayConfig<ReplicationParams> = {
+export const replicationPresentation: ScenarioDisplayConfig<ReplicationParams, ReplicationMetrics> = {
   lanes: ['producer', 'broker', 'controller'],
   states: {
     producing: { tone: 'quiet', legend: 'running', verb: 'sends with' },
@@ -84,8 +85,7 @@ export const replicationPresentation: ScenarioDisplayConfig<ReplicationParams> =
     Metadata: { style: 'quiet', legend: 'fetch or heartbeat', noun: 'metadata' },
   },
   headline: formatHeadline,
-  headlineChecks: (run) =>
-    (run.metrics.records_lost ?? 0) > 0 ? ['no acknowledged record is lost'] : undefined,
+  headlineChecks: (run) => (run.metrics.records_lost > 0 ? ['no acknowledged record is lost'] : undefined),
   span: findSpan,
   window: (run) => ({ from: 0, to: run.durationUs }),
   footer: (params) =>

@@ -1,9 +1,10 @@
 import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
 import { getFaultEvents } from '@quorum/sim';
+import type { ReplicationMetrics } from './metrics.ts';
 import type { ReplicationParams } from './params.ts';
 import { findEvents, formatRecords } from './protocol.ts';
 
-const unreplicatedRecords: QuestionGenerator<ReplicationParams> = {
+const unreplicatedRecords: QuestionGenerator<ReplicationParams, ReplicationMetrics> = {
   id: 'kafka-unreplicated-records',
   topic: 'patterns',
   level: 3,
@@ -92,7 +93,7 @@ const stalledFollower: QuestionGenerator<ReplicationParams> = {
   },
 };
 
-const recordsAtRisk: NumericQuestionGenerator<ReplicationParams> = {
+const recordsAtRisk: NumericQuestionGenerator<ReplicationParams, ReplicationMetrics> = {
   id: 'kafka-records-at-risk',
   topic: 'patterns',
   level: 3,

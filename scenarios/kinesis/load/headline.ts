@@ -2,30 +2,44 @@ import type { SimulationRun } from '@quorum/sim';
 import { getEventsOfKind } from '@quorum/sim';
 import { formatPercent, formatThousands } from '@quorum/util';
 import { formatMsOrSeconds } from '../presentation.ts';
+import type { KinesisLoadMetrics } from './metrics.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 import { getMaxShardWritesPerSecond } from './stream.ts';
 
-export function formatKinesisLoadHeadline(run: SimulationRun<KinesisLoadParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+export function formatKinesisLoadHeadline(run: SimulationRun<KinesisLoadParams, KinesisLoadMetrics>): string {
+  const {
+    expired_unread = 0,
+    iterator_age_max_s = 0,
+    pushed_mean_ms = 0,
+    propagation_max_ms = 0,
+    propagation_mean_ms = 0,
+    hot_key_before = 0,
+    hot_key_after = 0,
+    taken_after = 0,
+    throttled_share = 0,
+    offered_peak = 0,
+    put_p99_ms = 0,
+    capacity_used_share = 0,
+  } = run.metrics;
   const params = run.params;
-  if (getMetric('expired_unread') > 0)
-    return `Iterator age hits ${params.retentionPeriodHours} h retention: ${formatThousands(getMetric('expired_unread'))} records expire unread`;
+  if (expired_unread > 0)
+    return `Iterator age hits ${params.retentionPeriodHours} h retention: ${formatThousands(expired_unread)} records expire unread`;
   if (hasConsumerSlowdown(params))
-    return `Slow consumer: iterator age peaks at ${formatSecondsOrHours(getMetric('iterator_age_max_s'))}`;
+    return `Slow consumer: iterator age peaks at ${formatSecondsOrHours(iterator_age_max_s)}`;
   if (canDrawEveryKinesisMessage(params) && params.enhancedConsumers > 0 && params.consumers > 0)
-    return `Enhanced fan-out takes about ${formatMsOrSeconds(getMetric('pushed_mean_ms'))}; polling takes up to ${formatMsOrSeconds(getMetric('propagation_max_ms'))}`;
+    return `Enhanced fan-out takes about ${formatMsOrSeconds(pushed_mean_ms)}; polling takes up to ${formatMsOrSeconds(propagation_max_ms)}`;
   if (canDrawEveryKinesisMessage(params) && params.consumers > 0)
-    return `Polling delay averages ${formatMsOrSeconds(getMetric('propagation_mean_ms'))} and peaks at ${formatMsOrSeconds(getMetric('propagation_max_ms'))}`;
+    return `Polling delay averages ${formatMsOrSeconds(propagation_mean_ms)} and peaks at ${formatMsOrSeconds(propagation_max_ms)}`;
   const before = run.metrics.taken_before;
   const hotKeyRate = (params.skew.shares(params.keys)[0] ?? 0) * params.arrivals.rate;
   if (before !== undefined && hotKeyRate > getMaxShardWritesPerSecond(params))
-    return `A hot key needs ${formatThousands(hotKeyRate)}/s but gets ${formatThousands(getMetric('hot_key_before'))} before the ${params.reshard} and ${formatThousands(getMetric('hot_key_after'))} after`;
+    return `A hot key needs ${formatThousands(hotKeyRate)}/s but gets ${formatThousands(hot_key_before)} before the ${params.reshard} and ${formatThousands(hot_key_after)} after`;
   if (before !== undefined)
-    return `Throughput is ${formatThousands(before)}/s before the ${params.reshard} and ${formatThousands(getMetric('taken_after'))}/s after`;
+    return `Throughput is ${formatThousands(before)}/s before the ${params.reshard} and ${formatThousands(taken_after)}/s after`;
   const shards = `${params.shards} shard${params.shards > 1 ? 's' : ''}`;
-  if (getMetric('throttled_share') > 0)
-    return `${formatThousands(getMetric('offered_peak'))} records/s overload ${shards}: p99 put latency is ${formatMsOrSeconds(getMetric('put_p99_ms'))}`;
-  return `No throttling: ${shards} at ${formatPercent(getMetric('capacity_used_share'))} utilization`;
+  if (throttled_share > 0)
+    return `${formatThousands(offered_peak)} records/s overload ${shards}: p99 put latency is ${formatMsOrSeconds(put_p99_ms)}`;
+  return `No throttling: ${shards} at ${formatPercent(capacity_used_share)} utilization`;
 }
 
 const formatSecondsOrHours = (seconds: number) =>
@@ -46,7 +60,7 @@ function findSlowestPollSpan(run: SimulationRun<KinesisLoadParams>) {
   );
 }
 
-export function findKinesisLoadHighlightSpan(run: SimulationRun<KinesisLoadParams>) {
+export function findKinesisLoadHighlightSpan(run: SimulationRun<KinesisLoadParams, KinesisLoadMetrics>) {
   if (canDrawEveryKinesisMessage(run.params)) return findSlowestPollSpan(run);
   const after = run.metrics.hot_key_after;
   if (after !== undefined && (run.params.skew.shares(run.params.keys)[0] ?? 0) > 0.2)

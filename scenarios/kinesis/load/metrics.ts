@@ -1,4 +1,4 @@
-import type { MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
 import { sharedKinesisMetrics } from '../presentation.ts';
 import { canDrawEveryKinesisMessage, type KinesisLoadParams } from './params.ts';
@@ -68,11 +68,9 @@ export const kinesisLoadMetrics = {
     unit: 'records',
     description: 'records that expired before the first consumer read them',
   },
-} as const;
+} satisfies MetricDefinitions;
 
-export function createKinesisLoadMetricsCollector(
-  params: KinesisLoadParams,
-): MetricsCollector<KinesisLoadStates> {
+export function createKinesisLoadMetricsCollector(params: KinesisLoadParams) {
   let maxIteratorAgeSeconds = 0;
   let peakOfferedRate = 0;
   return {
@@ -88,7 +86,7 @@ export function createKinesisLoadMetricsCollector(
     },
     end(world) {
       const [store, producers] = [getKinesisRecordStore(world), getProducerFleet(world)];
-      if (!store || !producers) return {};
+      if (!store || !producers) return undefined;
       const divide = (n: number, total: number) => (total > 0 ? n / total : 0);
       const { beforeReshard, afterReshard } = store;
       const acceptedCount = sumBy(store.shards, getNextSequenceNumber);
@@ -100,14 +98,15 @@ export function createKinesisLoadMetricsCollector(
       const polled = world.listStates('consumer', 'reader').map(({ state }) => state.consumer);
       const pushed = world.listStates('enhanced', 'enhanced reader').map(({ state }) => state.consumer);
       const consumerId = world.actors.find((a) => a.role === 'consumer' || a.role === 'reader')?.id;
-      const summarizeDelays = (consumers: typeof polled, prefix: string): Record<string, number> => {
+      const summarizeDelays = (consumers: typeof polled) => {
         const count = sumBy(consumers, (c) => c.delay.count);
-        if (count === 0) return {};
+        if (count === 0) return undefined;
         return {
-          [`${prefix}_mean_ms`]: sumBy(consumers, (c) => c.delay.sum) / count / 1000,
-          [`${prefix}_max_ms`]: Math.max(...consumers.map((c) => c.maxDelayUs)) / 1000,
+          meanMs: sumBy(consumers, (c) => c.delay.sum) / count / 1000,
+          maxMs: Math.max(...consumers.map((c) => c.maxDelayUs)) / 1000,
         };
       };
+      const [polledDelay, pushedDelay] = [summarizeDelays(polled), summarizeDelays(pushed)];
       return {
         records: producers.offered,
         throttled_share: divide(
@@ -127,8 +126,11 @@ export function createKinesisLoadMetricsCollector(
         put_p99_ms: producers.latency.quantile(0.99) / 1000,
         capacity_used_share: divide(acceptedCount, capacity),
         shards_open: store.openShards.length,
-        ...summarizeDelays(polled, 'propagation'),
-        ...summarizeDelays(pushed, 'pushed'),
+        ...(polledDelay && {
+          propagation_mean_ms: polledDelay.meanMs,
+          propagation_max_ms: polledDelay.maxMs,
+        }),
+        ...(pushedDelay && { pushed_mean_ms: pushedDelay.meanMs, pushed_max_ms: pushedDelay.maxMs }),
         ...(polled.length > 0 && { reads_exceeded: store.throttledReads }),
         ...(consumerId !== undefined &&
           !canDrawEveryKinesisMessage(params) && { iterator_age_max_s: maxIteratorAgeSeconds }),
@@ -138,5 +140,10 @@ export function createKinesisLoadMetricsCollector(
           }),
       };
     },
-  };
+  } satisfies MetricsCollector<KinesisLoadStates>;
 }
+
+export type KinesisLoadMetrics = RunMetrics<
+  typeof kinesisLoadMetrics,
+  typeof createKinesisLoadMetricsCollector
+>;

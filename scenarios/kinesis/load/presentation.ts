@@ -9,6 +9,7 @@ import {
   openShardCountChart,
 } from '../presentation.ts';
 import { findKinesisLoadHighlightSpan, formatKinesisLoadHeadline } from './headline.ts';
+import type { KinesisLoadMetrics } from './metrics.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 
 const tracks: readonly MetricChartDefinition[] = [
@@ -66,7 +67,7 @@ const tracks: readonly MetricChartDefinition[] = [
   openShardCountChart,
 ];
 
-export const kinesisLoadPresentation: ScenarioDisplayConfig<KinesisLoadParams> = {
+export const kinesisLoadPresentation: ScenarioDisplayConfig<KinesisLoadParams, KinesisLoadMetrics> = {
   lanes: ['producers', 'stream', 'consumer', 'enhanced'],
   states: {
     sending: { tone: 'quiet', legend: 'producers' },

@@ -1,10 +1,11 @@
 import type { QuestionGenerator } from '@quorum/sim';
 import { formatUsAsSeconds } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { KinesisLoadMetrics } from './metrics.ts';
 import type { KinesisLoadParams } from './params.ts';
 
 /** Asks how splitting a hot shard changes the throughput of its hot key. */
-const hotShardSplitQuestion: QuestionGenerator<KinesisLoadParams> = {
+const hotShardSplitQuestion: QuestionGenerator<KinesisLoadParams, KinesisLoadMetrics> = {
   id: 'kinesis-split-of-a-hot-key',
   topic: 'aws',
   level: 4,
@@ -43,6 +44,7 @@ const hotShardSplitQuestion: QuestionGenerator<KinesisLoadParams> = {
   },
 };
 
-export const kinesisLoadQuestionGenerators: readonly QuestionGenerator<KinesisLoadParams>[] = [
-  hotShardSplitQuestion,
-];
+export const kinesisLoadQuestionGenerators: readonly QuestionGenerator<
+  KinesisLoadParams,
+  KinesisLoadMetrics
+>[] = [hotShardSplitQuestion];

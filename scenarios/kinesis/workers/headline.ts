@@ -2,12 +2,13 @@ import type { SimulationRun } from '@quorum/sim';
 import { getFaultEvents } from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
 import { formatMsOrSeconds } from '../presentation.ts';
+import type { KclMetrics } from './metrics.ts';
 import type { KclParams } from './params.ts';
 
-export function formatKclHeadline(run: SimulationRun<KclParams>): string {
+export function formatKclHeadline(run: SimulationRun<KclParams, KclMetrics>): string {
   if (run.verdicts.some((v) => v.property === 'no record is skipped' && !v.holds))
     return 'Data loss: a record is skipped and never processed';
-  const { takeover_ms, child_wait_ms, parent_unread = 0, processed_twice = 0, processed = 0 } = run.metrics;
+  const { takeover_ms, child_wait_ms, parent_unread = 0, processed_twice, processed } = run.metrics;
   const duplicatesText =
     processed_twice === 0
       ? 'no duplicates'
@@ -29,7 +30,7 @@ export function formatKclHeadline(run: SimulationRun<KclParams>): string {
  * Returns the interval from the fault to the lease takeover, or from resharding to the first record processed
  * from a child shard.
  */
-export function findKclHighlightSpan(run: SimulationRun<KclParams>) {
+export function findKclHighlightSpan(run: SimulationRun<KclParams, KclMetrics>) {
   const { takeover_ms, child_wait_ms } = run.metrics;
   const fault = getFaultEvents(run, 'crash', 'pause')[0];
   if (takeover_ms !== undefined && fault)

@@ -1,4 +1,4 @@
-import type { LiveSimulationState, MetricsCollector } from '@quorum/sim';
+import type { LiveSimulationState, MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { type HeadlineEvidence, MAX_VISIBLE_LOG_ENTRIES } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
 import { sharedKinesisMetrics } from '../presentation.ts';
@@ -29,9 +29,9 @@ export const kclMetrics = {
     unit: 'records',
     description: 'parent shard records still unprocessed at the time of the split or merge',
   },
-} as const;
+} satisfies MetricDefinitions;
 
-export function createKclMetricsCollector(): MetricsCollector<KclStates> {
+export function createKclMetricsCollector() {
   const processedIds = new Set<string>();
   const faultTimesUs = new Map<string, number>();
   const owners = new Map<string, string | null>();
@@ -96,8 +96,10 @@ export function createKclMetricsCollector(): MetricsCollector<KclStates> {
         ...(measured.unreadParentRecords !== undefined && { parent_unread: measured.unreadParentRecords }),
       };
     },
-  };
+  } satisfies MetricsCollector<KclStates>;
 }
+
+export type KclMetrics = RunMetrics<typeof kclMetrics, typeof createKclMetricsCollector>;
 
 /** One worker's processing of one record. */
 interface RecordProcessing extends ProcessedKinesisRecord {

@@ -2,6 +2,7 @@ import type { QuestionGenerator } from '@quorum/sim';
 import { getFaultEvents } from '@quorum/sim';
 import { formatUsAsSeconds, getElementOrThrow } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { KclMetrics } from './metrics.ts';
 import type { KclParams } from './params.ts';
 
 /** Asks where the next lease owner resumes after the previous one crashes in the middle of a batch. */
@@ -51,7 +52,7 @@ const resumePositionQuestion: QuestionGenerator<KclParams> = {
 };
 
 /** Asks when a worker starts reading the child of a split. */
-const childShardQuestion: QuestionGenerator<KclParams> = {
+const childShardQuestion: QuestionGenerator<KclParams, KclMetrics> = {
   id: 'kinesis-when-a-child-is-read',
   topic: 'aws',
   level: 3,
@@ -93,7 +94,7 @@ const childShardQuestion: QuestionGenerator<KclParams> = {
   },
 };
 
-export const kclQuestionGenerators: readonly QuestionGenerator<KclParams>[] = [
+export const kclQuestionGenerators: readonly QuestionGenerator<KclParams, KclMetrics>[] = [
   resumePositionQuestion,
   childShardQuestion,
 ];

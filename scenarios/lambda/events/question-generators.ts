@@ -1,10 +1,11 @@
 import type { QuestionGenerator } from '@quorum/sim';
-import { formatPercent, formatUsAsSeconds, requireDefined } from '@quorum/util';
+import { formatPercent, formatUsAsSeconds } from '@quorum/util';
 import { findEvents } from './event-data.ts';
+import type { AsyncInvocationMetrics } from './metrics.ts';
 import type { AsyncInvocationParams } from './params.ts';
 
 /** Asks when Lambda stops retrying an asynchronous event that always fails. */
-const exhaustedRetriesQuestion: QuestionGenerator<AsyncInvocationParams> = {
+const exhaustedRetriesQuestion: QuestionGenerator<AsyncInvocationParams, AsyncInvocationMetrics> = {
   id: 'lambda-async-given-up',
   topic: 'aws',
   level: 3,
@@ -41,11 +42,12 @@ const exhaustedRetriesQuestion: QuestionGenerator<AsyncInvocationParams> = {
             'The asynchronous event queue is unordered, so a bad event does not block others the way a bad record blocks a shard.',
         },
       ],
-      explanation: `In this run, ${formatPercent(run.metrics.events_dead ? run.metrics.events_dead / Math.max(1, requireDefined(run.metrics.events_done, 'the events_done metric') + run.metrics.events_dead) : 0)} of finished events ended up in the dead-letter queue. Without one, they would have been lost.`,
+      explanation: `In this run, ${formatPercent(run.metrics.events_dead ? run.metrics.events_dead / Math.max(1, run.metrics.events_done + run.metrics.events_dead) : 0)} of finished events ended up in the dead-letter queue. Without one, they would have been lost.`,
     };
   },
 };
 
-export const asyncLambdaQuestionGenerators: readonly QuestionGenerator<AsyncInvocationParams>[] = [
-  exhaustedRetriesQuestion,
-];
+export const asyncLambdaQuestionGenerators: readonly QuestionGenerator<
+  AsyncInvocationParams,
+  AsyncInvocationMetrics
+>[] = [exhaustedRetriesQuestion];

@@ -1,58 +1,27 @@
-import type { MetricDefinition, MetricsCollector, SimulationRun } from '@quorum/sim';
+import type { SimulationRun } from '@quorum/sim';
 import { defineVariant, getEventsOfKind } from '@quorum/sim';
-import { sumBy } from 'es-toolkit/math';
-import { collectInvocationMetrics, invocationMetrics } from '../invocations.ts';
 import { validateAsyncOrStreamParams } from '../params.ts';
 import { findFirstSpanInState } from '../state-span.ts';
 import { findEvents } from './event-data.ts';
+import {
+  type AsyncInvocationMetrics,
+  asyncInvocationMetrics,
+  createAsyncLambdaMetricsCollector,
+} from './metrics.ts';
 import { type AsyncInvocationParams, asyncInvocationParams } from './params.ts';
 import { asyncInvocationProperties } from './properties.ts';
 import { asyncLambdaQuestionGenerators } from './question-generators.ts';
 import { createAsyncEventQueueProtocol, DEFAULT_ASYNC_EVENT_QUEUE_RULES } from './queue.ts';
-import { type AsyncInvocationStates, asyncInvocationRoles } from './roles.ts';
+import { asyncInvocationRoles } from './roles.ts';
 
-const asyncInvocationMetrics: Readonly<Record<string, MetricDefinition>> = {
-  ...invocationMetrics,
-  events_done: {
-    title: 'successful events',
-    unit: 'events',
-    description: 'events that eventually succeeded',
-  },
-  events_dead: {
-    title: 'events dead-lettered',
-    unit: 'events',
-    description: 'events in the dead-letter queue',
-  },
-  events_lost: {
-    title: 'events lost',
-    unit: 'events',
-    description: 'events discarded without a dead-letter queue to receive them',
-  },
-  events_waiting: { unit: 'events', description: 'events still waiting to be invoked' },
-  runs: { unit: 'invocations', description: 'total invocations, including retries' },
-};
-
-const createAsyncLambdaMetricsCollector = (): MetricsCollector<AsyncInvocationStates> => ({
-  end(world) {
-    const events = world.getState('queue')?.events ?? [];
-    const count = (outcome: string) => events.filter((e) => e.outcome === outcome).length;
-    return {
-      ...collectInvocationMetrics(world),
-      events_done: count('done'),
-      events_dead: count('dead'),
-      events_lost: count('lost'),
-      events_waiting: count('waiting'),
-      runs: sumBy(events, (e) => e.attempts),
-    };
-  },
-});
-
-function formatAsyncInvocationHeadline(run: SimulationRun<AsyncInvocationParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
-  const failedCount = getMetric('events_dead') + getMetric('events_lost');
+function formatAsyncInvocationHeadline(
+  run: SimulationRun<AsyncInvocationParams, AsyncInvocationMetrics>,
+): string {
+  const { metrics } = run;
+  const failedCount = metrics.events_dead + metrics.events_lost;
   return failedCount > 0
-    ? `${failedCount} event${failedCount === 1 ? '' : 's'} ${run.params.deadLetters ? 'dead-lettered' : 'lost'} after ${run.params.retries + 1} attempts; ${getMetric('events_done')} succeeded`
-    : `${getMetric('events_done')} events succeeded in ${getMetric('runs')} invocations`;
+    ? `${failedCount} event${failedCount === 1 ? '' : 's'} ${run.params.deadLetters ? 'dead-lettered' : 'lost'} after ${run.params.retries + 1} attempts; ${metrics.events_done} succeeded`
+    : `${metrics.events_done} events succeeded in ${metrics.runs} invocations`;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector, SimulationRun } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics, SimulationRun } from '@quorum/sim';
 import { defineVariant } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
 import { validateAsyncOrStreamParams } from '../params.ts';
@@ -13,7 +13,7 @@ import {
   DEFAULT_STREAM_LAMBDA_RULES,
 } from './stream.ts';
 
-const eventSourceMappingMetrics: Readonly<Record<string, MetricDefinition>> = {
+const eventSourceMappingMetrics = {
   records: { unit: 'records', description: 'records written to the stream' },
   behind: { unit: 'records', description: 'records not yet processed or discarded' },
   bad_shard_age_s: {
@@ -32,9 +32,9 @@ const eventSourceMappingMetrics: Readonly<Record<string, MetricDefinition>> = {
     description:
       'discarded records reported to the on-failure destination (SQS and SNS get only batch metadata; S3 gets the full invocation record)',
   },
-};
+} satisfies MetricDefinitions;
 
-function createStreamLambdaMetricsCollector(): MetricsCollector<EventSourceMappingStates> {
+function createStreamLambdaMetricsCollector() {
   const ages = new Map<string, number>();
   return {
     event(e) {
@@ -53,14 +53,21 @@ function createStreamLambdaMetricsCollector(): MetricsCollector<EventSourceMappi
         discarded: world.getState('dlq')?.items.length ?? 0,
       };
     },
-  };
+  } satisfies MetricsCollector<EventSourceMappingStates>;
 }
 
-function formatEventSourceMappingHeadline(run: SimulationRun<EventSourceMappingParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
-  return getMetric('discarded') > 0
-    ? `Poison record discarded after shard1 fell ${getMetric('bad_shard_age_s').toFixed(0)} s behind`
-    : `Iterator age reaches ${getMetric('bad_shard_age_s').toFixed(0)} s on shard1 and ${getMetric('other_shards_age_s').toFixed(0)} s on other shards`;
+type EventSourceMappingMetrics = RunMetrics<
+  typeof eventSourceMappingMetrics,
+  typeof createStreamLambdaMetricsCollector
+>;
+
+function formatEventSourceMappingHeadline(
+  run: SimulationRun<EventSourceMappingParams, EventSourceMappingMetrics>,
+): string {
+  const { metrics } = run;
+  return metrics.discarded > 0
+    ? `Poison record discarded after shard1 fell ${metrics.bad_shard_age_s.toFixed(0)} s behind`
+    : `Iterator age reaches ${metrics.bad_shard_age_s.toFixed(0)} s on shard1 and ${metrics.other_shards_age_s.toFixed(0)} s on other shards`;
 }
 
 const findBlockedShardSpan = (run: SimulationRun<EventSourceMappingParams>) =>

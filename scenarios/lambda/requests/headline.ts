@@ -1,31 +1,39 @@
 import type { SimulationRun } from '@quorum/sim';
 import { describeDurationDistribution, getEventsOfKind } from '@quorum/sim';
 import { formatPercent, formatThousands } from '@quorum/util';
+import type { InvocationMetrics } from '../invocations.ts';
 import { estimateLambdaRequestCount, type LambdaFunctionParams } from '../params.ts';
 import { findFirstSpanInState } from '../state-span.ts';
 import { canDrawEveryLambdaMessage, MAX_DRAWN_LAMBDA_ENVIRONMENTS } from './lanes.ts';
 
-export function formatSyncInvocationHeadline(run: SimulationRun<LambdaFunctionParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+export function formatSyncInvocationHeadline(
+  run: SimulationRun<LambdaFunctionParams, InvocationMetrics>,
+): string {
+  const {
+    throttled_share = 0,
+    neighbour_throttled_share = 0,
+    throttled_scaling = 0,
+    throttled_concurrency = 0,
+    throttled_rate = 0,
+    requests = 0,
+    cold_starts = 0,
+    spillover_share = 0,
+    cold_share = 0,
+    served = 0,
+  } = run.metrics;
   const params = run.params;
   if (params.neighborRate > 0)
-    return `Noisy neighbor: ${formatPercent(getMetric('throttled_share'))} of our requests throttled, ${formatPercent(getMetric('neighbour_throttled_share'))} of theirs`;
-  if (getMetric('throttled_share') > 0) {
-    const capacityLimit =
-      getMetric('throttled_scaling') > getMetric('throttled_concurrency')
-        ? 'scaling rate'
-        : 'concurrency limit';
-    const limitName =
-      getMetric('throttled_rate') > getMetric('requests') * 0.5 * getMetric('throttled_share')
-        ? 'request rate'
-        : capacityLimit;
-    return `${formatPercent(getMetric('throttled_share'))} of requests throttled (429) by the ${limitName}`;
+    return `Noisy neighbor: ${formatPercent(throttled_share)} of our requests throttled, ${formatPercent(neighbour_throttled_share)} of theirs`;
+  if (throttled_share > 0) {
+    const capacityLimit = throttled_scaling > throttled_concurrency ? 'scaling rate' : 'concurrency limit';
+    const limitName = throttled_rate > requests * 0.5 * throttled_share ? 'request rate' : capacityLimit;
+    return `${formatPercent(throttled_share)} of requests throttled (429) by the ${limitName}`;
   }
   if (params.provisioned > 0)
-    return getMetric('cold_starts') > 0
-      ? `${formatPercent(getMetric('spillover_share'))} of requests spill over, and ${formatPercent(getMetric('cold_share'))} have cold starts`
+    return cold_starts > 0
+      ? `${formatPercent(spillover_share)} of requests spill over, and ${formatPercent(cold_share)} have cold starts`
       : 'No cold starts: provisioned concurrency covers the load';
-  return `Cold starts affect ${getMetric('cold_starts')} of ${getMetric('served')} requests (${formatPercent(getMetric('cold_share'))})`;
+  return `Cold starts affect ${cold_starts} of ${served} requests (${formatPercent(cold_share)})`;
 }
 
 /** Returns the period of throttling or spillover if there is one, or else the longest cold start. */

@@ -1,5 +1,6 @@
 import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
 import { formatUsAsSeconds } from '@quorum/util';
+import type { InvocationMetrics } from '../invocations.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { findEvents } from './event-data.ts';
 
@@ -101,7 +102,7 @@ export const syncLambdaQuestionGenerators: readonly QuestionGenerator<LambdaFunc
   throttlingCauseQuestion,
 ];
 
-const concurrencyCalculation: NumericQuestionGenerator<LambdaFunctionParams> = {
+const concurrencyCalculation: NumericQuestionGenerator<LambdaFunctionParams, InvocationMetrics> = {
   id: 'lambda-concurrency-used',
   topic: 'aws',
   level: 2,

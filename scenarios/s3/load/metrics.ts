@@ -1,9 +1,9 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import type { BucketLoadParams } from './params.ts';
 import { getBucketLoadModel } from './properties.ts';
 import type { BucketLoadStates } from './protocol.ts';
 
-export const bucketLoadMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const bucketLoadMetrics = {
   requests: { unit: 'requests', description: 'requests received, excluding retries' },
   attempts: { unit: 'attempts', description: 'total attempts, including retries' },
   refused_share: {
@@ -35,15 +35,13 @@ export const bucketLoadMetrics: Readonly<Record<string, MetricDefinition>> = {
     unit: 'partitions',
     description: 'peak number of partitions receiving traffic at the same time',
   },
-};
+} satisfies MetricDefinitions;
 
-export function createBucketLoadMetricsCollector(
-  params: BucketLoadParams,
-): MetricsCollector<BucketLoadStates> {
+export function createBucketLoadMetricsCollector(params: BucketLoadParams) {
   return {
-    end(world): Record<string, number> {
+    end(world) {
       const load = getBucketLoadModel(world);
-      if (!load || load.arrivals === 0) return {};
+      if (!load || load.arrivals === 0) return undefined;
       return {
         requests: load.arrivals,
         attempts: load.attempts,
@@ -58,5 +56,7 @@ export function createBucketLoadMetricsCollector(
         most_active: load.maxActivePartitions,
       };
     },
-  };
+  } satisfies MetricsCollector<BucketLoadStates>;
 }
+
+export type BucketLoadMetrics = RunMetrics<typeof bucketLoadMetrics, typeof createBucketLoadMetricsCollector>;

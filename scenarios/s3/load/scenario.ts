@@ -1,22 +1,22 @@
 import type { SimulationRun } from '@quorum/sim';
 import { defineVariant, getEventsOfKind, getNetworkConfig } from '@quorum/sim';
 import { formatRoundedDuration } from '../values.ts';
-import { bucketLoadMetrics, createBucketLoadMetricsCollector } from './metrics.ts';
+import { type BucketLoadMetrics, bucketLoadMetrics, createBucketLoadMetricsCollector } from './metrics.ts';
 import { type BucketLoadParams, bucketLoadParams, validateBucketLoadParams } from './params.ts';
 import { bucketLoadProperties } from './properties.ts';
 import { bucketLoadRoles, CORRECT_BUCKET_LOAD_RULES, createBucketLoadProtocol } from './protocol.ts';
 
-function formatBucketLoadHeadline(run: SimulationRun<BucketLoadParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+function formatBucketLoadHeadline(run: SimulationRun<BucketLoadParams, BucketLoadMetrics>): string {
+  const { refused_share = 0, partitions = 0, late_refused_share = 0 } = run.metrics;
   const formatShare = (share: number) => `${(share * 100).toFixed(share < 0.1 ? 1 : 0)}%`;
-  if (getMetric('refused_share') === 0) return 'No throttling: every request succeeds on the first attempt';
-  const throttledSummary = `${formatShare(getMetric('refused_share'))} throttled`;
-  if (getMetric('partitions') === 1) return `${throttledSummary}: one partition takes all the traffic`;
-  if (getMetric('late_refused_share') > 0.02)
+  if (refused_share === 0) return 'No throttling: every request succeeds on the first attempt';
+  const throttledSummary = `${formatShare(refused_share)} throttled`;
+  if (partitions === 1) return `${throttledSummary}: one partition takes all the traffic`;
+  if (late_refused_share > 0.02)
     return run.params.keys === 'sequential-date' && run.params.newDateEvery > 0
-      ? `${throttledSummary}: each new date hits just 1 of ${getMetric('partitions')} partitions`
-      : `${throttledSummary}: ${getMetric('partitions')} partitions are not enough`;
-  return `${throttledSummary} until the load spreads across ${getMetric('partitions')} partitions`;
+      ? `${throttledSummary}: each new date hits just 1 of ${partitions} partitions`
+      : `${throttledSummary}: ${partitions} partitions are not enough`;
+  return `${throttledSummary} until the load spreads across ${partitions} partitions`;
 }
 
 /** Finds the longest period of 503 Slow Down responses. */

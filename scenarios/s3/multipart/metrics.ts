@@ -1,10 +1,10 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { countMessages } from '@quorum/sim';
 import { getIncompleteUploadMib, UPLOAD_OBJECT_KEYS } from './bucket.ts';
 import { countEvents } from './event-data.ts';
 import type { MultipartStates } from './roles.ts';
 
-export const multipartMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const multipartMetrics = {
   visible_ms: {
     title: 'time until the object is visible',
     unit: 'ms',
@@ -26,9 +26,9 @@ export const multipartMetrics: Readonly<Record<string, MetricDefinition>> = {
     description: 'storage billed for incomplete uploads (size × time stored)',
   },
   aborted: { unit: 'uploads', description: 'uploads aborted by the lifecycle rule' },
-};
+} satisfies MetricDefinitions;
 
-export function createMultipartMetricsCollector(): MetricsCollector<MultipartStates> {
+export function createMultipartMetricsCollector() {
   let startedAt: number | undefined;
   let visibleAfterUs: number | undefined;
   let billedMibSeconds = 0;
@@ -66,5 +66,7 @@ export function createMultipartMetricsCollector(): MetricsCollector<MultipartSta
         ...(state && { aborted: state.abortedUploadCount }),
       };
     },
-  };
+  } satisfies MetricsCollector<MultipartStates>;
 }
+
+export type MultipartMetrics = RunMetrics<typeof multipartMetrics, typeof createMultipartMetricsCollector>;

@@ -5,27 +5,27 @@ import { createNumberedNodes } from '../nodes.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { CORRECT_MULTIPART_RULES, createMultipartBucketProtocol } from './bucket.ts';
 import { findEvents } from './event-data.ts';
-import { createMultipartMetricsCollector, multipartMetrics } from './metrics.ts';
+import { createMultipartMetricsCollector, type MultipartMetrics, multipartMetrics } from './metrics.ts';
 import { type MultipartParams, multipartParams, validateMultipartParams } from './params.ts';
 import { multipartProperties } from './properties.ts';
 import { multipartQuestionGenerators } from './question-generators.ts';
 import { multipartRoles } from './roles.ts';
 import { BUCKET_NODE_ID } from './uploader.ts';
 
-function formatMultipartHeadline(run: SimulationRun<MultipartParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
+function formatMultipartHeadline(run: SimulationRun<MultipartParams, MultipartMetrics>): string {
+  const { visible_ms, aborted = 0 } = run.metrics;
   const violated = run.verdicts.find((v) => !v.holds);
   if (violated)
     return violated.property === 'abandoned parts are removed'
       ? 'Parts of an abandoned upload are billed indefinitely'
       : `Failed: ${violated.property}`;
   const completedSummary =
-    run.metrics.visible_ms === undefined
+    visible_ms === undefined
       ? ''
-      : `A ${Math.round(run.params.size)} MiB upload takes ${formatRoundedDuration(getMetric('visible_ms') * 1000)}`;
+      : `A ${Math.round(run.params.size)} MiB upload takes ${formatRoundedDuration(visible_ms * 1000)}`;
   const abortedSummary =
-    getMetric('aborted') > 0
-      ? `${formatCountWithNoun(getMetric('aborted'), 'abandoned upload is', 'abandoned uploads are')} aborted`
+    aborted > 0
+      ? `${formatCountWithNoun(aborted, 'abandoned upload is', 'abandoned uploads are')} aborted`
       : '';
   return (
     [completedSummary, abortedSummary].filter((part) => part !== '').join('; ') ||
@@ -34,7 +34,7 @@ function formatMultipartHeadline(run: SimulationRun<MultipartParams>): string {
 }
 
 /** Finds the period in which the parts of a crashed uploader were stored for nothing. */
-function findAbandonedPartsSpan(run: SimulationRun<MultipartParams>) {
+function findAbandonedPartsSpan(run: SimulationRun<MultipartParams, MultipartMetrics>) {
   const crash = run.events.find(
     (event) => event.kind === 'fault' && event.fault === 'crash' && !event.nodes.includes('bucket'),
   );

@@ -1,7 +1,8 @@
 import type {
   LiveSimulationState,
-  MetricDefinition,
+  MetricDefinitions,
   MetricsCollector,
+  RunMetrics,
   TraceEvent,
   TraceEventOfKind,
 } from '@quorum/sim';
@@ -48,9 +49,9 @@ export const readConsistencyMetrics = {
     unit: 'ms',
     description: 'mean latency of PUT and DELETE requests',
   },
-} satisfies Record<string, MetricDefinition>;
+} satisfies MetricDefinitions;
 
-export const conditionalWriteMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const conditionalWriteMetrics = {
   operations: readConsistencyMetrics.operations,
   unanswered: readConsistencyMetrics.unanswered,
   read_ms: readConsistencyMetrics.read_ms,
@@ -69,12 +70,12 @@ export const conditionalWriteMetrics: Readonly<Record<string, MetricDefinition>>
     unit: 'updates',
     description: 'acknowledged updates that are missing from the final object',
   },
-};
+} satisfies MetricDefinitions;
 
 /** Counts operations with and without a successful response, and measures their latency. */
 class ResponseStats {
   readonly #calls = new PendingOperationTracker();
-  readonly #latenciesMs: Record<'read_ms' | 'write_ms', number[]> = { read_ms: [], write_ms: [] };
+  readonly #latenciesMs: Record<'read' | 'write', number[]> = { read: [], write: [] };
   #answered = 0;
   #unanswered = 0;
 
@@ -88,23 +89,23 @@ class ResponseStats {
     }
     this.#answered++;
     const isWrite = call.f === 'put' || call.f === 'delete';
-    if (call.f !== 'append')
-      this.#latenciesMs[isWrite ? 'write_ms' : 'read_ms'].push((event.at - call.at) / 1000);
+    if (call.f !== 'append') this.#latenciesMs[isWrite ? 'write' : 'read'].push((event.at - call.at) / 1000);
     return call;
   }
 
-  getMetrics(): Record<string, number> {
-    const latencies = Object.entries(this.#latenciesMs).filter(([, list]) => list.length > 0);
+  getMetrics() {
+    const { read, write } = this.#latenciesMs;
     return {
       operations: this.#answered,
       unanswered: this.#unanswered,
-      ...Object.fromEntries(latencies.map(([name, list]) => [name, computeMean(list)])),
+      ...(read.length > 0 && { read_ms: computeMean(read) }),
+      ...(write.length > 0 && { write_ms: computeMean(write) }),
     };
   }
 }
 
 /** Counts the reads that missed an earlier write, by type of anomaly. */
-export function createReadConsistencyMetricsCollector(): MetricsCollector {
+export function createReadConsistencyMetricsCollector() {
   const history = new S3KeyOperationRecorder();
   const responses = new ResponseStats();
   return {
@@ -135,11 +136,16 @@ export function createReadConsistencyMetricsCollector(): MetricsCollector {
         wrong_lists: wrongListings.size,
       };
     },
-  };
+  } satisfies MetricsCollector;
 }
 
+export type ReadConsistencyMetrics = RunMetrics<
+  typeof readConsistencyMetrics,
+  typeof createReadConsistencyMetricsCollector
+>;
+
 /** Counts acknowledged updates, rejected attempts and lost updates. */
-export function createConditionalWriteMetricsCollector(): MetricsCollector<ConditionalWriteStates> {
+export function createConditionalWriteMetricsCollector() {
   const responses = new ResponseStats();
   const acknowledged = new Set<string>();
   const listLostLines = (world: LiveSimulationState<ConditionalWriteStates>) => {
@@ -165,13 +171,21 @@ export function createConditionalWriteMetricsCollector(): MetricsCollector<Condi
       const writers = world.listStates('writer');
       const countRejections = (status: 409 | 412) =>
         sumBy(writers, ({ state }) => state.refusalCountByStatus[status]);
+      const { operations, unanswered, read_ms } = responses.getMetrics();
       return {
-        ...responses.getMetrics(),
+        operations,
+        unanswered,
+        read_ms,
         updates: acknowledged.size,
         refused_412: countRejections(412),
         refused_409: countRejections(409),
         ...(world.isUp('index') && { lost_updates: listLostLines(world).length }),
       };
     },
-  };
+  } satisfies MetricsCollector<ConditionalWriteStates>;
 }
+
+export type ConditionalWriteMetrics = RunMetrics<
+  typeof conditionalWriteMetrics,
+  typeof createConditionalWriteMetricsCollector
+>;

@@ -4,34 +4,39 @@ import { formatCountWithNoun } from '@quorum/util';
 import { findWriteMissedByRead, getReturnTimeUs, S3KeyOperationRecorder } from '../history.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { findEvents } from './event-data.ts';
+import type { ConditionalWriteMetrics, ReadConsistencyMetrics } from './metrics.ts';
 import type { S3RegionParams } from './params.ts';
 
 /** Summarizes how many reads returned stale or wrong results. */
-export function formatReadConsistencyHeadline(run: SimulationRun<S3RegionParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
-  const anomalyCount =
-    getMetric('stale_reads') + getMetric('false_404') + getMetric('deleted_reads') + getMetric('wrong_lists');
+export function formatReadConsistencyHeadline(
+  run: SimulationRun<S3RegionParams, ReadConsistencyMetrics>,
+): string {
+  const { metrics } = run;
+  const anomalyCount = metrics.stale_reads + metrics.false_404 + metrics.deleted_reads + metrics.wrong_lists;
   if (anomalyCount > 0) {
-    const summary = `${anomalyCount} of ${getMetric('readings')} reads ${anomalyCount === 1 ? 'is' : 'are'} stale`;
-    const false404s = getMetric('false_404');
+    const summary = `${anomalyCount} of ${metrics.readings} reads ${anomalyCount === 1 ? 'is' : 'are'} stale`;
+    const false404s = metrics.false_404;
     return false404s > 0
       ? `${summary}, and ${false404s} ${false404s === 1 ? 'gets' : 'get'} a 404 for an object that exists`
       : summary;
   }
-  return getMetric('stale_copies') > 0
-    ? `No stale reads: the witness catches ${formatCountWithNoun(getMetric('stale_copies'), 'stale cache entry', 'stale cache entries')}`
+  return metrics.stale_copies > 0
+    ? `No stale reads: the witness catches ${formatCountWithNoun(metrics.stale_copies, 'stale cache entry', 'stale cache entries')}`
     : 'No stale reads and no stale cache entries';
 }
 
 /** Summarizes how many conditional updates were lost or rejected. */
-export function formatConditionalWriteHeadline(run: SimulationRun<S3RegionParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
-  if (getMetric('lost_updates') > 0)
-    return `Lost updates: ${getMetric('lost_updates')} of ${getMetric('updates')} acknowledged updates are overwritten`;
-  const rejections = getMetric('refused_412') + getMetric('refused_409');
+export function formatConditionalWriteHeadline(
+  run: SimulationRun<S3RegionParams, ConditionalWriteMetrics>,
+): string {
+  const { metrics } = run;
+  const { lost_updates = 0 } = metrics;
+  if (lost_updates > 0)
+    return `Lost updates: ${lost_updates} of ${metrics.updates} acknowledged updates are overwritten`;
+  const rejections = metrics.refused_412 + metrics.refused_409;
   return rejections > 0
     ? `S3 rejects ${formatCountWithNoun(rejections, 'conflicting write')}, so no update is lost`
-    : `${formatCountWithNoun(getMetric('updates'), 'update')} with no conflicts and none lost`;
+    : `${formatCountWithNoun(metrics.updates, 'update')} with no conflicts and none lost`;
 }
 
 export const findReadConsistencySpan = (run: SimulationRun<S3RegionParams>) =>
@@ -72,7 +77,7 @@ function findFirstWitnessCatchSpan(run: SimulationRun<S3RegionParams>) {
 }
 
 /** Finds the update that took the longest, provided that it needed more than one attempt. */
-export function findSlowestUpdateSpan(run: SimulationRun<S3RegionParams>) {
+export function findSlowestUpdateSpan(run: SimulationRun<S3RegionParams, ConditionalWriteMetrics>) {
   const startedUpdates = new Map<number, { from: number; writerId: string }>();
   let worst: { from: number; to: number; writerId: string } | undefined;
   for (const event of run.events) {

@@ -1,11 +1,11 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import { highlightLostOperations } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
 import { findWriteMissedByRead, S3KeyOperationRecorder } from '../history.ts';
 import { UnreplicatedWriteTracker } from './properties.ts';
 import { REPLICA_REGION, type S3ReplicationStates, SOURCE_REGION } from './protocol.ts';
 
-export const s3ReplicationMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const s3ReplicationMetrics = {
   versions: { unit: 'versions', description: 'versions acknowledged in the source Region' },
   replicated: { unit: 'versions', description: 'versions that reached the replica Region' },
   lag_p50_s: {
@@ -36,9 +36,9 @@ export const s3ReplicationMetrics: Readonly<Record<string, MetricDefinition>> = 
     unit: 'reads',
     description: 'GET requests in the replica Region that missed a write acknowledged in the source Region',
   },
-};
+} satisfies MetricDefinitions;
 
-export function createS3ReplicationMetricsCollector(): MetricsCollector<S3ReplicationStates> {
+export function createS3ReplicationMetricsCollector() {
   const unreplicated = new UnreplicatedWriteTracker();
   const history = new S3KeyOperationRecorder();
   const writtenAt = new Map<number, number>();
@@ -70,7 +70,7 @@ export function createS3ReplicationMetricsCollector(): MetricsCollector<S3Replic
     },
     evidence: (world) =>
       highlightLostOperations(unreplicated.getLostVersions(world)?.versions.map(({ id }) => id) ?? []),
-    end(world): Record<string, number> {
+    end(world) {
       const all = history.all;
       const lost = unreplicated.getLostVersions(world);
       const oldest = lost?.versions[0];
@@ -89,5 +89,10 @@ export function createS3ReplicationMetricsCollector(): MetricsCollector<S3Replic
         stale_remote_reads: all.filter((read) => findWriteMissedByRead(read, all)).length,
       };
     },
-  };
+  } satisfies MetricsCollector<S3ReplicationStates>;
 }
+
+export type S3ReplicationMetrics = RunMetrics<
+  typeof s3ReplicationMetrics,
+  typeof createS3ReplicationMetricsCollector
+>;

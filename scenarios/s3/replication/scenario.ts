@@ -5,7 +5,11 @@ import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
 import { formatRoundedDuration } from '../values.ts';
 import { findEvents } from './event-data.ts';
-import { createS3ReplicationMetricsCollector, s3ReplicationMetrics } from './metrics.ts';
+import {
+  createS3ReplicationMetricsCollector,
+  type S3ReplicationMetrics,
+  s3ReplicationMetrics,
+} from './metrics.ts';
 import { type S3ReplicationParams, s3ReplicationParams } from './params.ts';
 import { s3ReplicationProperties } from './properties.ts';
 import {
@@ -16,24 +20,25 @@ import {
   s3ReplicationRoles,
 } from './protocol.ts';
 
-function formatS3ReplicationHeadline(run: SimulationRun<S3ReplicationParams>): string {
-  const getMetric = (name: string) => run.metrics[name] ?? 0;
-  if (getMetric('lost_writes') > 0)
-    return `Region failure loses ${getMetric('lost_writes')} of ${getMetric('versions')} writes, all from the last ${formatRoundedDuration(getMetric('rpo_s') * 1e6)}`;
-  if (run.metrics.lost_writes === 0)
-    return `The Region fails, but all ${getMetric('versions')} writes were already replicated`;
-  if (getMetric('missed_threshold') > 0)
-    return `Replication lag reaches ${formatRoundedDuration(getMetric('lag_max_s') * 1e6)}, and ${formatCountWithNoun(getMetric('missed_threshold'), 'write misses', 'writes miss')} the target`;
-  return getMetric('stale_remote_reads') > 0
-    ? `Replication lag of up to ${formatRoundedDuration(getMetric('lag_max_s') * 1e6)} causes ${formatCountWithNoun(getMetric('stale_remote_reads'), 'stale read')}`
-    : `Every write replicates within ${formatRoundedDuration(getMetric('lag_max_s') * 1e6)}, with no stale reads`;
+function formatS3ReplicationHeadline(run: SimulationRun<S3ReplicationParams, S3ReplicationMetrics>): string {
+  const { metrics } = run;
+  const { lost_writes, rpo_s = 0, missed_threshold = 0, lag_max_s = 0 } = metrics;
+  if (lost_writes)
+    return `Region failure loses ${lost_writes} of ${metrics.versions} writes, all from the last ${formatRoundedDuration(rpo_s * 1e6)}`;
+  if (lost_writes === 0)
+    return `The Region fails, but all ${metrics.versions} writes were already replicated`;
+  if (missed_threshold > 0)
+    return `Replication lag reaches ${formatRoundedDuration(lag_max_s * 1e6)}, and ${formatCountWithNoun(missed_threshold, 'write misses', 'writes miss')} the target`;
+  return metrics.stale_remote_reads > 0
+    ? `Replication lag of up to ${formatRoundedDuration(lag_max_s * 1e6)} causes ${formatCountWithNoun(metrics.stale_remote_reads, 'stale read')}`
+    : `Every write replicates within ${formatRoundedDuration(lag_max_s * 1e6)}, with no stale reads`;
 }
 
 /**
  * Finds the period from the oldest lost write to the Region's failure, or from a partition to the first
  * missed threshold.
  */
-function findReplicationRiskSpan(run: SimulationRun<S3ReplicationParams>) {
+function findReplicationRiskSpan(run: SimulationRun<S3ReplicationParams, S3ReplicationMetrics>) {
   const crash = getFaultEvents(run, 'crash').find((event) => event.nodes.includes(SOURCE_REGION));
   const rpoSeconds = run.metrics.rpo_s;
   if (crash && rpoSeconds !== undefined)

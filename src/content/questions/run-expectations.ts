@@ -1,4 +1,4 @@
-import type { RunConfig, ScenarioRegistry, SimulationRun } from '@quorum/sim';
+import type { RunConfig, RunWithMetrics, ScenarioRegistry, SimulationRun } from '@quorum/sim';
 import { createRunConfig, TraceNarrator } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
 
@@ -121,7 +121,7 @@ const COMPARATORS: Record<(typeof COMPARISON_OPERATORS)[number], (a: number, b: 
 };
 
 /** The results of a protocol or design simulation that expectations are checked against. */
-export interface RunObservations extends Pick<SimulationRun, 'verdicts' | 'metrics'> {
+export interface RunObservations extends Pick<RunWithMetrics, 'verdicts' | 'metrics'> {
   describeEvents(): readonly string[];
 }
 

@@ -103,10 +103,10 @@ function formatOffendingNodes({ calls }: MaelstromRecording, offendingOps: Reado
 }
 
 function dimFrequentMessages(events: readonly TraceEvent[]): ScenarioDisplayConfig<unknown>['messages'] {
-  const types = new MetricCounters();
+  const types = new MetricCounters<string>();
   for (const event of events) if (event.kind === 'send') types.add(event.type);
   const frequentTypes = Object.entries(types.counts)
-    .filter(([, count]) => count > MAX_BRIGHT_ARROWS)
+    .filter(([, count = 0]) => count > MAX_BRIGHT_ARROWS)
     .map(([type]) => type);
   const legend = frequentTypes.length > 2 ? `${frequentTypes[0]} and others` : frequentTypes.join(', ');
   return Object.fromEntries(frequentTypes.map((type) => [type, { style: 'quiet', legend }]));

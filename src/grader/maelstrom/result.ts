@@ -176,8 +176,8 @@ function findAvailabilityViolation(
 }
 
 function computeMetrics({ calls, events }: MaelstromRecording): Record<string, number> {
-  const counters = new MetricCounters();
-  for (const name of [...Object.values(OUTCOME_METRIC_NAMES), 'messages']) counters.add(name, 0);
+  const counters = new MetricCounters<'messages' | 'ops_ok' | 'ops_failed' | 'ops_unknown'>();
+  for (const name of [...Object.values(OUTCOME_METRIC_NAMES), 'messages'] as const) counters.add(name, 0);
   for (const { outcome } of calls) counters.add(OUTCOME_METRIC_NAMES[outcome]);
   for (const event of events)
     if (event.kind === 'send' && event.copyOf === undefined) counters.add('messages');

@@ -13,7 +13,7 @@ const runPreset = (
   preset: string,
   settings: Record<string, string> = {},
   overrides: Partial<RunConfig> = {},
-): SimulationRun => simulate(scenario, { ...createRunConfig(scenario, preset), settings, ...overrides });
+) => simulate(scenario, { ...createRunConfig(scenario, preset), settings, ...overrides });
 const listLeaders = (run: SimulationRun) =>
   run.events.flatMap((e) => (e.kind === 'state' && e.state === 'leader' ? [`${e.node}, ${e.detail}`] : []));
 

@@ -1,12 +1,12 @@
-import type { SimulationRun } from '@quorum/sim';
 import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { computeErlangB } from '../../../bench/queueing-formulas.ts';
 import bulkhead from '../../../scenarios/bulkhead/scenario.ts';
 
-const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(bulkhead, createRunConfig(bulkhead, preset, { settings, seed }));
-const getMetric = (run: SimulationRun, name: string) => run.metrics[name] ?? Number.NaN;
+type Run = ReturnType<typeof runPreset>;
+const getMetric = (run: Run, name: keyof Run['metrics']) => run.metrics[name] ?? Number.NaN;
 
 describe('bulkhead', () => {
   it('rejects calls to the healthy dependency when the pool is shared, but not when it is isolated', () => {

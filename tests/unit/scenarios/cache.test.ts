@@ -10,8 +10,12 @@ const runPreset = (preset: string, settings: Record<string, string> = {}, seed?:
 describe('cache eviction', () => {
   it('matches the hit ratios of exact LRU and of Valkey 9.1.0 within one percentage point', () => {
     const { metrics } = runPreset('eviction', { keys: '20000', capacity: '2000', reads: '120000' });
-    const measured = { lru_hit_ratio: 0.699, sampled_hit_ratio: 0.691, random_hit_ratio: 0.657 };
-    for (const [name, hitRatio] of Object.entries(measured))
+    const measured = [
+      ['lru_hit_ratio', 0.699],
+      ['sampled_hit_ratio', 0.691],
+      ['random_hit_ratio', 0.657],
+    ] as const;
+    for (const [name, hitRatio] of measured)
       expect(Math.abs(metrics[name]! - hitRatio), name).toBeLessThan(0.01);
   });
 

@@ -6,7 +6,7 @@ import circuitBreaker from '../../../scenarios/circuit-breaker/scenario.ts';
 const SEEDS = [1, 2, 3, 4, 5];
 const SPIKE_END_US = 2e6;
 
-const runPreset = (preset: string, settings: Record<string, string>, seed: number): SimulationRun =>
+const runPreset = (preset: string, settings: Record<string, string>, seed: number) =>
   simulate(circuitBreaker, createRunConfig(circuitBreaker, preset, { settings, seed }));
 const countCallsInSecondAfterSpike = (run: SimulationRun) =>
   run.events.filter(

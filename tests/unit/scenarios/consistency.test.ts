@@ -52,7 +52,7 @@ describe('the hierarchy of consistency models', () => {
     const run = runPreset(preset);
     expect(listViolations(run)).toEqual(expected);
     expect(run.verdicts.map((v) => v.property).sort()).toEqual([...CONSISTENCY_MODELS, 'convergence'].sort());
-    const operationCount = run.metrics.operations ?? 0;
+    const operationCount = run.metrics.operations;
     expect(operationCount).toBeGreaterThanOrEqual(8);
     expect(operationCount).toBeLessThanOrEqual(14);
   });

@@ -10,7 +10,9 @@ import { sampleSweep } from '../../support/sweep.ts';
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(scenario, createRunConfig(scenario, preset, { settings, seed }));
 
-const measureMean = (metric: string, seeds: number, preset: string, set: Record<string, string> = {}) =>
+type MetricName = keyof ReturnType<typeof runPreset>['metrics'];
+
+const measureMean = (metric: MetricName, seeds: number, preset: string, set: Record<string, string> = {}) =>
   computeMean(
     Array.from({ length: seeds }, (_, i) => runPreset(preset, set, i + 1).metrics[metric] ?? Number.NaN),
   );

@@ -11,7 +11,7 @@ const runPreset = (
   preset: string,
   options: Parameters<typeof createRunConfig>[2] = {},
   traceLimit?: number,
-): SimulationRun =>
+) =>
   simulate(
     dynamodb,
     createRunConfig(dynamodb, preset, options),

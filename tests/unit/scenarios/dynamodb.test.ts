@@ -1,13 +1,13 @@
-import type { SimulationRun } from '@quorum/sim';
 import { createRandomStream, createRunConfig, parseKeyDistribution, simulate } from '@quorum/sim';
 import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '@quorum/sim/aws/units';
 import { describe, expect, it } from 'vitest';
 import { computeTokenBucketBurstSeconds } from '../../../bench/queueing-formulas.ts';
 import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
 
-const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(dynamodb, createRunConfig(dynamodb, preset, { settings, seed }));
-const getMetric = (run: SimulationRun, name: string) => run.metrics[name] ?? Number.NaN;
+type Run = ReturnType<typeof runPreset>;
+const getMetric = (run: Run, name: keyof Run['metrics']) => run.metrics[name] ?? Number.NaN;
 const average = (values: readonly number[]) => values.reduce((sum, v) => sum + v, 0) / values.length;
 
 describe('key skew', () => {

@@ -9,7 +9,7 @@ import { generateInterleaving, observeSimulation } from '../../support/isolation
 
 const runPreset = (preset: string, settings: Record<string, string> = {}) =>
   simulate(scenario, createRunConfig(scenario, preset, { settings }));
-const listAnomalies = ({ metrics }: SimulationRun) =>
+const listAnomalies = ({ metrics }: ReturnType<typeof runPreset>) =>
   Object.values(ANOMALY_METRICS).filter((name) => metrics[name]);
 const listFailures = ({ verdicts }: SimulationRun) =>
   verdicts.filter(({ holds }) => !holds).map((v) => v.property);

@@ -17,9 +17,10 @@ import {
 } from '../../../scenarios/kinesis/shards.ts';
 import { listViolatedGuarantees } from '../../support/guarantees.ts';
 
-const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1): SimulationRun =>
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(scenario, createRunConfig(scenario, preset, { settings, seed }));
-const getMetric = (run: SimulationRun, name: string) => run.metrics[name] ?? Number.NaN;
+type Run = ReturnType<typeof runPreset>;
+const getMetric = (run: Run, name: keyof Run['metrics']) => run.metrics[name] ?? Number.NaN;
 const listSamples = (run: SimulationRun, series: string) =>
   run.events.flatMap((e) =>
     e.kind === 'sample' && e.series === series ? [[e.at / 1e6, e.value] as const] : [],

@@ -7,9 +7,10 @@ import { findEvents } from '../../../scenarios/lambda/requests/event-data.ts';
 import lambda from '../../../scenarios/lambda/scenario.ts';
 import { listViolatedGuarantees } from '../../support/guarantees.ts';
 
-const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number): SimulationRun =>
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number) =>
   simulate(lambda, createRunConfig(lambda, preset, { settings, ...(seed !== undefined && { seed }) }));
-const getMetric = (run: SimulationRun, name: string) => run.metrics[name] ?? Number.NaN;
+type Run = ReturnType<typeof runPreset>;
+const getMetric = (run: Run, name: keyof Run['metrics']) => run.metrics[name] ?? Number.NaN;
 
 describe('documented values', () => {
   it.each(Object.entries(LAMBDA_LIMITS))(
@@ -29,7 +30,13 @@ describe('the pool', () => {
       const config = createRunConfig(lambda, 'cold-start', { seed });
       const small = simulate(lambda, config).metrics;
       const large = simulate(aggregated, config).metrics;
-      for (const name of ['requests', 'served', 'cold_starts', 'throttled_share', 'concurrency_peak'])
+      for (const name of [
+        'requests',
+        'served',
+        'cold_starts',
+        'throttled_share',
+        'concurrency_peak',
+      ] as const)
         expect(`${seed} ${name} ${small[name]}`).toBe(`${seed} ${name} ${large[name]}`);
     }
   });

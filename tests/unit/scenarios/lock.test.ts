@@ -40,7 +40,7 @@ describe('a pause at any instant', () => {
     for (const run of runWithEveryPause({})) {
       runs++;
       expect(listViolations(run, true)).toEqual([]);
-      if ((run.metrics.overlap_ms ?? 0) > 0) overlaps++;
+      if (run.metrics.overlap_ms > 0) overlaps++;
     }
     expect(runs).toBeGreaterThan(100);
     expect(overlaps).toBeGreaterThan(10);

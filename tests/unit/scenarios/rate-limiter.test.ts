@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/rate-limiter/protocol.ts';
 import rateLimiter from '../../../scenarios/rate-limiter/scenario.ts';
 
-const runPreset = (preset: string, settings: Record<string, string> = {}, mutant?: string): SimulationRun =>
+const runPreset = (preset: string, settings: Record<string, string> = {}, mutant?: string) =>
   simulate(rateLimiter, createRunConfig(rateLimiter, preset, { settings, ...(mutant && { mutant }) }));
 const listAllowedTimesMs = (run: SimulationRun) => findEvents(run, 'allow').map(({ at }) => at / 1000);
 

@@ -5,9 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/s3/region/event-data.ts';
 import s3 from '../../../scenarios/s3/scenario.ts';
 
-const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number): SimulationRun =>
+const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number) =>
   simulate(s3, createRunConfig(s3, preset, { settings, ...(seed !== undefined && { seed }) }));
-const getMetric = (run: SimulationRun, name: string) => run.metrics[name] ?? Number.NaN;
+type Run = ReturnType<typeof runPreset>;
+const getMetric = (run: Run, name: keyof Run['metrics']) => run.metrics[name] ?? Number.NaN;
 const getVerdict = (run: SimulationRun, name: string) => run.verdicts.find((v) => v.property === name);
 const listRequests = (run: SimulationRun) =>
   run.events.flatMap((event) =>
@@ -22,7 +23,7 @@ describe('consistency before and after December 2020', () => {
     expect(getMetric(before, 'false_404')).toBeGreaterThan(0);
     expect(getMetric(before, 'stale_reads')).toBeGreaterThan(0);
     expect(getMetric(before, 'wrong_lists')).toBeGreaterThan(0);
-    for (const kind of ['false_404', 'stale_reads', 'deleted_reads', 'wrong_lists'])
+    for (const kind of ['false_404', 'stale_reads', 'deleted_reads', 'wrong_lists'] as const)
       expect(getMetric(today, kind)).toBe(0);
     expect(getVerdict(before, 'strong read-after-write')).toMatchObject({
       holds: false,
@@ -33,7 +34,8 @@ describe('consistency before and after December 2020', () => {
   it('has no stale reads with a single front end, except for listings', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const run = runPreset('eventual-before-2020', { fronts: '1' }, seed);
-      for (const kind of ['false_404', 'stale_reads', 'deleted_reads']) expect(getMetric(run, kind)).toBe(0);
+      for (const kind of ['false_404', 'stale_reads', 'deleted_reads'] as const)
+        expect(getMetric(run, kind)).toBe(0);
     }
   });
 

@@ -1,4 +1,4 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { MetricDefinitions, MetricsCollector, RunMetrics } from '@quorum/sim';
 import {
   AppOperationStats,
   appLatencyMetrics,
@@ -8,7 +8,7 @@ import {
 import { createStaleQueryMonitor } from './properties.ts';
 import type { GsiStates } from './roles.ts';
 
-export const gsiMetrics: Readonly<Record<string, MetricDefinition>> = {
+export const gsiMetrics = {
   ...appLatencyMetrics,
   stale_queries: {
     title: 'stale index queries',
@@ -22,11 +22,12 @@ export const gsiMetrics: Readonly<Record<string, MetricDefinition>> = {
     description: 'maximum time for a table write to reach the index',
   },
   ...unsuccessfulOperationMetrics,
-};
+} satisfies MetricDefinitions;
 
-export function createGsiMetricsCollector(): MetricsCollector<GsiStates> {
-  const operationStats = new AppOperationStats({ stale_queries: 0 });
-  const queries = createStaleQueryMonitor(() => operationStats.add('stale_queries'));
+export function createGsiMetricsCollector() {
+  const operationStats = new AppOperationStats();
+  let staleQueries = 0;
+  const queries = createStaleQueryMonitor(() => staleQueries++);
   const lags = new ReplicationLagTracker();
   /** The latest version of each item in the base table. */
   const latestVersions = new Map<string, number>();
@@ -49,6 +50,15 @@ export function createGsiMetricsCollector(): MetricsCollector<GsiStates> {
       operationStats.observe(event);
       return undefined;
     },
-    end: () => ({ ...operationStats.getMetrics(), ...lags.getMetrics('index_lag') }),
-  };
+    end() {
+      const lag = lags.getLag();
+      return {
+        ...operationStats.getMetrics(),
+        stale_queries: staleQueries,
+        ...(lag && { index_lag_ms: lag.meanMs, index_lag_max_ms: lag.maxMs }),
+      };
+    },
+  } satisfies MetricsCollector<GsiStates>;
 }
+
+export type GsiMetrics = RunMetrics<typeof gsiMetrics, typeof createGsiMetricsCollector>;

@@ -4,8 +4,8 @@ import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { createDynamoDbAppNodes } from '../app.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles, getTimeWindowWithoutIdleEnd } from '../presentation.ts';
-import { createGsiMetricsCollector, gsiMetrics } from './metrics.ts';
-import { gsiParams } from './params.ts';
+import { createGsiMetricsCollector, type GsiMetrics, gsiMetrics } from './metrics.ts';
+import { type GsiParams, gsiParams } from './params.ts';
 import { gsiProperties } from './properties.ts';
 import { CORRECT_GSI_RULES, createBaseTableProtocol, createGsiProtocol } from './protocol.ts';
 import { gsiRoles, ORDER_STATUSES } from './roles.ts';
@@ -15,10 +15,10 @@ const VIOLATION_HEADLINES = {
   'index convergence': 'A write never reaches the index',
 };
 
-function formatGsiHeadline(run: SimulationRun): string {
+function formatGsiHeadline(run: SimulationRun<GsiParams, GsiMetrics>): string {
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
-  const { stale_queries = 0, index_lag_max_ms = 0 } = run.metrics;
+  const { stale_queries, index_lag_max_ms = 0 } = run.metrics;
   const lagSummary = `The GSI lags by up to ${Math.round(index_lag_max_ms)} ms`;
   return stale_queries > 0
     ? `${lagSummary}: ${formatCountWithNoun(stale_queries, 'stale query', 'stale queries')}`

@@ -1,14 +1,15 @@
-import type { MetricsCollector } from '@quorum/sim';
+import type { MetricsCollector, RunMetrics } from '@quorum/sim';
 import { getFaultEvents, highlightLostOperations } from '@quorum/sim';
-import { findLostWrites, RegionsByWriteTracker, ZEROED_GLOBAL_TABLE_METRICS } from '../global-tables.ts';
+import { findLostWrites, type globalTableMetrics, RegionsByWriteTracker } from '../global-tables.ts';
 import { AppOperationStats, ReplicationLagTracker, StaleReadTracker } from '../metrics.ts';
 import { AcknowledgedPutTracker } from '../properties.ts';
 import { matchEvent } from './event-data.ts';
 import { listSurvivingMrecWrites } from './properties.ts';
 import type { MrecStates } from './roles.ts';
 
-export function createMrecMetricsCollector(): MetricsCollector<MrecStates> {
-  const operationStats = new AppOperationStats(ZEROED_GLOBAL_TABLE_METRICS);
+export function createMrecMetricsCollector() {
+  const operationStats = new AppOperationStats();
+  const counts = { stale_strong_reads: 0, not_in_two_regions: 0, conflicts: 0 };
   const reads = new StaleReadTracker();
   const puts = new AcknowledgedPutTracker();
   const locations = new RegionsByWriteTracker();
@@ -37,27 +38,33 @@ export function createMrecMetricsCollector(): MetricsCollector<MrecStates> {
     event(event) {
       const acknowledged = puts.observe(event);
       if (acknowledged !== undefined && locations.getRegions(acknowledged).length < 2)
-        operationStats.add('not_in_two_regions');
+        counts.not_in_two_regions++;
       const operation = operationStats.observe(event);
-      if (operation && reads.observeAndCheckStale(operation)) operationStats.add('stale_strong_reads');
+      if (operation && reads.observeAndCheckStale(operation)) counts.stale_strong_reads++;
       if (event.kind === 'invoke') startedAt.set(event.op, event.at);
       const conflict = matchEvent(event, 'keep newer write');
       if (!conflict || lostToOlderWrite.has(conflict.lost)) return undefined;
       const winnerAcknowledgedAt = puts.acknowledged.get(conflict.kept)?.at ?? Number.POSITIVE_INFINITY;
       if ((startedAt.get(conflict.lost) ?? 0) <= winnerAcknowledgedAt) return undefined;
       lostToOlderWrite.add(conflict.lost);
-      operationStats.add('newer_lost');
       return undefined;
     },
     evidence: (world, run) =>
       lostToOlderWrite.size > 0 && getFaultEvents(run, 'clock').length > 0
         ? { text: 'Lost to an older write', ops: [...lostToOlderWrite] }
         : highlightLostOperations(findLostWrites(puts, listSurvivingMrecWrites(world)).map(([op]) => op)),
-    end: (world) => ({
-      ...operationStats.getMetrics(),
-      lost_updates: findLostWrites(puts, listSurvivingMrecWrites(world)).length,
-      ...reads.getMetrics(),
-      ...lags.getMetrics('replication_lag'),
-    }),
-  };
+    end(world) {
+      const lag = lags.getLag();
+      return {
+        ...operationStats.getMetrics(),
+        ...counts,
+        lost_updates: findLostWrites(puts, listSurvivingMrecWrites(world)).length,
+        ...reads.getMetrics(),
+        ...(lostToOlderWrite.size > 0 && { newer_lost: lostToOlderWrite.size }),
+        ...(lag && { replication_lag_ms: lag.meanMs, replication_lag_max_ms: lag.maxMs }),
+      };
+    },
+  } satisfies MetricsCollector<MrecStates>;
 }
+
+export type MrecMetrics = RunMetrics<typeof globalTableMetrics, typeof createMrecMetricsCollector>;

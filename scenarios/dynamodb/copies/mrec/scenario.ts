@@ -16,8 +16,8 @@ import {
   getTimeWindowWithoutIdleEnd,
 } from '../presentation.ts';
 import { findEvents } from './event-data.ts';
-import { createMrecMetricsCollector } from './metrics.ts';
-import { mrecParams } from './params.ts';
+import { createMrecMetricsCollector, type MrecMetrics } from './metrics.ts';
+import { type MrecParams, mrecParams } from './params.ts';
 import { mrecProperties } from './properties.ts';
 import { CORRECT_MREC_RULES, createMrecRegionProtocol } from './protocol.ts';
 import { mrecQuestionGenerators } from './question-generators.ts';
@@ -28,10 +28,10 @@ const VIOLATION_HEADLINES = {
   'read-your-writes within a Region': 'Read-your-writes violated within a Region',
 };
 
-function formatMrecHeadline(run: SimulationRun): string {
+function formatMrecHeadline(run: SimulationRun<MrecParams, MrecMetrics>): string {
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
-  const { lost_updates = 0, newer_lost = 0, stale_strong_reads = 0 } = run.metrics;
+  const { lost_updates, newer_lost = 0, stale_strong_reads } = run.metrics;
   if (getFaultEvents(run, 'clock').length > 0 && newer_lost > 0)
     return `Clock skew: ${formatCountWithNoun(newer_lost, 'newer write')} overwritten by older data`;
   if (lost_updates > 0)

@@ -1,17 +1,18 @@
-import type { MetricsCollector, SimulationRun } from '@quorum/sim';
+import type { MetricsCollector, RunMetrics, SimulationRun } from '@quorum/sim';
 import { defineVariant, getCompletedOperations, getFaultEvents, getViolationHeadline } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
+import { omit } from 'es-toolkit/object';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import {
   CROSS_REGION_TIMINGS,
   findLostWrites,
   GLOBAL_TABLE_REGIONS,
+  type GlobalTableParams,
   globalTableMetrics,
   globalTableParams,
   oregonPartitionAndHealFaults,
   RegionsByWriteTracker,
   regionStateStyles,
-  ZEROED_GLOBAL_TABLE_METRICS,
 } from '../global-tables.ts';
 import { AppOperationStats, StaleReadTracker } from '../metrics.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
@@ -23,8 +24,12 @@ import { createMrscRegionProtocol } from './protocol.ts';
 import { type MrscStates, mrscRoles } from './roles.ts';
 import { CORRECT_MRSC_RULES } from './state.ts';
 
-function createMrscMetricsCollector(): MetricsCollector<MrscStates> {
-  const operationStats = new AppOperationStats(ZEROED_GLOBAL_TABLE_METRICS);
+// Only eventually consistent global tables measure replication lag and lose writes to older ones.
+const mrscMetrics = omit(globalTableMetrics, ['replication_lag_ms', 'replication_lag_max_ms', 'newer_lost']);
+
+function createMrscMetricsCollector() {
+  const operationStats = new AppOperationStats();
+  const counts = { stale_strong_reads: 0, not_in_two_regions: 0, conflicts: 0 };
   const reads = new StaleReadTracker();
   const puts = new AcknowledgedPutTracker();
   const locations = new RegionsByWriteTracker();
@@ -37,19 +42,22 @@ function createMrscMetricsCollector(): MetricsCollector<MrscStates> {
     event(event) {
       const acknowledged = puts.observe(event);
       if (acknowledged !== undefined && locations.getRegions(acknowledged).length < 2)
-        operationStats.add('not_in_two_regions');
-      if (matchEvent(event, 'cancel')) operationStats.add('conflicts');
+        counts.not_in_two_regions++;
+      if (matchEvent(event, 'cancel')) counts.conflicts++;
       const operation = operationStats.observe(event);
-      if (operation && reads.observeAndCheckStale(operation)) operationStats.add('stale_strong_reads');
+      if (operation && reads.observeAndCheckStale(operation)) counts.stale_strong_reads++;
       return undefined;
     },
     end: (world) => ({
       ...operationStats.getMetrics(),
+      ...counts,
       lost_updates: findLostWrites(puts, listSurvivingMrscWrites(world)).length,
       ...reads.getMetrics(),
     }),
-  };
+  } satisfies MetricsCollector<MrscStates>;
 }
+
+type MrscMetrics = RunMetrics<typeof mrscMetrics, typeof createMrscMetricsCollector>;
 
 const VIOLATION_HEADLINES = {
   'strong reads are linearizable': 'Stale read: a strong read returns an overwritten value',
@@ -58,10 +66,10 @@ const VIOLATION_HEADLINES = {
   'no acknowledged write is lost': 'An acknowledged write is lost',
 };
 
-function formatMrscHeadline(run: SimulationRun): string {
+function formatMrscHeadline(run: SimulationRun<GlobalTableParams, MrscMetrics>): string {
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
-  const { failed = 0, unknown = 0, write_ms = 0, conflicts = 0 } = run.metrics;
+  const { failed, unknown, write_ms = 0, conflicts } = run.metrics;
   return getFaultEvents(run, 'partition', 'crash', 'cut').length > 0
     ? `Strong consistency: no data lost, but ${formatCountWithNoun(failed + unknown, 'operation')} failed`
     : `Strong consistency: writes take ${Math.round(write_ms)} ms, with ${formatCountWithNoun(conflicts, 'conflict')}`;
@@ -126,7 +134,7 @@ export const mrscGlobalTableScenario = defineVariant({
       preset: 'global-tables-strong',
     },
   },
-  metrics: globalTableMetrics,
+  metrics: mrscMetrics,
   createMetricsCollector: createMrscMetricsCollector,
   presentation: {
     lanes: ['strong'],

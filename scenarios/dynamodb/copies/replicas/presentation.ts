@@ -3,6 +3,7 @@ import { getFaultEvents, getViolationHeadline } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { findStalestReadSpan } from '../presentation.ts';
 import { findEvents } from './event-data.ts';
+import type { ReplicationGroupMetrics } from './metrics.ts';
 import type { ReplicationGroupParams } from './params.ts';
 
 /** The headline to show for each property if it is violated. */
@@ -13,7 +14,9 @@ const VIOLATION_HEADLINES = {
   'replicas agree': 'Two replicas commit different log entries',
 };
 
-export function formatReplicationGroupHeadline(run: SimulationRun<ReplicationGroupParams>): string {
+export function formatReplicationGroupHeadline(
+  run: SimulationRun<ReplicationGroupParams, ReplicationGroupMetrics>,
+): string {
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
   const { stale_reads = 0, staleness_ms = 0 } = run.metrics;

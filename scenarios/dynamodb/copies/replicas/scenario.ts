@@ -1,52 +1,16 @@
-import type { LiveSimulationState, MetricDefinition, MetricsCollector } from '@quorum/sim';
+import type { LiveSimulationState } from '@quorum/sim';
 import { defineVariant } from '@quorum/sim';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
-import {
-  AppOperationStats,
-  appLatencyMetrics,
-  StaleReadTracker,
-  staleReadMetrics,
-  unsuccessfulOperationMetrics,
-} from '../metrics.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles, getTimeWindowWithoutIdleEnd } from '../presentation.ts';
-import { type ReplicationGroupParams, replicationGroupParams } from './params.ts';
+import { createReplicaMetricsCollector, replicationGroupMetrics } from './metrics.ts';
+import { replicationGroupParams } from './params.ts';
 import { findFailoverOrStaleReadSpan, formatReplicationGroupHeadline } from './presentation.ts';
 import { replicationGroupProperties } from './properties.ts';
 import { createPartitionReplicaProtocol } from './protocol.ts';
 import { replicaQuestionGenerators } from './question-generators.ts';
 import { type ReplicationGroupStates, replicationGroupRoles } from './roles.ts';
 import { CORRECT_REPLICATION_GROUP_RULES } from './state.ts';
-
-const replicationGroupMetrics: Readonly<Record<string, MetricDefinition>> = {
-  ...appLatencyMetrics,
-  stale_strong_reads: staleReadMetrics.stale_strong_reads,
-  stale_reads: {
-    title: 'stale eventual reads',
-    unit: 'reads',
-    description: 'eventually consistent reads that returned a value overwritten before the read began',
-  },
-  staleness_ms: staleReadMetrics.staleness_ms,
-  ...unsuccessfulOperationMetrics,
-};
-
-function createReplicaMetricsCollector({ consistency }: ReplicationGroupParams): MetricsCollector {
-  const operationStats = new AppOperationStats({
-    ...(consistency !== 'eventual' && { stale_strong_reads: 0 }),
-    ...(consistency !== 'strong' && { stale_reads: 0 }),
-  });
-  const reads = new StaleReadTracker();
-  return {
-    eventKinds: ['invoke', 'return'],
-    event(event) {
-      const operation = operationStats.observe(event);
-      if (operation && reads.observeAndCheckStale(operation))
-        operationStats.add(operation.call.f === 'read' ? 'stale_reads' : 'stale_strong_reads');
-      return undefined;
-    },
-    end: () => ({ ...operationStats.getMetrics(), ...reads.getMetrics() }),
-  };
-}
 
 const selectReplicas = (isLeader: boolean) => (world: LiveSimulationState<ReplicationGroupStates>) =>
   world

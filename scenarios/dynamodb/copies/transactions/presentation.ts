@@ -3,6 +3,7 @@ import { getCompletedOperations, getEventsOfKind, getViolationHeadline } from '@
 import { formatUsAsMs } from '@quorum/util';
 import { getTimeWindowWithoutIdleEnd } from '../presentation.ts';
 import { findEvents } from './event-data.ts';
+import type { TransactionMetrics } from './metrics.ts';
 import { ACCOUNT_IDS, type DynamoDbTransactionParams } from './params.ts';
 
 const VIOLATION_HEADLINES = {
@@ -12,10 +13,12 @@ const VIOLATION_HEADLINES = {
   'transactional reads are consistent': 'A transactional read sees half of a transfer',
 };
 
-export function formatTransactionHeadline(run: SimulationRun<DynamoDbTransactionParams>): string {
+export function formatTransactionHeadline(
+  run: SimulationRun<DynamoDbTransactionParams, TransactionMetrics>,
+): string {
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
-  const { committed = 0, conflicts = 0 } = run.metrics;
+  const { committed, conflicts } = run.metrics;
   if (findEvents(run, 'deduplicate').length > 0)
     return 'Idempotent retry: the client token prevents a double transfer';
   if (run.verdicts.some((v) => v.property === 'idempotent retries' && !v.holds))

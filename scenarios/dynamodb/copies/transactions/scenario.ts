@@ -1,18 +1,11 @@
-import type { MetricDefinition, MetricsCollector } from '@quorum/sim';
 import { defineVariant, REJECTION_STYLE } from '@quorum/sim';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
-import {
-  AppOperationStats,
-  appLatencyMetrics,
-  conflictCountMetric,
-  unsuccessfulOperationMetrics,
-} from '../metrics.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
 import { dynamoDbApiMessageStyles } from '../presentation.ts';
 import { CORRECT_ACCOUNT_RULES, createAccountItemProtocol } from './account.ts';
 import { CORRECT_COORDINATOR_RULES, createTransactionCoordinatorProtocol } from './coordinator.ts';
-import { matchEvent } from './event-data.ts';
-import { ACCOUNT_IDS, type DynamoDbTransactionParams, dynamoDbTransactionParams } from './params.ts';
+import { createTransactionMetricsCollector, transactionMetrics } from './metrics.ts';
+import { ACCOUNT_IDS, dynamoDbTransactionParams } from './params.ts';
 import {
   findTransactionHighlightSpan,
   formatTransactionHeadline,
@@ -21,34 +14,6 @@ import {
 import { dynamoDbTransactionProperties } from './properties.ts';
 import { transactionQuestionGenerators } from './question-generators.ts';
 import { dynamoDbTransactionRoles } from './roles.ts';
-
-const transactionMetrics: Readonly<Record<string, MetricDefinition>> = {
-  ...appLatencyMetrics,
-  committed: {
-    title: 'transactions committed',
-    unit: 'transactions',
-    description: 'transactions that committed',
-  },
-  conflicts: conflictCountMetric,
-  sums_wrong: { unit: 'reads', description: 'multi-item reads that returned an inconsistent total' },
-  ...unsuccessfulOperationMetrics,
-};
-
-function createTransactionMetricsCollector({ opening }: DynamoDbTransactionParams): MetricsCollector {
-  const operationStats = new AppOperationStats({ committed: 0, conflicts: 0, sums_wrong: 0 });
-  return {
-    eventKinds: ['invoke', 'return', 'note'],
-    event(event) {
-      if (matchEvent(event, 'cancel')?.why === 'conflict') operationStats.add('conflicts');
-      const operation = operationStats.observe(event);
-      if (operation?.call.f === 'transfer') operationStats.add('committed');
-      else if (operation && operation.end.value !== opening * ACCOUNT_IDS.length)
-        operationStats.add('sums_wrong');
-      return undefined;
-    },
-    end: () => operationStats.getMetrics(),
-  };
-}
 
 /** Shows transactions across three items, each in its own partition. */
 export const dynamoDbTransactionsScenario = defineVariant({

@@ -1,4 +1,4 @@
-import type { SimulationRun, TraceEvent } from '@quorum/sim';
+import type { RunWithMetrics, SimulationRun, TraceEvent } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
 import { formatDecimal, formatTimelineDuration, sanitizeLabel } from '../text-metrics.ts';
 
@@ -159,7 +159,7 @@ function compareSpans(a: SimulationRun, b: SimulationRun): MetricDifference[] {
   return [{ text, relativeDifference: getRelativeDistance(left.length, right.length) }];
 }
 
-function compareMetrics(a: SimulationRun, b: SimulationRun): MetricDifference[] {
+function compareMetrics(a: RunWithMetrics, b: RunWithMetrics): MetricDifference[] {
   return Object.entries(a.scenario.metrics)
     .filter(([name]) => a.metrics[name] !== undefined || b.metrics[name] !== undefined)
     .slice(0, KEY_METRIC_COUNT)
