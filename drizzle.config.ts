@@ -1,6 +1,6 @@
 import { defineConfig } from 'drizzle-kit';
 
-/** `npm run migrations -- what-changed` reads this once for each engine; migrations are applied when the bot starts. */
+/** `npm run task -- migrations what-changed` reads this once for each engine; migrations are applied when the bot starts. */
 export default defineConfig(
   process.env.ENGINE === 'postgres'
     ? { dialect: 'postgresql', schema: './tools/drizzle-schema.cjs', out: './migrations/postgres' }

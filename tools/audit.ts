@@ -22,7 +22,7 @@ const reportSchema = z.object({
   vulnerabilities: z.record(z.string(), z.object({ via: z.array(advisorySchema.or(z.string())) })),
 });
 
-const program = new Command('npm run audit --')
+const program = new Command('npm run task -- audit')
   .description('Checks dependencies for security advisories.')
   .addHelpText('after', DETAILS)
   .action(() => {

@@ -11,7 +11,7 @@ const CODE_CHECKS = [
   'tsc -p web/tsconfig.json',
   'biome check .',
   'knip',
-  'npm run -s check:links',
+  'npm run -s task -- check:links',
   'vitest run tests/unit/architecture.test.ts',
 ];
 

@@ -3,7 +3,7 @@
  * result is started as the image's user, as process 1, with a read-only file system except for its volume and
  * /tmp. Run it as root on Linux with debootstrap installed:
  *
- *   npm run -s try-container -- FOLDER
+ *   npm run -s task -- try-container FOLDER
  *
  * It needs a few gigabytes. FOLDER/base is reused between runs, and FOLDER/image holds the result.
  *
@@ -30,7 +30,7 @@ interface BuildStage {
 
 const { npm_execpath: npmPath, NODE_EXTRA_CA_CERTS: caCertificates } = process.env;
 if (process.getuid?.() !== 0 || !process.argv[2] || process.argv[2].startsWith('-') || !npmPath) {
-  console.error('as root, with debootstrap installed: npm run -s try-container -- FOLDER');
+  console.error('as root, with debootstrap installed: npm run -s task -- try-container FOLDER');
   process.exit(2);
 }
 const projectRoot = join(import.meta.dirname, '..');

@@ -1,10 +1,10 @@
-/** `npm run migrations -- what-changed` generates the next SQLite and Postgres migrations after a table has changed. */
+/** `npm run task -- migrations what-changed` generates the next SQLite and Postgres migrations after a table has changed. */
 import { execFileSync } from 'node:child_process';
 import { findNode } from './runtime.mjs';
 
 const [name, ...drizzleArgs] = process.argv.slice(2);
 if (!/^\w[\w-]*$/.test(name ?? '')) {
-  console.error('expected a name: npm run migrations -- what-changed [--custom]');
+  console.error('expected a name: npm run task -- migrations what-changed [--custom]');
   process.exit(2);
 }
 for (const engine of ['sqlite', 'postgres'])

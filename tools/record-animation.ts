@@ -1,5 +1,5 @@
 /**
- * `npm run record-animation` records the README's animation from the real web app: the judge rejects a design that lets two
+ * `npm run task -- record-animation` records the README's animation from the real web app: the judge rejects a design that lets two
  * fans hold the same seat, and accepts it after a fix. Run it after changing the problem's page, and look at the result.
  */
 import { readFileSync } from 'node:fs';

@@ -10,7 +10,7 @@ Runs every preset over many seeds, with and without random faults, and runs ever
 catches it.
 Exit status: 0 success, 1 a guarantee was violated or a buggy variant was not caught, 2 bad input.`;
 
-const program = new Command('npm run soak --')
+const program = new Command('npm run task -- soak')
   .description('Runs every scenario over many seeds.')
   .argument('[scenarios...]', 'the scenarios to run (default: all)')
   .addOption(createIntegerOption('--seeds <n>', 'seeds per preset', 1, 1_000_000).default(1000))

@@ -2,7 +2,7 @@
  * Tests the package as a user would meet it: installed from the tarball without root or a compiler, in an empty home
  * folder. It needs Linux with unprivileged user namespaces, and the npm registry. Run as root, it switches to `nobody`.
  *
- *   npm run -s try-package -- [TARBALL] [--node PATH] [--old-node PATH]
+ *   npm run -s task -- try-package [TARBALL] [--node PATH] [--old-node PATH]
  *
  * It packs the checkout unless a tarball is given. `--node` is the Node to run the package on (default: this one), and
  * `--old-node` is one that it must refuse.

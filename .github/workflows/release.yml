@@ -27,7 +27,7 @@ jobs:
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci
       - run: npm run package
-      - run: npm run try-package -- quorum-*.tgz
+      - run: npm run task -- try-package quorum-*.tgz
       - uses: actions/upload-artifact@v4
         with:
           name: package

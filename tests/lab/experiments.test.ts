@@ -1,4 +1,4 @@
-/** Runs every experiment of `quorum lab` on the real servers. This is `npm run test:lab`. */
+/** Runs every experiment of `quorum lab` on the real servers. This is `npm run task -- test:lab`. */
 
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
 /**
- * The soak test with fault injection behind `npm run chaos`. Start reading at `episode.ts`, then `flows.ts`,
+ * The soak test with fault injection behind `npm run task -- chaos`. Start reading at `episode.ts`, then `flows.ts`,
  * `judge-flows.ts`, `faults.ts` and `audit.ts`. It runs on `deployment.ts` and `platforms.ts`, which the parity test and the
  * load benchmarks share.
  */
@@ -65,7 +65,7 @@ const MAX_THINK_TIME_MS = 400;
 /** How long to wait for late duplicates before the audit. */
 const SETTLE_TIME_MS = 8000;
 
-const program = new Command('npm run -s chaos --')
+const program = new Command('npm run -s task -- chaos')
   .addOption(
     createChoiceOption('--engine <engine>', 'sqlite by default, or postgres for several processes', [
       'sqlite',

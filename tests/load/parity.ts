@@ -1,5 +1,5 @@
 /**
- * The test behind `npm run parity`, which checks that users see the same behavior on every kind of
+ * The test behind `npm run task -- parity`, which checks that users see the same behavior on every kind of
  * deployment.
  */
 import { execFile } from 'node:child_process';
@@ -37,7 +37,7 @@ const CASES: Record<string, readonly [from: Topology, to?: Topology]> = {
 };
 const FLOWS = [quiz, review, daily, interview, round, simulation];
 
-const command = new Command('npm run -s parity').addHelpText('after', DETAILS).action(async () => {
+const command = new Command('npm run -s task -- parity').addHelpText('after', DETAILS).action(async () => {
   if (isPrivatePostgresUnavailable) throw new UsageError(`This ${POSTGRES_REQUIRED_MESSAGE}.`);
   let baseline: readonly Episode[] | undefined;
   for (const [name, [from, to]] of Object.entries(CASES)) {

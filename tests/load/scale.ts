@@ -1,5 +1,5 @@
 /**
- * The program behind `npm run scale`. It measures unit costs and derives the numbers in
+ * The program behind `npm run task -- scale`. It measures unit costs and derives the numbers in
  * `docs/operations/capacity.md`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -241,7 +241,7 @@ function formatReport(units: UnitCosts): string {
   ].join('\n\n');
 }
 
-const program = new Command('npm run -s scale --')
+const program = new Command('npm run -s task -- scale')
   .description(
     'Measures the cost of a command, a judged design, an answer and a server, and prints what a million learners need. It takes three minutes and needs Linux.',
   )

@@ -1,4 +1,4 @@
-/** Finds the shell and chat commands that the documentation tells users to type. `npm run test:docs` runs them. */
+/** Finds the shell and chat commands that the documentation tells users to type. `npm run task -- test:docs` runs them. */
 import { globSync, readFileSync } from 'node:fs';
 
 const PAGES = ['README.md', 'docs/{guide,setup}/*.md', 'docs/reference/{cli,commands}.md'];
@@ -9,19 +9,22 @@ const CHAT_COMMAND = /^(?:\/[a-z]+(?: |$)|@quorum )/;
 /** These look like chat commands, but are addresses in the web app, or Slack's prefix on its own. */
 const NOT_A_COMMAND = /^\/(?:chat|designs|exam|exercises|interviews|placement|problems|quorum)$/;
 
-/** The commands that `npm run test:docs` doesn't run, with the reason and what runs them instead. */
+/** The commands that `npm run task -- test:docs` doesn't run, with the reason and what runs them instead. */
 const EXCUSES: readonly (readonly [command: RegExp, reason: string])[] = [
   [/^npm ci$/, 'It downloads packages. .ci/run runs it.'],
   [/^npm (test|run test:full)$/, 'It is a test suite. .ci/run runs it.'],
-  [/^npm run (test:lab|bench -- \w+)$/, 'It is a script of its own, which needs servers or a local model.'],
+  [
+    /^npm run (task -- test:lab|bench -- \w+)$/,
+    'It is a script of its own, which needs servers or a local model.',
+  ],
   [
     /^npm (run package$|install (-g|--global) )/,
-    'It builds or installs the package, as `npm run try-package` does.',
+    'It builds or installs the package, as `npm run task -- try-package` does.',
   ],
   [/^npm run build$/, 'It would replace the build that is being tested. Every test run starts with it.'],
   [/^npm run build:demo\b/, 'It builds a whole site. tests/e2e/web/demo.test.ts runs its script.'],
   [/quorum model install\b/, 'It downloads a model. .ci/run runs it.'],
-  [/quorum lab etcd\b/, 'It needs etcd. `npm run test:lab` runs the experiment.'],
+  [/quorum lab etcd\b/, 'It needs etcd. `npm run task -- test:lab` runs the experiment.'],
   [/^(DISCORD|SLACK)_\w+=/, 'It needs a real token. tests/e2e runs the bot against emulated platforms.'],
   [/^export MODEL_URL=/, 'It needs a language model. The tests use a scripted server instead.'],
   [/^\/invite @quorum$/, "It is Slack's own command."],

@@ -1,5 +1,5 @@
 /**
- * Lets `npm run test:postgres` run the command tests on Postgres, by mapping each SQLite file URL to a
+ * Lets `npm run task -- test:postgres` run the command tests on Postgres, by mapping each SQLite file URL to a
  * Postgres database.
  */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';

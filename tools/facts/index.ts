@@ -17,7 +17,7 @@ Exit status: 0 success, 1 a constant no longer matches the client, 2 bad input.`
 const RELEVANT_FILES =
   /\/dist-types\/(?:models|commands)\/\w+\.d\.ts$|\/dist-es\/.*\/util-retry\/[\w-]+\.js$/;
 
-const program = new Command('npm run facts --')
+const program = new Command('npm run task -- facts')
   .description('Checks the simulated AWS limits for changes.')
   .argument('[services...]', 'the AWS services to check (default: all)')
   .option('--since <YYYY-MM>', 'show changes since this month instead', parseMonth)

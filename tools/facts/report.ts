@@ -1,5 +1,5 @@
 /**
- * Formats the output of `npm run facts`: each change in an AWS client with the lessons it affects, and the age
+ * Formats the output of `npm run task -- facts`: each change in an AWS client with the lessons it affects, and the age
  * of facts that no client documents.
  */
 

@@ -1,5 +1,5 @@
 /**
- * `npm run mutation -- [EXERCISE…]` measures how many mechanical changes to each reference solution the grader
+ * `npm run task -- mutation [EXERCISE…]` measures how many mechanical changes to each reference solution the grader
  * rejects. See docs/contributing/exercises.md for how to read the table.
  *
  *   --seeds N      the runs per mutant, across all stages (default: 1000, as in real grading)

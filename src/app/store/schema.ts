@@ -80,7 +80,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
 /**
  * Every table in the database, sorted by name. All timestamps are in epoch milliseconds.
  *
- * After changing a table, run `npm run migrations -- what-changed`. If the generated SQLite migration recreates a table
+ * After changing a table, run `npm run task -- migrations what-changed`. If the generated SQLite migration recreates a table
  * to change a column, write it by hand instead: dropping the old table deletes every row that refers to it.
  */
 export const allTables: TableGroup = defineTables((schema) =>

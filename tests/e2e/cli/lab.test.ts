@@ -1,4 +1,4 @@
-/** Tests how `quorum lab` fails and cleans up. A script stands in for etcd; `npm run test:lab` uses real servers. */
+/** Tests how `quorum lab` fails and cleans up. A script stands in for etcd; `npm run task -- test:lab` uses real servers. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {

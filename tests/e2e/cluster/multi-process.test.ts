@@ -9,10 +9,10 @@ import { QUORUM_MAIN } from '../../support/process.ts';
 import { createTwoProcessCluster, waitForOnlyMessage } from '../../support/two-process-cluster.ts';
 
 /**
- * These tests kill, stop and freeze real processes. `npm test` runs the first group, and `npm run
- * test:cluster` runs them all.
+ * These tests kill, stop and freeze real processes. `npm test` runs the first group, and
+ * `npm run task -- test:cluster` runs them all.
  */
-const IS_FULL_SUITE = process.env.npm_lifecycle_event === 'test:cluster';
+const IS_FULL_SUITE = process.env.TEST_SUITE === 'whole';
 const EVENT_OWNER_QUERY = 'select owner as id from inbox';
 const buildLeaseHolderQuery = (name: string) =>
   `select holder as id from cluster.leases where name like '${name}%'`;

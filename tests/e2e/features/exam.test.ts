@@ -19,10 +19,10 @@ import { manifestScopes } from '../../support/slack/start.ts';
 import { createBrowserFixture, createWebTestChat } from '../../support/web-driver.ts';
 
 /**
- * Three complete exams take a minute of CPU time. `npm run test:exam` completes them, whereas `npm test` ends
+ * Three complete exams take a minute of CPU time. `npm run task -- test:exam` completes them, whereas `npm test` ends
  * them after the restart.
  */
-const IS_FULL_SUITE = process.env.npm_lifecycle_event === 'test:exam';
+const IS_FULL_SUITE = process.env.TEST_SUITE === 'whole';
 const RESTART_AT_QUESTION = IS_FULL_SUITE ? 12 : 2;
 
 const bank = await loadQuestionBank('questions');

@@ -1,5 +1,5 @@
 /**
- * The end-to-end test behind `npm run test:page`. It checks in a real browser that two processes on one
+ * The end-to-end test behind `npm run task -- test:page`. It checks in a real browser that two processes on one
  * Postgres act as one chat behind a TLS proxy without sticky sessions, while processes are killed and the
  * database crashes. It requires Postgres and openssl.
  */

@@ -18,7 +18,7 @@ import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 const setting: EpisodeOptions = { timeoutMs: 60_000, beforeAct: async () => {}, halfway: async () => {} };
 
-it('the audit of `npm run chaos` accepts tolerated faults and detects every lost or duplicated message', () =>
+it('the audit of `npm run task -- chaos` accepts tolerated faults and detects every lost or duplicated message', () =>
   TestDeployment.run('sqlite', async (deployment) => {
     const { discord, slack, platforms, url } = deployment;
     const pairs = createUserPairs(platforms, 1);

@@ -6,7 +6,7 @@ import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
 
 /**
- * Every scenario keeps its guarantees over many seeds, with and without random faults. `npm run soak` runs the same checks
+ * Every scenario keeps its guarantees over many seeds, with and without random faults. `npm run task -- soak` runs the same checks
  * over 1,000 seeds.
  */
 const SEEDS = chooseSweepSize({ quick: 3, full: 25 });

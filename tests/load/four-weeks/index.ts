@@ -1,4 +1,4 @@
-/** The test behind `npm run four-weeks`. To check something else during the same weeks, add a `Storyline`. */
+/** The test behind `npm run task -- four-weeks`. To check something else during the same weeks, add a `Storyline`. */
 import { Command } from '@commander-js/extra-typings';
 import { EXIT_FAILURE, runCliProgram } from '../../../src/cli/command-line.ts';
 import { REAL_DISCORD_LIMITS } from '../../support/discord/limits.ts';
@@ -15,21 +15,23 @@ Exit status: 0 every check passed, 1 not, 2 bad input.`;
 /** The run continues for a day after the last close, to show that nothing more is posted. */
 const HOURS = CLOSING_HOURS[3] + 24;
 
-const command = new Command('npm run -s four-weeks').addHelpText('after', DETAILS).action(async () => {
-  const simulate = async (deployment: TestDeployment) => {
-    const simulation = new Simulation(deployment);
-    try {
-      await simulation.start();
-      await simulation.run([createWeeklyStoryline(simulation), createReminderStoryline(simulation)], HOURS);
-    } finally {
-      await simulation.kill();
-    }
-    console.log(
-      `${simulation.restartCount} restarts, and about ${Math.round(simulation.botCpuSeconds)} s of the bot’s CPU time`,
-    );
-    if (simulation.hasFailed) process.exitCode = EXIT_FAILURE;
-  };
-  await TestDeployment.run('sqlite', simulate, REAL_DISCORD_LIMITS);
-});
+const command = new Command('npm run -s task -- four-weeks')
+  .addHelpText('after', DETAILS)
+  .action(async () => {
+    const simulate = async (deployment: TestDeployment) => {
+      const simulation = new Simulation(deployment);
+      try {
+        await simulation.start();
+        await simulation.run([createWeeklyStoryline(simulation), createReminderStoryline(simulation)], HOURS);
+      } finally {
+        await simulation.kill();
+      }
+      console.log(
+        `${simulation.restartCount} restarts, and about ${Math.round(simulation.botCpuSeconds)} s of the bot’s CPU time`,
+      );
+      if (simulation.hasFailed) process.exitCode = EXIT_FAILURE;
+    };
+    await TestDeployment.run('sqlite', simulate, REAL_DISCORD_LIMITS);
+  });
 
 await runCliProgram(command);

@@ -16,7 +16,7 @@ import { followEventStream } from '../../../support/web-event-stream.ts';
 import { startTestWebApp, type TestWebAppOptions } from '../../../support/web-server.ts';
 
 /**
- * Tests the web app with several servers and many users. `npm run test:page` does the same with real
+ * Tests the web app with several servers and many users. `npm run task -- test:page` does the same with real
  * processes and a browser.
  */
 

@@ -182,7 +182,7 @@ describe.each(['sqlite', 'postgres'] as const)('migrations for %s', (dialect) =>
     expect(dates).toEqual([...new Set(dates)].sort((a, b) => a - b));
   });
 
-  it('produce the columns and indexes of src/app/store/schema.ts (otherwise run `npm run migrations`)', () => {
+  it('produce the columns and indexes of src/app/store/schema.ts (otherwise run `npm run task -- migrations`)', () => {
     const last = String(readMigrations(dialect).length - 1).padStart(4, '0');
     const path = join(import.meta.dirname, `../../../../migrations/${dialect}/meta/${last}_snapshot.json`);
     const snapshotTables = JSON.parse(readFileSync(path, 'utf8')).tables;

@@ -1,0 +1,107 @@
+/**
+ * `npm run task -- NAME [ARGS…]` runs one of the tasks that contributors need less often than the npm scripts.
+ * `npm run task` lists them. This file is plain JavaScript because the host's Node can be as old as 20.
+ */
+import { execNode } from './runtime.mjs';
+
+const runScript = (file) => ['tools/run.mjs', file];
+const runTests = (...args) => [...runScript('node_modules/vitest/vitest.mjs'), 'run', ...args];
+
+/** Without this, a file of long tests runs only the part that fits into `npm test`. */
+const WHOLE_SUITE = { TEST_SUITE: 'whole' };
+
+/** `args` are Node's arguments, and `env` is added to the environment. */
+const TASKS = {
+  'test:postgres': {
+    summary: 'Run the command tests on Postgres instead of SQLite',
+    args: runTests('--mode', 'postgres'),
+  },
+  'test:cluster': {
+    summary: 'Kill, freeze and disconnect two real processes',
+    args: runTests('/cluster/', '--maxWorkers=1'),
+    env: WHOLE_SUITE,
+  },
+  'test:page': {
+    summary: 'Test the web app in a browser, with two processes behind a TLS proxy',
+    args: runScript('tests/e2e/load-balancer/index.ts'),
+  },
+  'test:exam': {
+    summary: 'Take complete exams on each platform, with a crash in the middle',
+    args: runTests('tests/e2e/features/exam.test.ts'),
+    env: WHOLE_SUITE,
+  },
+  'test:lab': {
+    summary: 'Run the experiments of `quorum lab` on real servers',
+    args: runTests('--mode', 'lab', '--reporter=verbose'),
+  },
+  'test:docs': {
+    summary: 'Run the commands in the documentation',
+    args: runTests('--mode', 'docs', '--reporter=verbose'),
+  },
+  coverage: { summary: 'Measure test coverage', args: runTests('--coverage') },
+  soak: { summary: 'Run every scenario over many seeds', args: runScript('tools/soak.ts') },
+  mutation: {
+    summary: "Count the generated bugs that an exercise's grader catches",
+    args: runScript('tools/mutation/index.ts'),
+  },
+  chaos: {
+    summary: 'Inject faults into the running bot, and audit every reply',
+    args: runScript('tests/load/chaos.ts'),
+  },
+  parity: {
+    summary: 'Check that users see the same behavior on every kind of deployment',
+    args: runScript('tests/load/parity.ts'),
+  },
+  'four-weeks': {
+    summary: "Simulate four weeks of a study group's use",
+    args: runScript('tests/load/four-weeks/index.ts'),
+  },
+  scale: { summary: 'Measure the unit costs for capacity planning', args: runScript('tests/load/scale.ts') },
+  'check:links': {
+    summary: 'Check the links in the Markdown files',
+    args: [
+      'node_modules/remark-cli/cli.js',
+      '.',
+      '--ignore-path=.gitignore',
+      '--silently-ignore',
+      '--frail',
+      '--quiet',
+      '--no-stdout',
+    ],
+  },
+  facts: { summary: 'Check the simulated AWS limits for changes', args: runScript('tools/facts/index.ts') },
+  audit: { summary: 'Check the dependencies for security advisories', args: runScript('tools/audit.ts') },
+  migrations: {
+    summary: 'Generate the migrations after a table has changed',
+    args: ['tools/migrations.mjs'],
+  },
+  'try-package': {
+    summary: 'Install, use and upgrade the packed app',
+    args: runScript('tools/try-package.ts'),
+  },
+  'try-container': {
+    summary: 'Build and start the Dockerfile without a container engine',
+    args: runScript('tools/container.ts'),
+  },
+  'record-animation': {
+    summary: "Record the README's animation from the web app",
+    args: runScript('tools/record-animation.ts'),
+  },
+};
+
+function formatUsage() {
+  const width = Math.max(...Object.keys(TASKS).map((name) => name.length));
+  const lines = Object.entries(TASKS).map(([name, { summary }]) => `  ${name.padEnd(width)}  ${summary}`);
+  return ['Usage: npm run task -- NAME [ARGS…]', '', ...lines].join('\n');
+}
+
+const [name, ...taskArgs] = process.argv.slice(2);
+if (name === undefined || name === '--help' || name === '-h') {
+  console.log(formatUsage());
+} else if (Object.hasOwn(TASKS, name)) {
+  const { args, env } = TASKS[name];
+  await execNode([...args, ...taskArgs], { ...process.env, ...env });
+} else {
+  console.error(`Unknown task \`${name}\`.\n\n${formatUsage()}`);
+  process.exitCode = 2;
+}
