@@ -70,7 +70,7 @@ function benchmarkFile(name: string, path: string, command: string | undefined):
   const verdictMs = getElapsedMs();
   const rows: BenchmarkResult[] = [
     {
-      name: `${name}: verdict (${formatVerdict(verdict.holds)})`,
+      name: `${name}: verdict (${formatResult(verdict.holds)})`,
       value: verdictMs,
       unit: 'ms of CPU time',
       target: `<= ${MAX_VERDICT_MS}`,
@@ -94,7 +94,7 @@ function benchmarkFile(name: string, path: string, command: string | undefined):
   const runs = Array.from({ length: isLong ? COMPARISON_RUNS : 1 }, () => {
     const external = runExternalChecker(command, path);
     if (external.linearizable === !verdict.holds && verdict.holds !== undefined)
-      throw new Error(`${name}: the external checker's verdict is ${formatVerdict(external.linearizable)}`);
+      throw new Error(`${name}: the external checker's verdict is ${formatResult(external.linearizable)}`);
     const runStartedAt = performance.now();
     checkHistory(file);
     return { ...external, ratio: external.ms / (performance.now() - runStartedAt) };
@@ -104,7 +104,7 @@ function benchmarkFile(name: string, path: string, command: string | undefined):
   return [
     ...rows,
     {
-      name: `${name}: external checker (${formatVerdict(runs[0]?.linearizable)}, ${externalMs} ms)`,
+      name: `${name}: external checker (${formatResult(runs[0]?.linearizable)}, ${externalMs} ms)`,
       value: ratio,
       unit: 'times our time',
       ...(isLong && { target: '>= 1', ok: ratio >= 1 }),
@@ -117,5 +117,5 @@ function runExternalChecker(command: string, path: string): z.infer<typeof exter
   return externalResultSchema.parse(JSON.parse(output));
 }
 
-const formatVerdict = (holds: boolean | null | undefined) =>
+const formatResult = (holds: boolean | null | undefined) =>
   holds ? 'linearizable' : holds === false ? 'not linearizable' : 'undecided';

@@ -86,7 +86,7 @@ export function formatGradeAsText(output: GradeOutput): string {
   const { exercise, grade, hintCount, submissionCode } = output;
   const replayCommand = formatReplayCommand(output);
   const hasPassed = grade.verdict === 'pass';
-  const verdict = formatVerdict(output).join('\n');
+  const verdict = formatPropertyResult(output).join('\n');
   // A whole trace is thousands of lines long, so it comes first and the verdict stays on the screen.
   const paragraphs = output.showsWholeTrace ? [formatTrace(output), verdict] : [verdict, formatTrace(output)];
   return [
@@ -109,7 +109,7 @@ function formatTrace(output: GradeOutput): string | undefined {
   return `${title} (your output is marked with |):\n${formatRunTrace(getShownTrace(output))}`;
 }
 
-function formatVerdict(output: GradeOutput): string[] {
+function formatPropertyResult(output: GradeOutput): string[] {
   const { grade, imageFile } = output;
   const { complete, stage } = grade;
   const report = buildReport(output);

@@ -1,7 +1,7 @@
 /** Formats simulation results as text and JSON. The JSON field names are a stable contract. */
 
 import type { MultiSeedResult, Scenario, SimulationRun } from '@quorum/sim';
-import { formatRunConfigLine, formatTitledHeadline, formatVerdict, summarizeRun } from '@quorum/sim';
+import { formatPropertyResult, formatRunConfigLine, formatTitledHeadline, summarizeRun } from '@quorum/sim';
 import type { ModelCheckResult } from '@quorum/sim/exploration';
 import { formatCountWithNoun } from '@quorum/util';
 
@@ -50,7 +50,7 @@ export function formatRunReport(run: SimulationRun): string {
     '',
     ...narrative,
     '',
-    ...summary.verdicts.map((v) => `${v.holds ? '✓' : '✗'} ${formatVerdict(v)}${formatExemption(v)}`),
+    ...summary.verdicts.map((v) => `${v.holds ? '✓' : '✗'} ${formatPropertyResult(v)}${formatExemption(v)}`),
     ...summary.metrics.map((m) => `  ${m.name} = ${m.value}${m.unit ? ` ${m.unit}` : ''}`),
     ...(summary.truncationReason ? [`Note: ${summary.truncationReason}.`] : []),
   ].join('\n');

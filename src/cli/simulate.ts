@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
 import type { RunConfig, Scenario, SimulationRun } from '@quorum/sim';
 import {
-  type AggregateVerdict,
+  type AggregateResult,
   chooseRunsToCompare,
   createComparisonBaseConfig,
   parseRunSettingPairs,
@@ -221,7 +221,7 @@ async function runOnce(scenario: Scenario, config: RunConfig, options: Options):
 
 /** Violating a property that the preset doesn't guarantee is the point of the lesson, not a failure. */
 function hasViolatedGuarantee(
-  verdicts: readonly Pick<AggregateVerdict, 'kind' | 'isGuaranteed' | 'holds'>[],
+  verdicts: readonly Pick<AggregateResult, 'kind' | 'isGuaranteed' | 'holds'>[],
 ): boolean {
   return verdicts.some((verdict) => verdict.kind !== 'sometimes' && verdict.isGuaranteed && !verdict.holds);
 }

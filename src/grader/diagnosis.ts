@@ -2,7 +2,7 @@
  * The stage whose runs expose a bug is not always the stage whose rule is broken. For example, a snapshot bug can
  * appear as soon as a follower falls behind in a replication run.
  */
-import type { PropertyVerdict, TraceEvent } from '@quorum/sim';
+import type { PropertyResult, TraceEvent } from '@quorum/sim';
 
 export interface FailureDiagnosis {
   /** The stages whose rules may be broken, most likely first. There is at least one. */
@@ -16,7 +16,7 @@ export interface FailureDiagnoser {
   /** The kinds of events that `diagnose` receives. They are kept even if the run is not recorded. */
   readonly eventKinds: readonly TraceEvent['kind'][];
   /** `stage` is the stage that the run belongs to. */
-  diagnose(violation: PropertyVerdict, events: readonly TraceEvent[], stage: string): FailureDiagnosis;
+  diagnose(violation: PropertyResult, events: readonly TraceEvent[], stage: string): FailureDiagnosis;
 }
 
 /**

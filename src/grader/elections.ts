@@ -1,4 +1,4 @@
-import type { LiveSimulationState, PropertyVerdict, SimulationRun } from '@quorum/sim';
+import type { LiveSimulationState, PropertyResult, SimulationRun } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
 import {
   type ChurnFault,
@@ -122,7 +122,7 @@ export const hasLowLatency = ({ latency, fsync }: NetworkAndDiskParams): boolean
   latency.mean <= 20 && fsync.mean <= 4;
 
 /** Strips the evidence from a violation message, which begins with what happened. */
-function summarizeViolation({ property, detail }: PropertyVerdict): string {
+function summarizeViolation({ property, detail }: PropertyResult): string {
   if (property === 'linearizable') return 'These operations are not linearizable';
   const summary = getElementOrThrow(detail.split(/[,;:] /), 0);
   return summary.replace(/^[a-z](?!\d)/, (first) => first.toUpperCase());

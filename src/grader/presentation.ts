@@ -1,4 +1,4 @@
-import type { MessageStyle, PropertyVerdict, Scenario, SimulationRun, TraceEvent } from '@quorum/sim';
+import type { MessageStyle, PropertyResult, Scenario, SimulationRun, TraceEvent } from '@quorum/sim';
 import { US_PER_MS } from '@quorum/sim';
 import { sumBy } from 'es-toolkit/math';
 import { findViolationTimeUs } from './run-trace.ts';
@@ -92,7 +92,7 @@ function countMessagesByType(events: readonly TraceEvent[]): Map<string, number>
  * run ends, so its violation is placed at the offending operations. A liveness violation is shown from the
  * unanswered request or the last fault onward.
  */
-function getViolationWindow(run: SimulationRun, violation: PropertyVerdict, spanUs?: number) {
+function getViolationWindow(run: SimulationRun, violation: PropertyResult, spanUs?: number) {
   const { events, durationUs } = run;
   const { ops = [] } = violation;
   const at = findViolationTimeUs(run, violation);

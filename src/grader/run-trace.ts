@@ -3,7 +3,7 @@
 import type {
   LiveSimulationState,
   PropertyMonitor,
-  PropertyVerdict,
+  PropertyResult,
   SimulationRun,
   TraceEvent,
   TraceEventOfKind,
@@ -192,7 +192,7 @@ const cleanLine = (text: string): string => truncate(text, MAX_LINE_LENGTH).repl
  */
 export function findViolationTimeUs(
   { events, durationUs }: SimulationRun,
-  { at = durationUs, ops = [], kind }: PropertyVerdict,
+  { at = durationUs, ops = [], kind }: PropertyResult,
 ): number {
   const isHistoryCheck = kind === 'always' && at >= durationUs && ops.length > 1;
   if (!isHistoryCheck) return at;

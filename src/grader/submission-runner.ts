@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type {
   InjectedFault,
-  PropertyVerdict,
+  PropertyResult,
   RunConfig,
   Scenario,
   SimulationRun,
@@ -99,7 +99,7 @@ function runUnlessSubmissionError(run: () => SimulationRun): SimulationRun | und
 function findViolation(
   { verdicts }: SimulationRun,
   isRequired: (property: string) => boolean,
-): PropertyVerdict | undefined {
+): PropertyResult | undefined {
   const violations = verdicts.filter((v) => !v.holds && isRequired(v.property));
   return violations.find((v) => v.kind === 'always') ?? violations[0];
 }

@@ -7,7 +7,7 @@ import { formatCountWithNoun } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
 import { measureTextWidth, sanitizeLabel } from '../infra/render/text-metrics.ts';
 import { type FaultIntervalView, findPartitionBoundaries } from '../infra/render/timeline/faults.ts';
-import type { VerdictBadgeView } from '../infra/render/timeline/frame.ts';
+import type { ResultBadgeView } from '../infra/render/timeline/frame.ts';
 import { getBarLabels, type NodeLaneView, type StateBarView } from '../infra/render/timeline/lanes.ts';
 import {
   type ClientOperationView,
@@ -148,7 +148,7 @@ interface Frame extends RecordingPeriod {
 
 const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
-function buildBadge(holds: boolean | undefined, property: string): VerdictBadgeView {
+function buildBadge(holds: boolean | undefined, property: string): ResultBadgeView {
   if (holds === undefined) return { text: 'undecided', tone: 'warning' };
   return holds ? { text: property, tone: 'good' } : { text: `not ${property}`, tone: 'bad' };
 }

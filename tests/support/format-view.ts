@@ -1,12 +1,12 @@
 import type { DiagramSurroundingsView } from '../../src/infra/render/timeline/captions.ts';
 import type { RunComparisonView } from '../../src/infra/render/timeline/comparison.ts';
-import type { VerdictBadgeView } from '../../src/infra/render/timeline/frame.ts';
+import type { ResultBadgeView } from '../../src/infra/render/timeline/frame.ts';
 import { selectLegendEntries } from '../../src/infra/render/timeline/legend.ts';
 import type { RunDiagramView, TimelineView } from '../../src/infra/render/timeline/view.ts';
 
 const formatMs = (us: number) => String(Math.round(us / 100) / 10);
 const formatSpan = (from: number, to: number) => `${formatMs(from).padStart(6)} – ${formatMs(to).padEnd(6)}`;
-const formatBadge = (view: { readonly badge?: VerdictBadgeView }) =>
+const formatBadge = (view: { readonly badge?: ResultBadgeView }) =>
   view.badge ? `   [${view.badge.tone}: ${view.badge.text}]` : '';
 
 type AddSection = (title: string, rows: readonly string[]) => void;

@@ -2,8 +2,8 @@ import { parseArgs } from 'node:util';
 import type { TraceEvent } from '@quorum/sim';
 import {
   createRunConfig,
+  formatPropertyResult,
   formatRunConfigLine,
-  formatVerdict,
   formatVirtualTime,
   type ScenarioRegistry,
   simulate,
@@ -82,6 +82,6 @@ function runGoldenCommand(command: string, scenarios: ScenarioRegistry): string[
     ...run.events
       .filter((e) => kinds.has(e.kind))
       .map((e) => `${formatVirtualTime(e.at).padStart(9)}  ${narrator.describe(e)}`),
-    ...run.verdicts.map(formatVerdict),
+    ...run.verdicts.map(formatPropertyResult),
   ];
 }

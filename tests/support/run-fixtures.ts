@@ -1,5 +1,5 @@
 import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
-import { createVerdict, TraceBuilder } from './trace.ts';
+import { createPropertyResult, TraceBuilder } from './trace.ts';
 
 /** The presentation of Raft's states and messages for rendering tests. */
 export const raftPresentation: Partial<ScenarioDisplayConfig<unknown>> = {
@@ -100,7 +100,7 @@ export function createPartitionRun(): SimulationRun {
       span: () => ({ from: 430_000, to: 627_000, label: '197 ms to a new leader' }),
       footer: 'Membership is fixed; snapshots are left out. Ongaro & Ousterhout 2014.',
     },
-    verdicts: [createVerdict('election safety'), createVerdict('leader completeness')],
+    verdicts: [createPropertyResult('election safety'), createPropertyResult('leader completeness')],
   });
 }
 
@@ -130,7 +130,7 @@ export function createCrashRun(): SimulationRun {
       span: () => ({ from: 430_000, to: 672_000, label: '242 ms to a new leader' }),
       footer: 'Membership is fixed; snapshots are left out. Ongaro & Ousterhout 2014.',
     },
-    verdicts: [createVerdict('election safety'), createVerdict('leader completeness')],
+    verdicts: [createPropertyResult('election safety'), createPropertyResult('leader completeness')],
   });
   return { ...run, runConfig: { ...run.runConfig, preset: 'crash' } };
 }
@@ -148,8 +148,8 @@ export function createStaleReadRun(extraClients: readonly string[] = []): Simula
     clients: [...extraClients, 'c1', 'c2', 'c3'],
     lengthMs: 300,
     verdicts: [
-      createVerdict('no data lost', false, { at: 300_000 }),
-      createVerdict('linearizable', false, {
+      createPropertyResult('no data lost', false, { at: 300_000 }),
+      createPropertyResult('linearizable', false, {
         at: 300_000,
         ops: [1, 2, 4],
         detail: 'c3 get x → 1, although c2 put x 2 had returned before: a stale read.',
@@ -204,8 +204,8 @@ export function createAllFaultsRun(): SimulationRun {
       headline: () => 'Everything at once',
     },
     verdicts: [
-      createVerdict('linearizable', false, { at: 640_000, isGuaranteed: false }),
-      createVerdict('progress', true, { kind: 'eventually' }),
+      createPropertyResult('linearizable', false, { at: 640_000, isGuaranteed: false }),
+      createPropertyResult('progress', true, { kind: 'eventually' }),
     ],
   });
 }

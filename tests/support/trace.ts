@@ -2,7 +2,7 @@ import type {
   MessageDropReason,
   OperationOutcome,
   OperationValue,
-  PropertyVerdict,
+  PropertyResult,
   ResolvedFault,
   Scenario,
   ScenarioDisplayConfig,
@@ -92,7 +92,7 @@ export class TraceBuilder {
     readonly clients?: readonly string[];
     readonly lengthMs: number;
     readonly look?: Partial<ScenarioDisplayConfig<unknown>>;
-    readonly verdicts?: readonly PropertyVerdict[];
+    readonly verdicts?: readonly PropertyResult[];
     readonly params?: Readonly<Record<string, unknown>>;
     readonly title?: string;
     readonly truncationReason?: string;
@@ -133,11 +133,11 @@ export class TraceBuilder {
   }
 }
 
-export const createVerdict = (
+export const createPropertyResult = (
   property: string,
   holds = true,
-  overrides: Partial<PropertyVerdict> = {},
-): PropertyVerdict => ({
+  overrides: Partial<PropertyResult> = {},
+): PropertyResult => ({
   property,
   holds,
   detail: holds ? 'checked' : 'found',

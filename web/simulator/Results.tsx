@@ -1,6 +1,6 @@
 /** How a run turned out: its badge, its checks and metrics, and the faults that the user injected. */
 
-import type { InjectedFault, Playback, PropertyVerdict } from '@quorum/sim';
+import type { InjectedFault, Playback, PropertyResult } from '@quorum/sim';
 import { formatAllChecksPassed, formatFailedCheck, listFailedChecks } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
 import { CircleCheck, CircleX, Send, TriangleAlert, Undo2, Zap } from 'lucide-react';
@@ -12,13 +12,13 @@ import { formatTime } from './time.ts';
 const ICONS = { success: CircleCheck, info: CircleCheck, warning: TriangleAlert, danger: CircleX };
 type Tone = keyof typeof ICONS;
 
-const getTone = ({ holds, isGuaranteed }: PropertyVerdict): Tone =>
+const getTone = ({ holds, isGuaranteed }: PropertyResult): Tone =>
   holds ? 'success' : isGuaranteed ? 'danger' : 'warning';
 
 export const findFirstViolation = ({ keyMoments }: Playback) =>
   keyMoments.find(({ kind }) => kind === 'violation');
 
-const findViolationTime = ({ keyMoments, durationUs }: Playback, verdict: PropertyVerdict) =>
+const findViolationTime = ({ keyMoments, durationUs }: Playback, verdict: PropertyResult) =>
   keyMoments.find(({ property }) => property === verdict.property)?.at ?? verdict.at ?? durationUs;
 
 function summarizeOutcome(playback: Playback): { tone: Tone; text: string; at?: number } | undefined {
@@ -69,7 +69,7 @@ export const Checks = memo(function Checks({ model, onSeek }: ResultProps) {
   const { playback, duration } = model;
   const { verdicts, warning } = playback;
   const failures = listFailedChecks(verdicts);
-  const renderVerdict = (verdict: PropertyVerdict) => {
+  const renderVerdict = (verdict: PropertyResult) => {
     const tone = getTone(verdict);
     const Icon = ICONS[tone];
     const at = findViolationTime(playback, verdict);

@@ -3,7 +3,7 @@
  * on the entries that nodes report with `node.apply` and on the faults that occurred.
  */
 
-import type { PropertyVerdict, TraceEvent, TraceEventOfKind } from '@quorum/sim';
+import type { PropertyResult, TraceEvent, TraceEventOfKind } from '@quorum/sim';
 import { formatOperationCall } from '@quorum/sim';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { isSameCommand, matchApplyEvent, parseCommand } from '../../../src/grader/applied-entries.ts';
@@ -137,7 +137,7 @@ function diagnoseConflict(run: FailedRun): FailureDiagnosis {
   };
 }
 
-function diagnoseUnsafeCommit(run: FailedRun, { at = 0 }: PropertyVerdict): FailureDiagnosis {
+function diagnoseUnsafeCommit(run: FailedRun, { at = 0 }: PropertyResult): FailureDiagnosis {
   const applied = run.applications.findLast(({ appliedAtUs }) => appliedAtUs === at);
   const term = applied && splitTerm(applied).term;
   const isOldEntry = typeof term === 'number' && term < (applied?.leaderTerm ?? 0);
@@ -156,7 +156,7 @@ function diagnoseUnsafeCommit(run: FailedRun, { at = 0 }: PropertyVerdict): Fail
   };
 }
 
-function diagnoseHistory(run: FailedRun, { ops = [] }: PropertyVerdict): FailureDiagnosis {
+function diagnoseHistory(run: FailedRun, { ops = [] }: PropertyResult): FailureDiagnosis {
   const { events, applications } = run;
   const blamed = events.filter((event) => 'op' in event && ops.includes(event.op));
   const endUs = blamed.findLast((event) => event.kind === 'return' && event.outcome === 'ok')?.at ?? 0;

@@ -13,7 +13,7 @@ import {
   parseRunSettingPairs,
   resolveAlias,
 } from './run-config.ts';
-import type { PropertyVerdict, RunConfig, Scenario, SimulationRun } from './scenario.ts';
+import type { PropertyResult, RunConfig, Scenario, SimulationRun } from './scenario.ts';
 import { describeFaultEvent, formatVirtualTime } from './summary.ts';
 import type { TraceEventOfKind } from './trace.ts';
 
@@ -79,7 +79,7 @@ export function findRunPairExposingMutant(
   const requested = pairWithMutant(requestedConfig, mutant);
   const [original, mutated] = [runWithoutTrace(requested.runConfig), runWithoutTrace(requested.against)];
   const differing = original.verdicts.filter(
-    (v) => v.holds && findVerdict(mutated, v.property)?.holds === false,
+    (v) => v.holds && findPropertyResult(mutated, v.property)?.holds === false,
   );
   // A property that is not guaranteed may hold by luck, which says nothing about the removed rule.
   const evidence = differing.find((v) => v.property === breaks) ?? differing.find((v) => v.isGuaranteed);
@@ -88,7 +88,10 @@ export function findRunPairExposingMutant(
       ...requested,
       explanation: `With seed ${requestedConfig.seed}, only the buggy variant fails **${evidence.property}**.`,
     };
-  const [originalVerdict, mutantVerdict] = [findVerdict(original, breaks), findVerdict(mutated, breaks)];
+  const [originalVerdict, mutantVerdict] = [
+    findPropertyResult(original, breaks),
+    findPropertyResult(mutated, breaks),
+  ];
   const noDifferenceText = `Seed ${requestedConfig.seed} of \`${requestedConfig.preset}\` doesn't expose the bug: ${describeSameOutcome(breaks, originalVerdict, mutantVerdict)}.`;
 
   const mutantDefault = pairWithMutant(createRunConfig(scenario, undefined, { mutant }), mutant);
@@ -130,7 +133,7 @@ function pairWithMutant(requestedConfig: RunConfig, mutant: string): ComparedRun
   return { runConfig, against: { ...runConfig, mutant } };
 }
 
-export const findVerdict = (run: SimulationRun, property: string): PropertyVerdict | undefined =>
+export const findPropertyResult = (run: SimulationRun, property: string): PropertyResult | undefined =>
   run.verdicts.find((v) => v.property === property);
 
 /**
@@ -151,10 +154,10 @@ function searchSeeds(
     runs++;
     const mutated = runWithoutTrace({ ...against, seed });
     steps += mutated.steps;
-    if (findVerdict(mutated, breaks)?.holds !== false) continue;
+    if (findPropertyResult(mutated, breaks)?.holds !== false) continue;
     const original = runWithoutTrace({ ...runConfig, seed });
     steps += original.steps;
-    if (findVerdict(original, breaks)?.holds)
+    if (findPropertyResult(original, breaks)?.holds)
       return { comparison: { runConfig: { ...runConfig, seed }, against: { ...against, seed } }, runs };
   }
   return { runs };
@@ -162,8 +165,8 @@ function searchSeeds(
 
 function describeSameOutcome(
   property: string,
-  original: PropertyVerdict | undefined,
-  mutated: PropertyVerdict | undefined,
+  original: PropertyResult | undefined,
+  mutated: PropertyResult | undefined,
 ): string {
   if (!original || !mutated) return `**${property}** isn't checked in this configuration`;
   return original.holds

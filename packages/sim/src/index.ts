@@ -38,8 +38,8 @@ export {
 export {
   type ComparedRunConfigs,
   chooseRunsToCompare,
+  findPropertyResult,
   findRunPairExposingMutant,
-  findVerdict,
 } from './compare.ts';
 export { createChoiceControl, type RunControl } from './controls.ts';
 export { countMessages, defineMessageCountMetric } from './counters.ts';
@@ -79,7 +79,7 @@ export {
 export { type ResolvedMark, resolveMarks } from './marks.ts';
 export { CLIENT_MESSAGE_STYLES, REJECTION_STYLE, REQUEST_STYLE, RESPONSE_STYLE } from './message-styles.ts';
 export type { MetricDefinition, MetricDefinitions, RunMetrics, UnknownMetrics } from './metrics.ts';
-export { type AggregateVerdict, type MultiSeedResult, simulateSeeds } from './multi-seed.ts';
+export { type AggregateResult, type MultiSeedResult, simulateSeeds } from './multi-seed.ts';
 export { NetworkLinkSimulator } from './network.ts';
 export {
   createNetworkParams,
@@ -188,7 +188,7 @@ export {
 } from './run-config.ts';
 export { extendRunPastReaction } from './run-extension.ts';
 export { createUnknownScenarioError, formatRunPath } from './run-path.ts';
-export type { InjectedFault, PropertyVerdict, RunConfig } from './run-types.ts';
+export type { InjectedFault, PropertyResult, RunConfig } from './run-types.ts';
 export {
   type Actor,
   type AnyProtocol,
@@ -232,9 +232,9 @@ export { FaultFreePeriodTracker } from './stable-period.ts';
 export {
   describeFaultEvent,
   formatOperationCall,
+  formatPropertyResult,
   formatRunConfigLine,
   formatTitledHeadline,
-  formatVerdict,
   formatVirtualTime,
   type MetricValue,
   type RunSummary,

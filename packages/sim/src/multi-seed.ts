@@ -14,7 +14,7 @@ interface MetricStatistics {
 }
 
 /** The result for one property across many seeds. */
-export interface AggregateVerdict {
+export interface AggregateResult {
   readonly property: string;
   readonly kind: 'always' | 'eventually' | 'sometimes';
   /**
@@ -34,7 +34,7 @@ export interface AggregateVerdict {
 
 export interface MultiSeedResult {
   readonly runs: number;
-  readonly verdicts: readonly AggregateVerdict[];
+  readonly verdicts: readonly AggregateResult[];
   readonly metrics: Readonly<Record<string, MetricStatistics>>;
   /** The number of runs that stopped at the step limit. */
   readonly stopped: number;
@@ -51,7 +51,7 @@ export function simulateSeeds(
   options: SimulationOptions = {},
   onProgress: (done: number) => void = () => {},
 ): MultiSeedResult {
-  const tallies = new Map<string, { -readonly [K in keyof AggregateVerdict]: AggregateVerdict[K] }>();
+  const tallies = new Map<string, { -readonly [K in keyof AggregateResult]: AggregateResult[K] }>();
   const samples = new Map<string, number[]>();
   let stopped = 0;
   for (let i = 0; i < runs; i++) {

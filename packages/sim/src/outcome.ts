@@ -1,12 +1,12 @@
 /** Summarizes how a run turned out, for the diagram's badge and the chat message. */
 
-import type { PropertyVerdict, RunWithMetrics, SimulationRun } from './scenario.ts';
+import type { PropertyResult, RunWithMetrics, SimulationRun } from './scenario.ts';
 
 /** Returns the failed checks, starting with those that the configuration guarantees. */
-export const listFailedChecks = (verdicts: readonly PropertyVerdict[]): PropertyVerdict[] =>
+export const listFailedChecks = (verdicts: readonly PropertyResult[]): PropertyResult[] =>
   verdicts.filter(({ holds }) => !holds).sort((a, b) => Number(b.isGuaranteed) - Number(a.isGuaranteed));
 
-export const formatFailedCheck = ({ property, isGuaranteed }: PropertyVerdict): string =>
+export const formatFailedCheck = ({ property, isGuaranteed }: PropertyResult): string =>
   `${isGuaranteed ? 'Failed' : 'Not guaranteed'}: ${property}`;
 
 export const formatAllChecksPassed = (count: number): string =>

@@ -16,7 +16,7 @@ import type { ProtocolMessage } from './protocol.ts';
 import { type SimulationOptions, simulate } from './run.ts';
 import { getPreset } from './run-config.ts';
 import type { MetricChartDefinition, RunConfig, Scenario, SimulationRun } from './scenario.ts';
-import { formatVerdict, type RunSummary, summarizeRun, TraceNarrator } from './summary.ts';
+import { formatPropertyResult, type RunSummary, summarizeRun, TraceNarrator } from './summary.ts';
 import type { FaultName, OperationValue, TraceEvent } from './trace.ts';
 
 /** Up to this many handler calls or snapshots, every change is recorded. A busier run is sampled from then on. */
@@ -268,7 +268,7 @@ function listKeyMoments(run: SimulationRun, { keyEventIndexes }: RunSummary): Ke
         ...(eventIndex >= 0 && { eventIndex }),
         kind: 'violation',
         property: verdict.property,
-        text: formatVerdict(verdict),
+        text: formatPropertyResult(verdict),
       };
     });
   return [...changes, ...violations].sort((a, b) => a.at - b.at);

@@ -7,7 +7,7 @@ import { getElementOrThrow } from '@quorum/util';
 import type { RunControl } from './controls.ts';
 import type { KeyOwnership } from './evidence.ts';
 import type { NodeLog, NodeLogEntry } from './node-description.ts';
-import type { PropertyVerdict, RunConfig } from './run-types.ts';
+import type { PropertyResult, RunConfig } from './run-types.ts';
 import type { ScenarioDisplayConfig, StateStyle } from './scenario.ts';
 import { type MetricValue, TraceNarrator } from './summary.ts';
 import type { FaultName, OperationValue, TraceEvent } from './trace.ts';
@@ -45,7 +45,7 @@ export interface Playback {
   readonly span?: { readonly from: number; readonly to: number; readonly label: string };
   /** The most interesting part of a long run. */
   readonly window?: { readonly from: number; readonly to: number };
-  readonly verdicts: readonly PropertyVerdict[];
+  readonly verdicts: readonly PropertyResult[];
   /** A result that is a failure even though no check covers it, such as `requests throttled`. */
   readonly warning?: string;
   readonly metrics: readonly MetricValue[];

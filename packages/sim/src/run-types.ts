@@ -40,7 +40,7 @@ export interface PlannedFault {
 /** A message type, or a number in [0, 1) that picks one of the types that servers have exchanged so far. */
 export type MessageTypeChoice = string | number;
 
-export interface PropertyVerdict {
+export interface PropertyResult {
   readonly property: string;
   readonly holds: boolean;
   /** Describes the violation, or the property itself if it holds. */

@@ -20,7 +20,7 @@ import { createUnknownScenarioError } from './run-path.ts';
 import type {
   MetricsCollector,
   PropertyMonitor,
-  PropertyVerdict,
+  PropertyResult,
   PureMonitorReducer,
   RunConfig,
   RunWithMetrics,
@@ -114,7 +114,7 @@ export function* simulateIncrementally(
   const isMutantPreset =
     runConfig.mutant !== undefined && runConfig.mutant === getPreset(scenario, runConfig.preset).mutant;
   const failures = faults.filter(({ fault }) => fault !== 'request');
-  const verdicts: PropertyVerdict[] = [];
+  const verdicts: PropertyResult[] = [];
   const observedProperties: Record<string, boolean> = {};
   for (const { name, property, monitor, ...watched } of properties) {
     const text = watched.violation === undefined ? monitor.end?.(kernel) : undefined;

@@ -11,7 +11,7 @@ import type {
 import type { DescribedNode, NodeDescription } from './node-description.ts';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import type { DistributionSampler, NodeContext, Protocol, ProtocolMessage } from './protocol.ts';
-import type { InjectedFault, ModelCheckStep, PlannedFault, PropertyVerdict, RunConfig } from './run-types.ts';
+import type { InjectedFault, ModelCheckStep, PlannedFault, PropertyResult, RunConfig } from './run-types.ts';
 import type { FaultName, TraceEvent } from './trace.ts';
 import type { Transcript } from './transcript.ts';
 
@@ -432,7 +432,7 @@ export interface SimulationRun<P = any, M = NoMetrics> {
   readonly params: P;
   readonly durationUs: number;
   readonly events: readonly TraceEvent[];
-  readonly verdicts: readonly PropertyVerdict[];
+  readonly verdicts: readonly PropertyResult[];
   /** Whether each `sometimes` property was observed. */
   readonly observedProperties: Readonly<Record<string, boolean>>;
   readonly metrics: M;
@@ -488,7 +488,7 @@ export type {
   ModelCheckStep,
   ParamValues,
   PlannedFault,
-  PropertyVerdict,
+  PropertyResult,
   RunConfig,
 };
 

@@ -2,7 +2,7 @@ import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/uti
 import { type FaultOption, listInjectableFaults } from './fault-options.ts';
 import { findRunWarning } from './outcome.ts';
 import { describeDurationDistribution } from './params.ts';
-import type { PropertyVerdict, RunWithMetrics, ScenarioDisplayConfig, SimulationRun } from './scenario.ts';
+import type { PropertyResult, RunWithMetrics, ScenarioDisplayConfig, SimulationRun } from './scenario.ts';
 import type { OperationValue, ResolvedFault, TraceEvent, TraceEventOfKind } from './trace.ts';
 
 /** What chat shows about a run. It is plain data, so it can be sent between threads. */
@@ -13,7 +13,7 @@ export interface RunSummary {
   readonly configLine: string;
   /** For example, `5 nodes · 198 messages, 37 lost`. */
   readonly countsLine: string;
-  readonly verdicts: readonly PropertyVerdict[];
+  readonly verdicts: readonly PropertyResult[];
   /** A result that is a failure even though no check covers it, such as `requests throttled`. */
   readonly warning?: string;
   readonly metrics: readonly MetricValue[];
@@ -107,7 +107,7 @@ export function summarizeRun(
       unit: run.scenario.metrics[name]?.unit ?? '',
       description: run.scenario.metrics[name]?.description ?? name,
     })),
-    story: options.until === undefined ? [...story, ...run.verdicts.map(formatVerdict)] : story,
+    story: options.until === undefined ? [...story, ...run.verdicts.map(formatPropertyResult)] : story,
     durationUs: run.durationUs,
     events: run.events.length,
     storyEventIndexes: storyIndexes,
@@ -152,7 +152,7 @@ export const formatTitledHeadline = ({ title, headline }: Pick<RunSummary, 'titl
   `${title}${headline}`.includes(': ') ? `${headline} (${title})` : `${title}: ${headline}`;
 
 /** Formats a verdict as `linearizable: passed`, or describes the violation. */
-export function formatVerdict(verdict: PropertyVerdict): string {
+export function formatPropertyResult(verdict: PropertyResult): string {
   if (verdict.holds) return `${verdict.property}: passed`;
   return `${verdict.property}: failed${verdict.isGuaranteed ? '' : ' (not guaranteed)'} — ${verdict.detail}`;
 }

@@ -17,7 +17,7 @@ import { checkSequentialConsistency } from './histories/sequential.ts';
 import { checkSessionGuarantee, type SessionGuarantee } from './histories/sessions.ts';
 import type { MetricCounter, MetricDefinitions } from './metrics.ts';
 import { addTraceNote, type ProtocolEffect } from './protocol.ts';
-import type { PropertyVerdict } from './run-types.ts';
+import type { PropertyResult } from './run-types.ts';
 import type { PropertyMonitor } from './scenario.ts';
 import type { FaultName, TraceEvent, TraceEventData, TraceEventOfKind } from './trace.ts';
 
@@ -159,7 +159,7 @@ function addToHistory(
  * Returns the headline for the first guaranteed property that was violated, or undefined if all of them held.
  */
 export function getViolationHeadline(
-  run: { readonly verdicts: readonly PropertyVerdict[] },
+  run: { readonly verdicts: readonly PropertyResult[] },
   headlines: Readonly<Record<string, string>>,
 ): string | undefined {
   const violation = run.verdicts.find((v) => !v.holds && v.isGuaranteed);

@@ -41,7 +41,7 @@ export type S3RegionMessage =
       readonly entry: ObjectMetadataEntry;
     }
   | { readonly type: 'Check'; readonly id: number; readonly key: string; readonly version: number }
-  | { readonly type: 'Checked'; readonly id: number; readonly verdict: CacheFreshnessVerdict }
+  | { readonly type: 'Checked'; readonly id: number; readonly verdict: CacheFreshness }
   | { readonly type: 'Wrote'; readonly key: string; readonly version: number; readonly epoch: number }
   | { readonly type: 'Noted'; readonly key: string; readonly version: number; readonly epoch: number }
   | { readonly type: 'Hello'; readonly epoch: number }
@@ -97,7 +97,7 @@ interface ObjectChangeNotice {
  * Whether a cached version is the latest. `unknown` means that the key has not been written since the witness
  * started.
  */
-export type CacheFreshnessVerdict = 'newest' | 'behind' | 'unknown';
+export type CacheFreshness = 'newest' | 'behind' | 'unknown';
 
 type S3WriteStatus = 200 | 412 | 409;
 

@@ -12,7 +12,7 @@ import {
 import { setStoredObjectsLabel } from './event-data.ts';
 import {
   ABSENT_OBJECT_METADATA,
-  type CacheFreshnessVerdict,
+  type CacheFreshness,
   METADATA_INDEX_NODE_ID,
   type MetadataIndexWriteRequest,
   type ObjectMetadataByKey,
@@ -325,7 +325,7 @@ export const createS3WitnessProtocol = (
     },
     Check(state, message, from) {
       const newestVersions = state.newestVersions[message.key];
-      const verdict: CacheFreshnessVerdict =
+      const verdict: CacheFreshness =
         !rules.comparesVersions || newestVersions === message.version
           ? 'newest'
           : newestVersions === undefined

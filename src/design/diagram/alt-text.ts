@@ -1,6 +1,6 @@
 import { formatDesignDuration, getElementOrThrow, isNonEmpty } from '@quorum/util';
 import { formatDecimal } from '../../infra/render/text-metrics.ts';
-import type { VerdictBadgeView } from '../../infra/render/timeline/frame.ts';
+import type { ResultBadgeView } from '../../infra/render/timeline/frame.ts';
 import type { MetricChartView, TimeSeriesView } from '../../infra/render/timeline/tracks.ts';
 import type { DesignComparisonView } from './comparison.ts';
 import type { ComponentRole } from './view/types.ts';
@@ -88,7 +88,7 @@ function describeCallPaths({ boxes, arrows }: ArchitectureView): string[] {
   });
 }
 
-const appendBadge = (caption: string, { badge }: { readonly badge?: VerdictBadgeView }) =>
+const appendBadge = (caption: string, { badge }: { readonly badge?: ResultBadgeView }) =>
   badge ? `${caption} · ${badge.text}` : caption;
 
 const describeFaults = ({ faults }: DesignChartsView): string[] =>

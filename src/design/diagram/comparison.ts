@@ -1,7 +1,7 @@
 import { getElementOrThrow } from '@quorum/util';
 import { sanitizeLabel } from '../../infra/render/text-metrics.ts';
 import { mergeMetricCharts } from '../../infra/render/timeline/comparison.ts';
-import type { VerdictBadgeView } from '../../infra/render/timeline/frame.ts';
+import type { ResultBadgeView } from '../../infra/render/timeline/frame.ts';
 import type { MetricChartView } from '../../infra/render/timeline/tracks.ts';
 import type { Design } from '../model/design.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
@@ -14,7 +14,7 @@ import {
   buildArchitectureView,
   type DesignChartsView,
   type DesignDiagramFindings,
-  sanitizeVerdictBadgeText,
+  sanitizeBadgeText,
 } from './view.ts';
 
 /** One of the two runs in a comparison. */
@@ -36,7 +36,7 @@ export interface DesignComparisonView extends DesignChartsView {
 
 interface ComparisonSideView extends ArchitectureView {
   readonly caption: string;
-  readonly badge?: VerdictBadgeView;
+  readonly badge?: ResultBadgeView;
 }
 
 /** Fewer boxes stay expanded than for a single run because the diagram shows two architectures. */
@@ -63,7 +63,7 @@ export function buildDesignComparisonView(
     run: 0 | 1,
   ): ComparisonSideView => ({
     caption: sanitizeLabel(caption, 60),
-    ...(annotations.badge && { badge: sanitizeVerdictBadgeText(annotations.badge) }),
+    ...(annotations.badge && { badge: sanitizeBadgeText(annotations.badge) }),
     ...buildArchitectureView(design, metrics, annotations, getElementOrThrow(plans, run)),
   });
   const windows = [getSampledTimeWindow(upper.metrics), getSampledTimeWindow(lower.metrics)] as const;

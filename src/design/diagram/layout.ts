@@ -2,7 +2,7 @@ import { DiagramBuilder, type DiagramLayout, formatLinePath } from '../../infra/
 import { truncateToWidth, wrapText } from '../../infra/render/text-metrics.ts';
 import {
   DIAGRAM_MARGIN_PX,
-  layoutVerdictBadge,
+  layoutResultBadge,
   measureBadgeWidth,
 } from '../../infra/render/timeline/captions.ts';
 import { layoutTimelineAnnotations, measureAnnotationsHeight } from '../../infra/render/timeline/faults.ts';
@@ -69,7 +69,7 @@ function drawComparison(view: DesignComparisonView, shouldDrawBoth: boolean): Di
       y + 28,
       { size: DESIGN_DIAGRAM_FONT_SIZE, weight: 700 },
     );
-    if (run.badge) layoutVerdictBadge(draft, run.badge, y + 28, DESIGN_DIAGRAM_FONT_SIZE);
+    if (run.badge) layoutResultBadge(draft, run.badge, y + 28, DESIGN_DIAGRAM_FONT_SIZE);
     y = isDrawn ? layoutArchitecture(draft, run, y + 62, maxRate) + 16 : y + 56;
   }
   y = layoutCharts(draft, view, y + 6);
@@ -106,7 +106,7 @@ export function layoutDesignHeader(
     paint: 'muted',
     size: DESIGN_DIAGRAM_FONT_SIZE,
   });
-  if (badge) layoutVerdictBadge(draft, badge, y, DESIGN_DIAGRAM_FONT_SIZE);
+  if (badge) layoutResultBadge(draft, badge, y, DESIGN_DIAGRAM_FONT_SIZE);
   return y + 16;
 }
 

@@ -10,7 +10,7 @@
  */
 
 import { sanitizeLabel } from '../../infra/render/text-metrics.ts';
-import type { VerdictBadgeView } from '../../infra/render/timeline/frame.ts';
+import type { ResultBadgeView } from '../../infra/render/timeline/frame.ts';
 import type { Design } from '../model/design.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { buildArrowViews } from './view/arrows.ts';
@@ -45,7 +45,7 @@ export function buildDesignRunView(
   return {
     headline: sanitizeLabel(annotations.headline),
     subtitle: sanitizeLabel(annotations.subtitle),
-    ...(annotations.badge && { badge: sanitizeVerdictBadgeText(annotations.badge) }),
+    ...(annotations.badge && { badge: sanitizeBadgeText(annotations.badge) }),
     ...buildArchitectureView(design, metrics, annotations, plan),
     ...window,
     faults: buildDesignFaultViews(annotations.faults, window),
@@ -61,7 +61,7 @@ export function buildDesignRunView(
   };
 }
 
-export const sanitizeVerdictBadgeText = (badge: VerdictBadgeView): VerdictBadgeView => ({
+export const sanitizeBadgeText = (badge: ResultBadgeView): ResultBadgeView => ({
   ...badge,
   text: sanitizeLabel(badge.text, 60),
 });

@@ -1,8 +1,8 @@
 import type { RunConfig, Scenario, SimulationRun } from '@quorum/sim';
 import {
   createRunConfig,
+  findPropertyResult,
   findRunPairExposingMutant,
-  findVerdict,
   formatVirtualTime,
   getMutant,
   type SimulationOptions,
@@ -74,7 +74,7 @@ export function createMissingRulePuzzle(
       kind: 'rule',
       subject: scenario.id,
       scene: { ...scene, hidesAnswer: true, headline: `${scenario.title}: one rule is missing` },
-      prompt: `I removed one rule from **${scenario.title}**. By ${formatVirtualTime(violationTime)}, this run fails the **${breaks}** check:\n> ${ensureTrailingPeriod(requireDefined(findVerdict(run, breaks), 'the violated verdict').detail)}\n\nWhat is the bug?`,
+      prompt: `I removed one rule from **${scenario.title}**. By ${formatVirtualTime(violationTime)}, this run fails the **${breaks}** check:\n> ${ensureTrailingPeriod(requireDefined(findPropertyResult(run, breaks), 'the violated verdict').detail)}\n\nWhat is the bug?`,
       options: shuffleList(options, random),
       explanation: `**${breaks}**: ${ensureTrailingPeriod(requireDefined(scenario.properties[breaks], 'the property').description)} With the rule restored, the check passes for the same preset and seed. Of the ${formatCountWithNoun(tried, 'run')} searched, this one exposes the bug earliest.`,
     };
@@ -87,7 +87,7 @@ const capitalizeProse = (text: string) =>
   text.replace(/^(?:a(?= )|[a-z](?=[a-z]+\b))/, (first) => first.toUpperCase());
 
 const getViolationTime = (run: SimulationRun, property: string): number =>
-  findVerdict(run, property)?.at ?? run.durationUs;
+  findPropertyResult(run, property)?.at ?? run.durationUs;
 
 /**
  * Searches the config known to expose the mutant, and every preset, for a run in which the mutant violates
@@ -117,7 +117,7 @@ function findEarliestViolation(
     const mutantRun = runSimulation(runConfig);
     steps += mutantRun.steps;
     tried++;
-    const verdict = findVerdict(mutantRun, breaks);
+    const verdict = findPropertyResult(mutantRun, breaks);
     // A property that is not guaranteed in this config may hold only by luck.
     if (verdict?.holds !== false || (run && !verdict.isGuaranteed)) continue;
     if (
@@ -127,7 +127,7 @@ function findEarliestViolation(
     )
       continue;
     const { mutant: _, ...correctConfig } = runConfig;
-    if (findVerdict(runSimulation(correctConfig), breaks)?.holds) run = mutantRun;
+    if (findPropertyResult(runSimulation(correctConfig), breaks)?.holds) run = mutantRun;
   }
   return { run, tried };
 }
@@ -155,7 +155,7 @@ function findDistractors(
       !actors.some(({ role }) => role in roles)
     )
       continue;
-    if (findVerdict(runSimulation({ ...runConfig, mutant }), actual.breaks)?.holds)
+    if (findPropertyResult(runSimulation({ ...runConfig, mutant }), actual.breaks)?.holds)
       distractors.push(description);
   }
   return distractors;

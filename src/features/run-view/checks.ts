@@ -1,6 +1,6 @@
 /** Reports a run's checks in chat: briefly under the diagram, and in full on request. */
 
-import type { PropertyVerdict, RunConfig, RunSummary } from '@quorum/sim';
+import type { PropertyResult, RunConfig, RunSummary } from '@quorum/sim';
 import { formatAllChecksPassed, formatFailedCheck, listFailedChecks } from '@quorum/sim';
 import { capitalize, formatCountWithNoun } from '@quorum/util';
 import { heading, privateReply, type Reply, text } from '../../chat/index.ts';
@@ -9,14 +9,14 @@ import type { RunViewContext } from './services.ts';
 
 const endSentence = (sentence: string) => sentence.replace(/\.?$/, '.');
 
-const nameFailure = (verdict: PropertyVerdict) =>
+const nameFailure = (verdict: PropertyResult) =>
   `${verdict.isGuaranteed ? '✗' : '△'} **${formatFailedCheck(verdict)}**`;
 
-const formatExemption = ({ holds, exemptionReason }: PropertyVerdict) =>
+const formatExemption = ({ holds, exemptionReason }: PropertyResult) =>
   holds || !exemptionReason ? '' : ` ${exemptionReason}`;
 
 /** Explains each failed check. A reason that several of them share is given only once. */
-const formatFailures = (failed: readonly PropertyVerdict[]) =>
+const formatFailures = (failed: readonly PropertyResult[]) =>
   failed.map((verdict) => {
     const isFirst = verdict === failed.find((other) => other.exemptionReason === verdict.exemptionReason);
     return `${nameFailure(verdict)} — ${endSentence(verdict.detail)}${isFirst ? formatExemption(verdict) : ''}`;
@@ -57,7 +57,7 @@ export function formatMutantCheckResults(original: RunSummary, mutant: RunSummar
 export async function showRunChecks(runConfig: RunConfig, context: RunViewContext): Promise<Reply> {
   const { title, verdicts } = await context.workers.run(simulationSummaryJob, { runConfig });
   const { properties } = context.scenarios.get(runConfig.scenario);
-  const formatCheck = (verdict: PropertyVerdict) => {
+  const formatCheck = (verdict: PropertyResult) => {
     const { property, holds, isGuaranteed } = verdict;
     const [sign, result] = holds
       ? ['✓', 'passed']

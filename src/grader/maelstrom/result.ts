@@ -1,4 +1,4 @@
-import type { PropertyVerdict } from '@quorum/sim';
+import type { PropertyResult } from '@quorum/sim';
 import { computeMean, MetricCounters, OUTCOME_METRIC_NAMES } from '@quorum/sim';
 import {
   formatCountWithNoun,
@@ -31,7 +31,7 @@ export interface MaelstromResult {
   /** The first property that was violated. */
   readonly property: string | null;
   readonly detail: string;
-  readonly verdicts: readonly PropertyVerdict[];
+  readonly verdicts: readonly PropertyResult[];
   /**
    * The operation counts by outcome, the `messages` among nodes and services, `messages_per_op`, `answer_ms`
    * (the mean latency of successful requests) and the workload's own metrics.
@@ -60,7 +60,7 @@ export function checkMaelstromRun(recording: MaelstromRecording): MaelstromResul
       .filter(([, { kind }]) => kind === 'always' || !haltReason)
       .map(([property, check]) => ({ ...check, property, violation: check.findViolation() }));
     const verdicts = checks.map(
-      ({ property, kind, description, violation }): PropertyVerdict => ({
+      ({ property, kind, description, violation }): PropertyResult => ({
         property,
         holds: !violation,
         detail: violation?.detail ?? description,
@@ -101,7 +101,7 @@ export function checkMaelstromRun(recording: MaelstromRecording): MaelstromResul
 }
 
 /** @throws SubmittedProgramError if no target was missed but one is undetermined. */
-function createEfficiencyVerdict(targets: readonly EfficiencyTargetResult[]): PropertyVerdict {
+function createEfficiencyVerdict(targets: readonly EfficiencyTargetResult[]): PropertyResult {
   const missed = targets.filter(({ status }) => status === 'missed');
   const undetermined = targets.find(({ status }) => status === 'undetermined');
   if (undetermined && missed.length === 0)

@@ -21,7 +21,7 @@ function run(id: string, preset: string | undefined, settings: Record<string, st
   return simulate(scenario, createRunConfig(scenario, preset, { seed, settings }), { traceLimit: 0 });
 }
 
-const findVerdict = (property: string, ...args: Parameters<typeof run>) =>
+const findPropertyResult = (property: string, ...args: Parameters<typeof run>) =>
   run(...args).verdicts.find((verdict) => verdict.property === property);
 
 /** Draws one fault that the scenario accepts, on any node, whether or not the fault model has it. */
@@ -72,7 +72,7 @@ describe('exemptions', () => {
 
   it('explains that a protocol assumes stable storage, but only for its servers', () => {
     const wipe = (node: string) =>
-      findVerdict('election safety', 'raft', 'leader-crash', {
+      findPropertyResult('election safety', 'raft', 'leader-crash', {
         faults: `crash:${node}:300,wipe:${node}:310`,
       });
     expect(wipe('n1')).toMatchObject({
@@ -92,14 +92,14 @@ describe('exemptions', () => {
 
   it('counts a PBFT replica that loses its disk among the f faulty ones', () => {
     const wipe = (nodes: string) =>
-      findVerdict('agreement', 'pbft', 'normal', { faults: `crash:${nodes}:100,wipe:@crashed:110` });
+      findPropertyResult('agreement', 'pbft', 'normal', { faults: `crash:${nodes}:100,wipe:@crashed:110` });
     expect(wipe('r1')).toMatchObject({ holds: true, isGuaranteed: true });
     expect(wipe('r1.r2')).toMatchObject({ isGuaranteed: false });
   });
 
   it('guarantees minimal movement for jump hash only if the last server is the one removed', () => {
     const remove = (server: string) =>
-      findVerdict('minimal movement', 'consistent-hashing', undefined, {
+      findPropertyResult('minimal movement', 'consistent-hashing', undefined, {
         algorithm: 'jump',
         change: `remove:${server}`,
       });

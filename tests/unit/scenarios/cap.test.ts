@@ -17,14 +17,14 @@ import { chooseSweepSize } from '../../support/sweep.ts';
 const SEEDS = chooseSweepSize({ quick: 50, full: 200 });
 const simulateSeeds = (preset: string, settings: Record<string, string> = {}, runs = SEEDS) =>
   simulateMany(scenario, { ...createRunConfig(scenario, preset), seed: 1001, settings }, runs);
-const findVerdict = (runs: ReturnType<typeof simulateSeeds>, property: string) =>
+const findPropertyResult = (runs: ReturnType<typeof simulateSeeds>, property: string) =>
   runs.verdicts.find((v) => v.property === property);
 
 describe('consistency versus availability', () => {
   it('cp stays linearizable and loses availability in every partition', () => {
     const runs = simulateSeeds('cp-partition');
-    expect(findVerdict(runs, 'linearizable')).toMatchObject({ holds: true, isGuaranteed: true });
-    expect(findVerdict(runs, 'availability')).toMatchObject({
+    expect(findPropertyResult(runs, 'linearizable')).toMatchObject({ holds: true, isGuaranteed: true });
+    expect(findPropertyResult(runs, 'availability')).toMatchObject({
       holds: false,
       isGuaranteed: false,
       count: SEEDS,
@@ -34,9 +34,13 @@ describe('consistency versus availability', () => {
 
   it('ap stays available and converges, but is not linearizable', () => {
     const runs = simulateSeeds('ap-partition');
-    expect(findVerdict(runs, 'availability')).toMatchObject({ holds: true, isGuaranteed: true });
-    expect(findVerdict(runs, 'convergence')).toMatchObject({ holds: true, isGuaranteed: true, runs: SEEDS });
-    expect(findVerdict(runs, 'linearizable')).toMatchObject({ holds: false, isGuaranteed: false });
+    expect(findPropertyResult(runs, 'availability')).toMatchObject({ holds: true, isGuaranteed: true });
+    expect(findPropertyResult(runs, 'convergence')).toMatchObject({
+      holds: true,
+      isGuaranteed: true,
+      runs: SEEDS,
+    });
+    expect(findPropertyResult(runs, 'linearizable')).toMatchObject({ holds: false, isGuaranteed: false });
     expect(runs.metrics.ops_failed?.max).toBe(0);
     expect(runs.metrics.ops_unknown?.max).toBe(0);
     expect(runs.metrics.lost_writes?.max).toBeGreaterThan(0);
@@ -47,7 +51,7 @@ describe('consistency versus availability', () => {
     const near = 'mix:0.7*fixed:2+0.3*uniform:200:500';
     const runs = simulateSeeds('ap-partition', { near, clientTimeout: '100' });
     expect(runs.metrics.ops_unknown?.mean).toBeGreaterThan(1);
-    expect(findVerdict(runs, 'availability')).toMatchObject({ holds: true, isGuaranteed: true });
+    expect(findPropertyResult(runs, 'availability')).toMatchObject({ holds: true, isGuaranteed: true });
   });
 
   it('counts a write that every replica discarded, even if its own replica has written since', () => {
@@ -59,8 +63,8 @@ describe('consistency versus availability', () => {
 
   it('keeping siblings loses no writes', () => {
     const runs = simulateSeeds('heal-and-merge');
-    expect(findVerdict(runs, 'no lost writes')).toMatchObject({ holds: true, isGuaranteed: true });
-    expect(findVerdict(runs, 'convergence')).toMatchObject({ holds: true });
+    expect(findPropertyResult(runs, 'no lost writes')).toMatchObject({ holds: true, isGuaranteed: true });
+    expect(findPropertyResult(runs, 'convergence')).toMatchObject({ holds: true });
     expect(runs.metrics.lost_writes?.max).toBe(0);
     expect(runs.metrics.siblings?.max).toBeGreaterThan(1);
   });

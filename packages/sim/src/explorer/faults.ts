@@ -12,7 +12,7 @@ import {
   withInjectedFault,
 } from '../fault-options.ts';
 import { simulate } from '../run.ts';
-import type { PropertyVerdict, RunConfig, Scenario, SimulationRun } from '../scenario.ts';
+import type { PropertyResult, RunConfig, Scenario, SimulationRun } from '../scenario.ts';
 import { summarizeRun } from '../summary.ts';
 
 /** A run of a mutant in which the property holds until the user injects the right faults. */
@@ -50,7 +50,7 @@ export function listSteppableRunMoments(run: SimulationRun): RunMoment[] {
 export function findViolationCausedByMutant(
   { scenario, property }: FaultPuzzle,
   run: SimulationRun,
-): (PropertyVerdict & { readonly at: number }) | undefined {
+): (PropertyResult & { readonly at: number }) | undefined {
   const findViolation = ({ verdicts }: SimulationRun) =>
     verdicts.find((v) => v.property === property && !v.holds);
   const found = findViolation(run);

@@ -1,5 +1,5 @@
 import type { FaultIntervalView } from '../../../infra/render/timeline/faults.ts';
-import type { VerdictBadgeView } from '../../../infra/render/timeline/frame.ts';
+import type { ResultBadgeView } from '../../../infra/render/timeline/frame.ts';
 import type { MetricChartView } from '../../../infra/render/timeline/tracks.ts';
 import type { DesignFault } from '../../model/design.ts';
 import type { ComponentKindId } from '../../model/kinds/index.ts';
@@ -11,7 +11,7 @@ export interface DesignDiagramFindings {
   /** The load, seed and duration needed to reproduce the run. */
   readonly subtitle: string;
   /** Shows whether the targets were met. */
-  readonly badge?: VerdictBadgeView;
+  readonly badge?: ResultBadgeView;
   /** The name of the component that failed first. */
   readonly bottleneck?: string;
   /** When the bottleneck appeared. It is absent if the bottleneck was there from the start. */
@@ -43,7 +43,7 @@ export interface DesignChartsView {
 export interface DesignRunView extends ArchitectureView, DesignChartsView {
   readonly headline: string;
   readonly subtitle: string;
-  readonly badge?: VerdictBadgeView;
+  readonly badge?: ResultBadgeView;
   /** Notes on what the diagram simplifies. */
   readonly footer: readonly string[];
 }

@@ -9,7 +9,7 @@ import { credentialSchema, getCredentialDetails, UNPROCTORED_NOTICE } from './cr
 import { isDocumentSignedBy } from './proof.ts';
 import type { IssuerKeysAndRevocations } from './publication.ts';
 
-export interface CertificateVerdict {
+export interface CertificateCheckResult {
   readonly status: 'valid' | 'refused' | 'unreadable';
   /** The explanation for the user. It quotes the file only after the signature has been verified. */
   readonly message: string;
@@ -17,7 +17,7 @@ export interface CertificateVerdict {
 
 export const MAX_CERTIFICATE_BYTES = 500_000;
 
-export const createRevokedVerdict = (code: string, revokedAt: string): CertificateVerdict => ({
+export const createRevokedResult = (code: string, revokedAt: string): CertificateCheckResult => ({
   status: 'refused',
   message: `Not valid: certificate ${code} was revoked on ${revokedAt.slice(0, 10)}.`,
 });
@@ -26,7 +26,7 @@ export const createRevokedVerdict = (code: string, revokedAt: string): Certifica
 export async function verifyCertificateFile(
   file: Uint8Array,
   { keys, revoked }: IssuerKeysAndRevocations,
-): Promise<CertificateVerdict> {
+): Promise<CertificateCheckResult> {
   const text = isPng(file) ? extractCredentialFromPng(file) : new TextDecoder().decode(file);
   if (text === undefined)
     return {
@@ -48,7 +48,7 @@ export async function verifyCertificateFile(
   if (!(await isDocumentSignedBy(credential, credential.issuer.id)))
     return { status: 'refused', message: 'Not valid: this certificate was modified after it was signed.' };
   const { code, name, title, date } = getCredentialDetails(credential);
-  if (revoked[code]) return createRevokedVerdict(code, revoked[code]);
+  if (revoked[code]) return createRevokedResult(code, revoked[code]);
   const imageNote = isPng(file)
     ? ' The signature covers these details but not the image, so check that they match.'
     : '';

@@ -7,7 +7,7 @@ import { parseCertificateCode } from '../certificate/credential.ts';
 import type { CertificateKeyStore } from '../certificate/keys.ts';
 import { formatIsoTimestampToSecond } from '../certificate/proof.ts';
 import { buildIssuerKeysAndRevocations } from '../certificate/publication.ts';
-import { createRevokedVerdict, MAX_CERTIFICATE_BYTES, verifyCertificateFile } from '../certificate/verify.ts';
+import { createRevokedResult, MAX_CERTIFICATE_BYTES, verifyCertificateFile } from '../certificate/verify.ts';
 import type { CertificateRecord } from '../records.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
 
@@ -55,7 +55,7 @@ export async function handleVerifyCertificate(input: string, context: ExamContex
     );
   const { code, revokedAt, credential } = await loadCertificateByCode(input, context);
   if (revokedAt !== null)
-    return reply(text(createRevokedVerdict(code, formatIsoTimestampToSecond(revokedAt)).message));
+    return reply(text(createRevokedResult(code, formatIsoTimestampToSecond(revokedAt)).message));
   if (credential !== null) return replyWithVerdict(Buffer.from(credential));
   return reply(
     text(

@@ -1,7 +1,7 @@
 /** The view model for a scorecard image, based on either the bot's score or the interviewers' ballots. */
 
 import { formatCountWithNoun } from '@quorum/util';
-import type { VerdictBadgeView } from '../../../infra/render/timeline/frame.ts';
+import type { ResultBadgeView } from '../../../infra/render/timeline/frame.ts';
 import {
   formatHireDecision,
   type InterviewParticipant,
@@ -20,7 +20,7 @@ import type { CheckTally, Scorecard } from '../score.ts';
 export interface ScorecardView {
   readonly headline: string;
   readonly subtitle: string;
-  readonly badge?: VerdictBadgeView;
+  readonly badge?: ResultBadgeView;
   readonly rows: readonly ScorecardRowView[];
 }
 

@@ -3,7 +3,7 @@
  */
 import { type DiagramBuilder, roundPx } from '../diagram-layout.ts';
 import { findFittingLabel, measureTextWidth, truncateToWidth, wrapText } from '../text-metrics.ts';
-import type { LegendView, VerdictBadgeView } from './frame.ts';
+import type { LegendView, ResultBadgeView } from './frame.ts';
 import { layoutLegend } from './legend.ts';
 
 export const DIAGRAM_MARGIN_PX = 24;
@@ -23,7 +23,7 @@ export interface DiagramSurroundingsView {
 export interface DiagramTitle {
   readonly headline: string;
   readonly subtitle: string;
-  readonly badge?: VerdictBadgeView;
+  readonly badge?: ResultBadgeView;
 }
 
 /** Lays out the headline, the subtitle that says what was run, and the verdict badge. */
@@ -62,7 +62,7 @@ export function layoutDiagramTitle(
       size: subtitleSize,
     },
   );
-  if (badge) layoutVerdictBadge(builder, badge, isBadgeOnSecondLine ? 68 : 38);
+  if (badge) layoutResultBadge(builder, badge, isBadgeOnSecondLine ? 68 : 38);
 }
 
 /** The header of one run in a comparison. */
@@ -71,7 +71,7 @@ interface ComparisonCaption {
   readonly caption: string;
   readonly headline: string;
   readonly mutantDescription?: string;
-  readonly badge?: VerdictBadgeView;
+  readonly badge?: ResultBadgeView;
 }
 
 const CAPTION_LINE_HEIGHT_PX = 29;
@@ -100,7 +100,7 @@ export function layoutComparisonCaption(
   const caption = truncateToWidth(header.caption, getCaptionWidth(header), 24, 700);
   const width = builder.addText(caption, DIAGRAM_MARGIN_PX, y, { size: 24, weight: 700 });
   if (isHeadlineBesideCaption(header)) builder.addText(header.headline, DIAGRAM_MARGIN_PX + width + 16, y);
-  if (header.badge) layoutVerdictBadge(builder, header.badge, y);
+  if (header.badge) layoutResultBadge(builder, header.badge, y);
   listLinesBelowCaption(header).forEach((line, i) => {
     const text = truncateToWidth(line, RIGHT_EDGE_PX - DIAGRAM_MARGIN_PX, 20);
     builder.addText(text, DIAGRAM_MARGIN_PX, y + 3 + (i + 1) * CAPTION_LINE_HEIGHT_PX, {
@@ -109,14 +109,14 @@ export function layoutComparisonCaption(
   });
 }
 
-const truncateBadgeText = (badge: VerdictBadgeView, size: number) =>
+const truncateBadgeText = (badge: ResultBadgeView, size: number) =>
   truncateToWidth(badge.text, 700, size, 600);
-export const measureBadgeWidth = (badge: VerdictBadgeView, size = 20) =>
+export const measureBadgeWidth = (badge: ResultBadgeView, size = 20) =>
   measureTextWidth(truncateBadgeText(badge, size), size, 600) + 32;
 
-export function layoutVerdictBadge(
+export function layoutResultBadge(
   builder: DiagramBuilder,
-  badge: VerdictBadgeView,
+  badge: ResultBadgeView,
   y: number,
   size = 20,
 ): void {

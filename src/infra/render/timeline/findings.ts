@@ -1,6 +1,6 @@
 /** Decides how a diagram reports the run's checks: its badge, and the violation that it points to. */
 
-import type { PropertyVerdict, SimulationRun } from '@quorum/sim';
+import type { PropertyResult, SimulationRun } from '@quorum/sim';
 import {
   findRunWarning,
   formatAllChecksPassed,
@@ -12,10 +12,10 @@ import {
 import { READ_OPERATION_NAMES } from '@quorum/sim/checkers';
 import { capitalize } from '@quorum/util';
 import { sanitizeLabel } from '../text-metrics.ts';
-import type { HighlightedAnomaly, VerdictBadgeView } from './frame.ts';
+import type { HighlightedAnomaly, ResultBadgeView } from './frame.ts';
 
 /** Returns the failed checks that the diagram points to. A violated guarantee is never left out. */
-export function listHeadlineFailures(run: SimulationRun): PropertyVerdict[] {
+export function listHeadlineFailures(run: SimulationRun): PropertyResult[] {
   const failed = listFailedChecks(run.verdicts);
   const checks = failed[0]?.isGuaranteed ? undefined : run.scenario.presentation.headlineChecks?.(run);
   return checks ? failed.filter(({ property }) => checks.includes(property)) : failed;
@@ -25,7 +25,7 @@ export function listHeadlineFailures(run: SimulationRun): PropertyVerdict[] {
  * Passing every check does not make a run a success: a table can throttle most requests without losing any
  * data. The badge is therefore green only if nothing in the run looks like a failure.
  */
-export function buildVerdictBadge(run: SimulationRun): VerdictBadgeView | undefined {
+export function buildResultBadge(run: SimulationRun): ResultBadgeView | undefined {
   const [worst, ...others] = new Set([...listHeadlineFailures(run), ...listFailedChecks(run.verdicts)]);
   if (worst) {
     const more = others.filter(({ isGuaranteed }) => isGuaranteed === worst.isGuaranteed).length;
@@ -83,5 +83,5 @@ export function findAnomaly(run: SimulationRun): HighlightedAnomaly | undefined 
 const capitalizeSentence = (text: string) => (/^(the|an?|at|two|no) /.test(text) ? capitalize(text) : text);
 
 /** A violation that is detected when the run ends has no time to mark. */
-export const getViolationTime = (run: SimulationRun, { kind, at }: PropertyVerdict): number | undefined =>
+export const getViolationTime = (run: SimulationRun, { kind, at }: PropertyResult): number | undefined =>
   kind === 'always' && at !== undefined && at < run.durationUs ? at : undefined;

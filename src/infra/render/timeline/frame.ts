@@ -84,7 +84,7 @@ export interface MeasuredSpanView {
   readonly label: string;
 }
 
-export interface VerdictBadgeView {
+export interface ResultBadgeView {
   readonly text: string;
   readonly tone: 'good' | 'bad' | 'warning' | 'quiet';
 }

@@ -6,13 +6,13 @@ import { capitalize } from '@quorum/util';
 import { formatTimelineDuration, sanitizeLabel } from '../text-metrics.ts';
 import type { DiagramSurroundingsView } from './captions.ts';
 import { buildFaultViews, type TimelineAnnotationsView } from './faults.ts';
-import { buildVerdictBadge, findAnomaly, getViolationTime, listHeadlineFailures } from './findings.ts';
+import { buildResultBadge, findAnomaly, getViolationTime, listHeadlineFailures } from './findings.ts';
 import type {
   LegendView,
+  ResultBadgeView,
   TimelineBuildContext,
   TimelineRowLimits,
   TimelineViewOptions,
-  VerdictBadgeView,
 } from './frame.ts';
 import { buildNodeLaneViews, type NodeLaneView } from './lanes.ts';
 import { buildMarkViews, type NumberedMarksView } from './marks.ts';
@@ -147,7 +147,7 @@ export interface RunDiagramView
     TimelineAnnotationsView,
     ClientRowsView,
     NumberedMarksView {
-  readonly badge?: VerdictBadgeView;
+  readonly badge?: ResultBadgeView;
   readonly fromUs: number;
   readonly toUs: number;
   readonly charts: readonly MetricChartView[];
@@ -203,7 +203,7 @@ export function buildRunDiagramParts(frame: TimelineBuildContext): RunDiagramPar
   const operations = processes.flatMap((row) => row.operations);
   const span = isOutcomeHidden ? undefined : buildSpanView(run, fromUs, toUs);
   const transcript = buildTranscriptView(frame);
-  const badge = isOutcomeHidden ? undefined : buildVerdictBadge(run);
+  const badge = isOutcomeHidden ? undefined : buildResultBadge(run);
   const isAnomalyVisible =
     operations.some((op) => op.isInCounterexample) ||
     (anomaly?.atUs !== undefined && anomaly.atUs >= fromUs && anomaly.atUs <= toUs);

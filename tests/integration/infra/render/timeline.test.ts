@@ -11,7 +11,7 @@ import { layoutTimeline } from '../../../../src/infra/render/timeline/layout.ts'
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
 import { createAllFaultsRun, createPartitionRun, raftPresentation } from '../../../support/run-fixtures.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';
-import { createVerdict, TraceBuilder } from '../../../support/trace.ts';
+import { createPropertyResult, TraceBuilder } from '../../../support/trace.ts';
 
 beforeAll(() => {
   configureFonts();
@@ -59,7 +59,7 @@ function createHostileRun(text: string): SimulationRun {
         },
       ],
     },
-    verdicts: [createVerdict(text, false, { at: 5000 })],
+    verdicts: [createPropertyResult(text, false, { at: 5000 })],
   });
 }
 

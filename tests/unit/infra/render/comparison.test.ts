@@ -1,4 +1,4 @@
-import type { PropertyVerdict, RunConfig, SimulationRun } from '@quorum/sim';
+import type { PropertyResult, RunConfig, SimulationRun } from '@quorum/sim';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { configureFonts } from '../../../../src/infra/render/fonts.ts';
 import { convertSvgToPng, renderTimeline } from '../../../../src/infra/render/render.ts';
@@ -11,7 +11,7 @@ import {
 import { formatComparisonView } from '../../../support/format-view.ts';
 import { createAllFaultsRun, createCrashRun, createPartitionRun } from '../../../support/run-fixtures.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';
-import { createVerdict, TraceBuilder } from '../../../support/trace.ts';
+import { createPropertyResult, TraceBuilder } from '../../../support/trace.ts';
 
 beforeAll(() => {
   configureFonts();
@@ -98,18 +98,18 @@ describe('comparison text', () => {
   });
 
   it.each<
-    [string, [PropertyVerdict[], Record<string, number>], [PropertyVerdict[], Record<string, number>], string]
+    [string, [PropertyResult[], Record<string, number>], [PropertyResult[], Record<string, number>], string]
   >([
     [
       'a property kept',
-      [[createVerdict('safe')], {}],
-      [[createVerdict('safe', false)], {}],
+      [[createPropertyResult('safe')], {}],
+      [[createPropertyResult('safe', false)], {}],
       'Only the bottom run fails the “safe” check',
     ],
     [
       'each its own',
-      [[createVerdict('safe'), createVerdict('live', false)], {}],
-      [[createVerdict('safe', false), createVerdict('live')], {}],
+      [[createPropertyResult('safe'), createPropertyResult('live', false)], {}],
+      [[createPropertyResult('safe', false), createPropertyResult('live')], {}],
       'Each run fails a different check',
     ],
     [

@@ -2,7 +2,7 @@ import { createRunConfig, getEventsOfKind } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import {
-  buildVerdictBadge,
+  buildResultBadge,
   findAnomaly,
   listHeadlineFailures,
 } from '../../../../src/infra/render/timeline/findings.ts';
@@ -14,11 +14,11 @@ describe('what a diagram points to', () => {
   it('omits a failed check that the headline is not about, but keeps it in the badge', () => {
     const run = runPreset('consistency', 'causal');
     expect(findAnomaly(run)).toBeUndefined();
-    expect(buildVerdictBadge(run)).toEqual({ text: 'Not guaranteed: linearizable', tone: 'warning' });
+    expect(buildResultBadge(run)).toEqual({ text: 'Not guaranteed: linearizable', tone: 'warning' });
   });
 
   it('names the headline’s check first in the badge', () => {
-    const badge = buildVerdictBadge(runPreset('quorum', 'last-writer-wins-loss'));
+    const badge = buildResultBadge(runPreset('quorum', 'last-writer-wins-loss'));
     expect(badge?.text).toBe('Not guaranteed: no lost writes (+2 more)');
   });
 

@@ -13,7 +13,7 @@ import {
   createStaleReadRun,
   raftPresentation,
 } from '../../../support/run-fixtures.ts';
-import { createVerdict, TraceBuilder } from '../../../support/trace.ts';
+import { createPropertyResult, TraceBuilder } from '../../../support/trace.ts';
 
 const getSnapshotPath = (name: string) => `../../../fixtures/timeline-views/${name}.txt`;
 
@@ -60,20 +60,24 @@ describe('the timeline view', () => {
   });
 
   it.each([
-    [[createVerdict('a')], 'The check passed', 'good'],
-    [[createVerdict('a'), createVerdict('b', true, { kind: 'eventually' })], 'Both checks passed', 'good'],
-    [['a', 'b', 'c'].map((name) => createVerdict(name)), 'All 3 checks passed', 'good'],
-    [[createVerdict('a'), createVerdict('linearizable', false)], 'Failed: linearizable', 'bad'],
+    [[createPropertyResult('a')], 'The check passed', 'good'],
     [
-      [createVerdict('linearizable', false, { isGuaranteed: false })],
+      [createPropertyResult('a'), createPropertyResult('b', true, { kind: 'eventually' })],
+      'Both checks passed',
+      'good',
+    ],
+    [['a', 'b', 'c'].map((name) => createPropertyResult(name)), 'All 3 checks passed', 'good'],
+    [[createPropertyResult('a'), createPropertyResult('linearizable', false)], 'Failed: linearizable', 'bad'],
+    [
+      [createPropertyResult('linearizable', false, { isGuaranteed: false })],
       'Not guaranteed: linearizable',
       'warning',
     ],
     [
       [
-        createVerdict('lesson', false, { isGuaranteed: false }),
-        createVerdict('real', false),
-        createVerdict('too', false),
+        createPropertyResult('lesson', false, { isGuaranteed: false }),
+        createPropertyResult('real', false),
+        createPropertyResult('too', false),
       ],
       'Failed: real (+1 more)',
       'bad',
@@ -84,7 +88,7 @@ describe('the timeline view', () => {
   });
 
   it('shows a green badge only if nothing in the run is a failure', () => {
-    const options = { nodes: ['n1'], clients: ['c1'], lengthMs: 10, verdicts: [createVerdict('a')] };
+    const options = { nodes: ['n1'], clients: ['c1'], lengthMs: 10, verdicts: [createPropertyResult('a')] };
     const failing = new TraceBuilder().operation(1, 'c1', 'get', 2, { outcome: 'fail' }).run(options);
     expect(buildTimelineView(failing).badge?.tone).toBe('quiet');
     const run = new TraceBuilder().run(options);
