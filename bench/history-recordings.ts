@@ -12,9 +12,12 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { HistoryOperation } from '@quorum/sim/checkers';
 import { z } from 'zod';
+import {
+  generateSyntheticHistory,
+  type SyntheticHistoryOptions,
+} from '../packages/sim/src/testing/synthetic-history.ts';
 import { checkHistory, parseHistoryFile } from '../src/history-files/index.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
-import { generateSyntheticHistory, type SyntheticHistoryOptions } from './synthetic-history.ts';
 
 const MAX_VERDICT_MS = 1000;
 const MAX_COUNTEREXAMPLE_MS = 2000;

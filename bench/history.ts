@@ -1,7 +1,10 @@
 import { checkLinearizability, createSequentialSpec } from '@quorum/sim/checkers';
+import {
+  generateSyntheticHistory,
+  type SyntheticHistoryOptions,
+} from '../packages/sim/src/testing/synthetic-history.ts';
 import { benchmarkRecordings } from './history-recordings.ts';
 import type { BenchmarkResult } from './result.ts';
-import { generateSyntheticHistory, type SyntheticHistoryOptions } from './synthetic-history.ts';
 
 /**
  * Each case has a time budget in milliseconds. There is no warm-up, because a user who checks one file gets

@@ -27,7 +27,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
     ...(await import('./transactions.ts')).benchmarkTransactionChecker(),
   ],
   'history-brute-force': async () =>
-    (await import('./transaction-brute-force.ts')).compareWithBruteForce(10_000),
+    (await import('../packages/sim/src/testing/transaction-brute-force.ts')).compareWithBruteForce(10_000),
   interviews: async () => (await import('./interviews.ts')).benchmarkInterviewScoring(),
   isolation: async () => (await import('./isolation.ts')).benchmarkIsolationAgainstPostgres(),
   'judge-random': async () => (await import('./judge.ts')).benchmarkRandomDesigns(),

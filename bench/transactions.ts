@@ -1,6 +1,9 @@
 import { checkTransactions, type Transaction } from '@quorum/sim/checkers';
+import {
+  type DatabaseFlaw,
+  generateSyntheticTransactions,
+} from '../packages/sim/src/testing/synthetic-transactions.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
-import { type DatabaseFlaw, generateSyntheticTransactions } from './synthetic-transactions.ts';
 
 const CASES: readonly (readonly [name: string, flaws: readonly DatabaseFlaw[]])[] = [
   ['valid', []],

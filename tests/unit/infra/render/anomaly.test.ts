@@ -1,8 +1,8 @@
 import { checkTransactions, type IsolationLevel } from '@quorum/sim/checkers';
 import { describe, expect, it } from 'vitest';
+import { parseTransactions } from '../../../../packages/sim/src/testing/transaction-shorthand.ts';
 import { layoutTransactionAnomaly } from '../../../../src/infra/render/anomaly.ts';
 import { MAX_DIAGRAM_HEIGHT_PX } from '../../../../src/infra/render/timeline/frame.ts';
-import { parseTransactions } from '../../../support/transactions.ts';
 
 function layoutFirstAnomaly(lines: string[], isolation: IsolationLevel) {
   const { anomalies } = checkTransactions(parseTransactions(...lines), {

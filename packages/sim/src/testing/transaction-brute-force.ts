@@ -13,7 +13,7 @@ import {
   type TransactionModel,
 } from '@quorum/sim/checkers';
 import { getElementOrThrow } from '@quorum/util';
-import type { BenchmarkResult } from './result.ts';
+import type { BenchmarkResult } from '../../../../bench/result.ts';
 
 type VersionOrders = Record<string, number[]>;
 type Steps = Pick<Transaction, 'ops'>;

@@ -1,15 +1,15 @@
 import { checkTransactions, type IsolationLevel, TRANSACTION_MODELS } from '@quorum/sim/checkers';
 import { describe, expect, it } from 'vitest';
+import { chooseSweepSize } from '../../../../tests/support/sweep.ts';
 import {
   type DatabaseFlaw,
   generateSyntheticTransactions,
-} from '../../../../bench/synthetic-transactions.ts';
+} from '../../src/testing/synthetic-transactions.ts';
 import {
   canExplainByBruteForce,
   compareWithBruteForce,
   generateSmallHistory,
-} from '../../../../bench/transaction-brute-force.ts';
-import { chooseSweepSize } from '../../../support/sweep.ts';
+} from '../../src/testing/transaction-brute-force.ts';
 
 it('decides histories of up to eight transactions as brute force does', () => {
   const results = compareWithBruteForce(chooseSweepSize({ quick: 300, full: 10_000 }));

@@ -13,11 +13,11 @@ import {
 } from '@quorum/sim/checkers';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { chooseSweepSize } from '../../../../tests/support/sweep.ts';
 import {
   generateSyntheticHistory,
   type SyntheticHistoryOptions,
-} from '../../../../bench/synthetic-history.ts';
-import { chooseSweepSize } from '../../../support/sweep.ts';
+} from '../../src/testing/synthetic-history.ts';
 
 /**
  * Generates histories too long for brute force but short enough to search. Some are valid, and some have

@@ -16,9 +16,9 @@ import {
 } from '@quorum/sim/checkers';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { generateSyntheticHistory } from '../../../../bench/synthetic-history.ts';
-import { KNOWN_HISTORIES } from '../../../support/histories.ts';
-import { chooseSweepSize } from '../../../support/sweep.ts';
+import { chooseSweepSize } from '../../../../tests/support/sweep.ts';
+import { generateSyntheticHistory } from '../../src/testing/synthetic-history.ts';
+import { KNOWN_HISTORIES } from '../support/known-histories.ts';
 
 const SESSION_GUARANTEES = [
   'read-your-writes',

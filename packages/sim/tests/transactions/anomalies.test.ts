@@ -6,7 +6,7 @@ import {
 } from '@quorum/sim/checkers';
 import { InvalidInputError } from '@quorum/util';
 import { describe, expect, it } from 'vitest';
-import { inferTransactionModel, parseTransactions } from '../../../support/transactions.ts';
+import { inferTransactionModel, parseTransactions } from '../../src/testing/transaction-shorthand.ts';
 
 const check = (history: Transaction[], options: Partial<TransactionCheckOptions> = {}) =>
   checkTransactions(history, {
