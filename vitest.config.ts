@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
@@ -25,15 +25,17 @@ function canRunOnPostgres(file: string): boolean {
   );
 }
 
-/** Whether a test has a sweep, which means that it imports tests/support/sweep.ts, directly or through other test code. */
+const toProjectPath = (file: string) => relative('.', file).replaceAll('\\', '/');
+
+/** Whether a test has a sweep, which means that it imports a tests/support/sweep.ts, directly or through other test code. */
 function hasSweep(testFile: string): boolean {
   const files = new Set([resolve(testFile)]);
   for (const file of files)
     for (const path of readFileSync(file, 'utf8').match(/(?<=^(?:import .*|\}) from ')\.[^']+/gm) ?? []) {
       const imported = resolve(dirname(file), path);
-      if (imported.startsWith(resolve('tests'))) files.add(imported);
+      if (/^(packages\/[^/]+\/)?tests\//.test(toProjectPath(imported))) files.add(imported);
     }
-  return files.has(resolve('tests/support/sweep.ts'));
+  return [...files].some((file) => toProjectPath(file).endsWith('tests/support/sweep.ts'));
 }
 
 /** The modes that run some of the test files again with different settings. */

@@ -11,11 +11,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { HistoryOperation } from '@quorum/sim/checkers';
+import { generateSyntheticHistory, type SyntheticHistoryOptions } from '@quorum/sim/testing';
 import { z } from 'zod';
-import {
-  generateSyntheticHistory,
-  type SyntheticHistoryOptions,
-} from '../packages/sim/src/testing/synthetic-history.ts';
 import { checkHistory, parseHistoryFile } from '../src/history-files/index.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 

@@ -1,8 +1,5 @@
 import { checkLinearizability, createSequentialSpec } from '@quorum/sim/checkers';
-import {
-  generateSyntheticHistory,
-  type SyntheticHistoryOptions,
-} from '../packages/sim/src/testing/synthetic-history.ts';
+import { generateSyntheticHistory, type SyntheticHistoryOptions } from '@quorum/sim/testing';
 import { benchmarkRecordings } from './history-recordings.ts';
 import type { BenchmarkResult } from './result.ts';
 

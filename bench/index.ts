@@ -26,8 +26,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
     ...(await (await import('./history.ts')).benchmarkHistoryChecker()),
     ...(await import('./transactions.ts')).benchmarkTransactionChecker(),
   ],
-  'history-brute-force': async () =>
-    (await import('../packages/sim/src/testing/transaction-brute-force.ts')).compareWithBruteForce(10_000),
+  'history-brute-force': async () => (await import('./transactions.ts')).benchmarkAgainstBruteForce(10_000),
   interviews: async () => (await import('./interviews.ts')).benchmarkInterviewScoring(),
   isolation: async () => (await import('./isolation.ts')).benchmarkIsolationAgainstPostgres(),
   'judge-random': async () => (await import('./judge.ts')).benchmarkRandomDesigns(),

@@ -1,8 +1,5 @@
 import { checkTransactions, type Transaction } from '@quorum/sim/checkers';
-import {
-  type DatabaseFlaw,
-  generateSyntheticTransactions,
-} from '../packages/sim/src/testing/synthetic-transactions.ts';
+import { compareWithBruteForce, type DatabaseFlaw, generateSyntheticTransactions } from '@quorum/sim/testing';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 
 const CASES: readonly (readonly [name: string, flaws: readonly DatabaseFlaw[]])[] = [
@@ -54,4 +51,27 @@ function measureMeanCpuMs(histories: readonly Transaction[][], expected: boolean
   }
   const { user, system } = process.cpuUsage(startUsage);
   return (user + system) / 1000 / histories.length;
+}
+
+/** Compares the transaction checker with brute force on `count` small random histories. */
+export function benchmarkAgainstBruteForce(count: number): BenchmarkResult[] {
+  const { disagreeingSeeds, countsByStrongestLevel } = compareWithBruteForce(count);
+  const firstFailure = disagreeingSeeds.length > 0 ? ` (not seed ${disagreeingSeeds[0]})` : '';
+  return [
+    {
+      name: `agrees with brute force${firstFailure}`,
+      value: count - disagreeingSeeds.length,
+      unit: 'histories',
+      target: `= ${count}`,
+      ok: disagreeingSeeds.length === 0,
+    },
+    // Agreement means little unless the sample separates each pair of levels.
+    ...[...countsByStrongestLevel].map(([level, value]) => ({
+      name: `strongest level that holds is ${level}`,
+      value,
+      unit: 'histories',
+      target: `>= ${count / 50}`,
+      ok: value >= count / 50,
+    })),
+  ];
 }

@@ -1,7 +1,7 @@
-import type { OperationValue } from '@quorum/sim';
-import { createRandomStream } from '@quorum/sim';
-import { createSequentialSpec, type HistoryOperation, type SequentialSpecName } from '@quorum/sim/checkers';
 import { getElementOrThrow } from '@quorum/util';
+import { createSequentialSpec, type HistoryOperation, type SequentialSpecName } from '../checkers.ts';
+import { createRandomStream } from '../random.ts';
+import type { OperationValue } from '../trace.ts';
 
 /** By default, there is one key, every written value is unique and every outcome is known. */
 export interface SyntheticHistoryOptions {

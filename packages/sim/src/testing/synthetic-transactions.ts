@@ -1,7 +1,7 @@
 /** Generates transaction histories by running a small multiversion database, which can have safeguards removed. */
 
-import { createRandomStream } from '@quorum/sim';
-import type { MicroOperation, Transaction, TransactionModel } from '@quorum/sim/checkers';
+import type { MicroOperation, Transaction, TransactionModel } from '../checkers.ts';
+import { createRandomStream } from '../random.ts';
 
 /** With no flaws, the database is strictly serializable. */
 export type DatabaseFlaw =

@@ -3,7 +3,7 @@
  * the checker. It has no graph, remembers no states, and recomputes every read from the transactions before it.
  */
 
-import { createRandomStream, shuffleList } from '@quorum/sim';
+import { getElementOrThrow } from '@quorum/util';
 import {
   checkTransactions,
   type IsolationLevel,
@@ -11,9 +11,8 @@ import {
   TRANSACTION_MODELS,
   type Transaction,
   type TransactionModel,
-} from '@quorum/sim/checkers';
-import { getElementOrThrow } from '@quorum/util';
-import type { BenchmarkResult } from '../../../../bench/result.ts';
+} from '../checkers.ts';
+import { createRandomStream, shuffleList } from '../random.ts';
 
 type VersionOrders = Record<string, number[]>;
 type Steps = Pick<Transaction, 'ops'>;
@@ -140,7 +139,10 @@ export function canExplainByBruteForce(
  * Checks `count` histories of up to eight transactions at four levels. The models alternate, and a third of the
  * histories repeat values. A level that the checker neither proves nor rules out counts as a disagreement.
  */
-export function compareWithBruteForce(count: number): BenchmarkResult[] {
+export function compareWithBruteForce(count: number): {
+  readonly disagreeingSeeds: readonly number[];
+  readonly countsByStrongestLevel: ReadonlyMap<string, number>;
+} {
   const countsByStrongestLevel = new Map([...COMPARED_LEVELS, 'none'].map((level) => [level, 0]));
   const disagreeingSeeds: number[] = [];
   for (let seed = 0; seed < count; seed++) {
@@ -157,22 +159,5 @@ export function compareWithBruteForce(count: number): BenchmarkResult[] {
     const strongest = valid.at(-1) ?? 'none';
     countsByStrongestLevel.set(strongest, (countsByStrongestLevel.get(strongest) ?? 0) + 1);
   }
-  const firstFailure = disagreeingSeeds.length > 0 ? ` (not seed ${disagreeingSeeds[0]})` : '';
-  return [
-    {
-      name: `agrees with brute force${firstFailure}`,
-      value: count - disagreeingSeeds.length,
-      unit: 'histories',
-      target: `= ${count}`,
-      ok: disagreeingSeeds.length === 0,
-    },
-    // Agreement means little unless the sample separates each pair of levels.
-    ...[...countsByStrongestLevel].map(([level, value]) => ({
-      name: `strongest level that holds is ${level}`,
-      value,
-      unit: 'histories',
-      target: `>= ${count / 50}`,
-      ok: value >= count / 50,
-    })),
-  ];
+  return { disagreeingSeeds, countsByStrongestLevel };
 }

@@ -1,4 +1,4 @@
-import type { MicroOperation, Transaction, TransactionModel } from '@quorum/sim/checkers';
+import type { MicroOperation, Transaction, TransactionModel } from '../checkers.ts';
 
 /**
  * Builds transactions T1, T2, … from a shorthand: `x=1` writes, `x+1` appends, `x?1` and `x?[1,2]` read, and
@@ -8,9 +8,9 @@ export const parseTransactions = (...lines: string[]): Transaction[] =>
   lines.map((line, i) => {
     const [, invoke = 0, end = 100] = /@(\d+)-(\d+)/.exec(line) ?? [];
     const ops = [...line.matchAll(/(\w+)([=+?])(\S*)/g)].map(
-      ([, key, symbol, value]): MicroOperation => ({
+      ([, key = '', symbol, value]): MicroOperation => ({
         f: symbol === '?' ? 'read' : symbol === '=' ? 'write' : 'append',
-        key: key!,
+        key,
         value: JSON.parse(value || 'null'),
       }),
     );

@@ -11,13 +11,10 @@ import {
   sweepRegisterHistory,
   toRegisterHistory,
 } from '@quorum/sim/checkers';
+import { generateSyntheticHistory, type SyntheticHistoryOptions } from '@quorum/sim/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { chooseSweepSize } from '../../../../tests/support/sweep.ts';
-import {
-  generateSyntheticHistory,
-  type SyntheticHistoryOptions,
-} from '../../src/testing/synthetic-history.ts';
+import { chooseSweepSize } from '../support/sweep.ts';
 
 /**
  * Generates histories too long for brute force but short enough to search. Some are valid, and some have

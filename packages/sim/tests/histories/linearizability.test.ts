@@ -14,11 +14,11 @@ import {
   sweepRegisterHistory,
   toRegisterHistory,
 } from '@quorum/sim/checkers';
+import { generateSyntheticHistory } from '@quorum/sim/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { chooseSweepSize } from '../../../../tests/support/sweep.ts';
-import { generateSyntheticHistory } from '../../src/testing/synthetic-history.ts';
 import { KNOWN_HISTORIES } from '../support/known-histories.ts';
+import { chooseSweepSize } from '../support/sweep.ts';
 
 const SESSION_GUARANTEES = [
   'read-your-writes',

@@ -4,9 +4,9 @@ import {
   type Transaction,
   type TransactionCheckOptions,
 } from '@quorum/sim/checkers';
+import { inferTransactionModel, parseTransactions } from '@quorum/sim/testing';
 import { InvalidInputError } from '@quorum/util';
 import { describe, expect, it } from 'vitest';
-import { inferTransactionModel, parseTransactions } from '../../src/testing/transaction-shorthand.ts';
 
 const check = (history: Transaction[], options: Partial<TransactionCheckOptions> = {}) =>
   checkTransactions(history, {

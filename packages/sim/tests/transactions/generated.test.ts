@@ -1,19 +1,21 @@
 import { checkTransactions, type IsolationLevel, TRANSACTION_MODELS } from '@quorum/sim/checkers';
-import { describe, expect, it } from 'vitest';
-import { chooseSweepSize } from '../../../../tests/support/sweep.ts';
-import {
-  type DatabaseFlaw,
-  generateSyntheticTransactions,
-} from '../../src/testing/synthetic-transactions.ts';
 import {
   canExplainByBruteForce,
   compareWithBruteForce,
+  type DatabaseFlaw,
   generateSmallHistory,
-} from '../../src/testing/transaction-brute-force.ts';
+  generateSyntheticTransactions,
+} from '@quorum/sim/testing';
+import { describe, expect, it } from 'vitest';
+import { chooseSweepSize } from '../support/sweep.ts';
 
 it('decides histories of up to eight transactions as brute force does', () => {
-  const results = compareWithBruteForce(chooseSweepSize({ quick: 300, full: 10_000 }));
-  expect(results.filter(({ ok }) => !ok)).toEqual([]);
+  const count = chooseSweepSize({ quick: 300, full: 10_000 });
+  const { disagreeingSeeds, countsByStrongestLevel } = compareWithBruteForce(count);
+  expect(disagreeingSeeds).toEqual([]);
+  // Agreement means little unless the sample separates each pair of levels.
+  for (const [level, levelCount] of countsByStrongestLevel)
+    expect(levelCount, level).toBeGreaterThanOrEqual(count / 50);
 }, 300_000);
 
 describe.each(TRANSACTION_MODELS)('checkTransactions on generated %s histories', (model) => {

@@ -1,6 +1,6 @@
 import { checkTransactions, type IsolationLevel } from '@quorum/sim/checkers';
+import { parseTransactions } from '@quorum/sim/testing';
 import { describe, expect, it } from 'vitest';
-import { parseTransactions } from '../../../../packages/sim/src/testing/transaction-shorthand.ts';
 import { layoutTransactionAnomaly } from '../../../../src/infra/render/anomaly.ts';
 import { MAX_DIAGRAM_HEIGHT_PX } from '../../../../src/infra/render/timeline/frame.ts';
 
