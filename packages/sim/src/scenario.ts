@@ -460,6 +460,18 @@ export interface InferredFields<P extends AnyParamDefinitions, R extends Protoco
   ): MetricsCollector<NoInfer<StatesByRole<R>>, C & NoInfer<MetricMismatches<D, C> | undefined>>;
 }
 
+/** The fields that only describe or present a scenario, or that it may have none of. */
+type DefaultedField =
+  | 'title'
+  | 'summary'
+  | 'topic'
+  | 'sources'
+  | 'params'
+  | 'presets'
+  | 'mutants'
+  | 'metrics'
+  | 'presentation';
+
 interface ScenarioDefinition<P extends AnyParamDefinitions, R extends ProtocolsByRole, D, C>
   extends InferredFields<P, R, D, C>,
     Omit<
@@ -472,15 +484,39 @@ interface ScenarioDefinition<P extends AnyParamDefinitions, R extends ProtocolsB
 /**
  * Infers a scenario's parameter types from `params`, its state types from `roles`, and the type of its metrics from
  * `metrics` and `createMetricsCollector`.
+ *
+ * Only `id`, `roles`, `actors`, `durationMs` and `properties` are required. By default, a scenario has one preset with
+ * no faults, and every role gets a lane.
  */
 export const defineScenario = <
   const P extends AnyParamDefinitions,
   R extends ProtocolsByRole,
-  D extends MetricDefinitions,
+  D extends MetricDefinitions = Record<never, never>,
   C extends CollectedMetrics = NoMetrics,
 >(
-  definition: ScenarioDefinition<P, R, D, C>,
-) => definition as unknown as ScenarioWithMetrics<CountedAndCollected<D, C>>;
+  definition: Omit<ScenarioDefinition<P, R, D, C>, DefaultedField> &
+    Partial<Pick<ScenarioDefinition<P, R, D, C>, DefaultedField>>,
+) =>
+  ({ ...createDefaults(definition), ...definition }) as unknown as ScenarioWithMetrics<
+    CountedAndCollected<D, C>
+  >;
+
+const createDefaults = ({ id, roles }: Pick<Scenario, 'id' | 'roles'>): Pick<Scenario, DefaultedField> => ({
+  title: id,
+  summary: '',
+  topic: '',
+  sources: [],
+  params: {},
+  presets: { default: { title: 'No faults', description: '' } },
+  mutants: {},
+  metrics: {},
+  presentation: {
+    lanes: Object.keys(roles),
+    states: {},
+    messages: {},
+    headline: ({ verdicts }) => verdicts.find(({ holds }) => !holds)?.detail ?? 'Every property holds',
+  },
+});
 
 export type {
   AnyParamDefinitions,

@@ -80,6 +80,14 @@ describe('the type of a run’s metrics', () => {
     expectTypeOf<keyof SimulationRun['metrics']>().toBeNever();
   });
 
+  it('has no names if the scenario defines no metrics', () => {
+    const { roles, actors, durationMs, properties } = body;
+    const scenario = defineScenario({ id: 'idle', roles, actors, durationMs, properties });
+    const run = simulate(scenario, createRunConfig(scenario));
+    expect(run.metrics).toStrictEqual({});
+    expectTypeOf<keyof typeof run.metrics>().toBeNever();
+  });
+
   it('rejects a collector that disagrees with the definitions', () => {
     defineScenario({
       ...info,

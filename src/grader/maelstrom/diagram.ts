@@ -138,12 +138,12 @@ function toSimulationRun(
   const durationUs = Math.round(
     Math.max(events.at(-1)?.at ?? 0, 1000 * (haltReason ? 0 : settings.loadMs)) * 1.04,
   );
-  const metadata = { id, title: id, summary: '', topic: '', sources: [] };
-  const emptyDefinition = { params: {}, presets: {}, roles: {}, properties: {}, mutants: {}, metrics: {} };
   return {
     scenario: defineScenario({
-      ...metadata,
-      ...emptyDefinition,
+      id,
+      presets: {},
+      roles: {},
+      properties: {},
       actors: () => actors,
       durationMs: () => durationUs / 1000,
       presentation,

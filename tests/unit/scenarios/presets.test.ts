@@ -91,17 +91,26 @@ describe('scenarios', () => {
 
   const curriculum = loadCurriculum(createScenarioRegistry(scenarios), createQuestionBank([]));
 
-  it.each(scenarios)('$id has sources, mutants, a lesson, and valid defaults', (scenario) => {
-    expect(scenario.sources.length).toBeGreaterThan(0);
-    expect(Object.keys(scenario.mutants).length).toBeGreaterThan(0);
-    expect(curriculum.get(scenario.id)?.scenario).toBe(scenario);
-    expect(() => validateAndResolveRunConfig(scenario, createRunConfig(scenario))).not.toThrow();
-    // A counter for a misspelled message type would always be zero.
-    for (const type of Object.values(scenario.metrics).flatMap(({ counter }) => counter?.messageTypes ?? []))
-      expect(Object.keys(scenario.presentation.messages)).toContain(type);
-    for (const mutant of Object.values(scenario.mutants))
-      for (const role of Object.keys(mutant.roles)) expect(Object.keys(scenario.roles)).toContain(role);
-  });
+  it.each(scenarios)(
+    '$id has a title, a summary, sources, mutants, a lesson, and valid defaults',
+    (scenario) => {
+      // `defineScenario` has defaults for these, which are not good enough for the course.
+      expect(scenario.title).not.toBe(scenario.id);
+      expect(scenario.summary).not.toBe('');
+      expect(Object.keys(scenario.presets)).not.toContain('default');
+      expect(scenario.sources.length).toBeGreaterThan(0);
+      expect(Object.keys(scenario.mutants).length).toBeGreaterThan(0);
+      expect(curriculum.get(scenario.id)?.scenario).toBe(scenario);
+      expect(() => validateAndResolveRunConfig(scenario, createRunConfig(scenario))).not.toThrow();
+      // A counter for a misspelled message type would always be zero.
+      for (const type of Object.values(scenario.metrics).flatMap(
+        ({ counter }) => counter?.messageTypes ?? [],
+      ))
+        expect(Object.keys(scenario.presentation.messages)).toContain(type);
+      for (const mutant of Object.values(scenario.mutants))
+        for (const role of Object.keys(mutant.roles)) expect(Object.keys(scenario.roles)).toContain(role);
+    },
+  );
 });
 
 /** Each golden file holds commands and their expected output. Run `vitest -u` to update the output. */
