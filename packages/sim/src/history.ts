@@ -11,7 +11,6 @@ export type {
   AnomalyName,
   ConsistencyResult,
   Counterexample,
-  HistoryOperation,
   TimeBudget,
 } from './histories/operation.ts';
 export { checkSequentialConsistency } from './histories/sequential.ts';
