@@ -7,6 +7,7 @@ import { Loading } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { useTheme } from '../lib/theme.ts';
 import { courseApi } from './course-api.ts';
+import { TrafficSlider } from './TrafficSlider.tsx';
 
 const EmbeddedSimulation = lazy(async () => ({
   default: (await import('../simulator/EmbeddedSimulation.tsx')).EmbeddedSimulation,
@@ -14,16 +15,18 @@ const EmbeddedSimulation = lazy(async () => ({
 
 /**
  * A lesson's diagram, which loads when the reader gets near it. The text refers to the diagram's numbered events, so
- * the diagram comes first, and a button replaces it with the live simulation.
+ * the diagram comes first, and a button replaces it with the live simulation. A system under load has a traffic slider
+ * instead.
  */
 export function Figure({ lessonId, figureId }: { readonly lessonId: string; readonly figureId: string }) {
   const element = useRef<HTMLElement>(null);
   const [isNear, setNear] = useState(false);
   const [liveIndex, setLiveIndex] = useState<number>();
+  const [traffic, setTraffic] = useState(1);
   const theme = useTheme();
-  const { data, error, mutate } = courseApi.useQuery(
+  const { data, error, isLoading, mutate } = courseApi.useQuery(
     'learn/figure',
-    isNear ? { lessonId, figureId, theme } : null,
+    isNear ? { lessonId, figureId, theme, ...(traffic !== 1 && { traffic }) } : null,
     {
       ...LOAD_ONCE,
       keepPreviousData: true,
@@ -48,7 +51,7 @@ export function Figure({ lessonId, figureId }: { readonly lessonId: string; read
       </figure>
     );
   return (
-    <figure ref={element} className="lesson-figure" aria-busy={!data && !error}>
+    <figure ref={element} className="lesson-figure" aria-busy={(!data || isLoading) && !error}>
       {!data &&
         (error ? (
           <ErrorMessage error={error} onRetry={() => mutate()} />
@@ -78,6 +81,15 @@ export function Figure({ lessonId, figureId }: { readonly lessonId: string; read
           ))}
         </div>
       )}
+      {data?.trafficFactors && (
+        <TrafficSlider
+          factors={data.trafficFactors}
+          value={traffic}
+          isLoading={isLoading}
+          onChange={setTraffic}
+        />
+      )}
+      {data && error && <ErrorMessage error={error} onRetry={() => mutate()} />}
       {liveRun ? (
         <Suspense fallback={<Loading />}>
           <EmbeddedSimulation key={liveIndex} config={liveRun} />

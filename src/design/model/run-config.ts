@@ -13,6 +13,23 @@ export interface DesignRunConfig {
   readonly seconds?: number;
 }
 
+/**
+ * The multiples of its own traffic at which a learner can view a figure or a proof. There are only a few, so that the
+ * runs can be cached and published with the static demo. Every request is simulated, so the highest is modest.
+ */
+export const TRAFFIC_FACTORS = [0.5, 1, 1.5, 2, 3] as const;
+
+/** Multiplies the rate of every client for the whole run, including its spikes. */
+export function multiplyTraffic(runConfig: DesignRunConfig, factor: number): DesignRunConfig {
+  if (factor === 1) return runConfig;
+  const surge: DesignFault = {
+    atMs: 0,
+    durationMs: Number.POSITIVE_INFINITY,
+    effect: { kind: 'traffic', factor },
+  };
+  return { ...runConfig, faults: [...runConfig.faults, surge] };
+}
+
 const shareSchema = z.number().min(0).max(1);
 const factorSchema = z.number().positive().max(1000);
 const componentNameSchema = z.string().max(200);

@@ -76,6 +76,8 @@ export interface LessonFigure {
   readonly caption?: string;
   /** The runs that the image shows, from top to bottom. A design and a hand-drawn figure have none. */
   readonly runs: readonly RunConfig[];
+  /** For a system under load, the multiples of its traffic at which it can be drawn, in increasing order. */
+  readonly trafficFactors?: readonly number[];
 }
 
 export interface ReadingProgress {
@@ -108,7 +110,11 @@ export type CourseApi = {
   'learn/outline': { input: Record<never, never>; output: CourseOutline };
   /** The id may also be that of the lesson's scenario or of a topic. The output has the lesson's own id. */
   'learn/lesson': { input: { id: string }; output: LessonArticle };
-  'learn/figure': { input: { lessonId: string; figureId: string; theme: ColorTheme }; output: LessonFigure };
+  /** `traffic` is one of the figure's `trafficFactors`, and is 1 by default. A figure that has none ignores it. */
+  'learn/figure': {
+    input: { lessonId: string; figureId: string; theme: ColorTheme; traffic?: number };
+    output: LessonFigure;
+  };
   'learn/search': { input: { question: string }; output: LessonSearchResults };
   'learn/placement': { input: Record<never, never>; output: Placement };
   /** Starts the placement quiz, and returns its first question for the `quiz/…` endpoints unless none is left. */

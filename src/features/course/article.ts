@@ -5,6 +5,7 @@ import { UserError } from '../../bot/command.ts';
 import { isExerciseForLesson, type Lesson } from '../../content/lessons/curriculum.ts';
 import type { LessonPage } from '../../content/lessons/pages.ts';
 import { getProblemCatalog } from '../../content/problems/index.ts';
+import { TRAFFIC_FACTORS } from '../../design/model/run-config.ts';
 import { listExerciseMetadata } from '../../grader/library.ts';
 import { encodeImage } from '../../infra/render/index.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
@@ -128,7 +129,7 @@ function listRelatedProblems(lesson: Lesson, context: CourseContext): TitledItem
 export async function drawFigure(
   lesson: Lesson,
   figureId: string,
-  theme: ColorTheme,
+  { theme, traffic }: { readonly theme: ColorTheme; readonly traffic?: number },
   context: CourseContext,
 ): Promise<LessonFigure> {
   const page = lesson.pages.find(({ id }) => id === figureId);
@@ -137,12 +138,13 @@ export async function drawFigure(
     return { image: encodeImage(picture), alt, runs: [] };
   }
   if (page?.design) {
-    const { picture, alt, reports } = await drawLessonDesign(page.design, context, theme);
+    const { picture, alt, reports } = await drawLessonDesign(page.design, context, theme, traffic);
     return {
       image: encodeImage(picture),
       alt,
       caption: formatDesignCaption(reports[0]),
       runs: [],
+      trafficFactors: TRAFFIC_FACTORS,
     };
   }
   const command =

@@ -18,6 +18,7 @@ import { type Button, footnote, type MessageBlock, text } from '../../chat/index
 import type { LessonDiagram } from '../../content/lessons/pages.ts';
 import type { QuestionDesignSpec } from '../../content/questions/index.ts';
 import { buildQuestionDesignRunConfig } from '../../design/examples/question-runs.ts';
+import { multiplyTraffic } from '../../design/model/run-config.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import { designJob, saveDesign } from '../design/index.ts';
 import {
@@ -113,8 +114,9 @@ export async function drawLessonDesign(
   design: QuestionDesignSpec,
   { workers }: CourseContext,
   theme?: ColorTheme,
+  trafficFactor = 1,
 ) {
-  const runConfig = buildQuestionDesignRunConfig(design);
+  const runConfig = multiplyTraffic(buildQuestionDesignRunConfig(design), trafficFactor);
   return {
     runConfig,
     ...(await workers.run(designJob, { kind: 'run', runConfig, shouldFindFixes: false, theme })),

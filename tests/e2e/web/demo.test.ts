@@ -9,6 +9,7 @@ import { promisify } from 'node:util';
 import { getMimeType } from 'hono/utils/mime';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { TRAFFIC_FACTORS } from '../../../src/design/model/run-config.ts';
 import { interceptRequests, launchBrowser } from '../../support/browser.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { auditView, VIEWPORTS } from '../../support/workspace.ts';
@@ -33,6 +34,7 @@ beforeAll(async () => {
       'tools/build-demo.ts',
       '--lesson',
       'raft',
+      ...(IS_FULL_SWEEP ? ['--lesson', 'llm-serving'] : []),
       '--answer',
       'payments',
       '--out',
@@ -117,6 +119,23 @@ describe('the static demo', () => {
     await page.getByLabel('Preset').selectOption('stale-leader-read');
     await page.getByRole('button', { name: 'On real etcd' }).click();
     await page.getByRole('dialog').getByText('stale read').first().waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  it.runIf(IS_FULL_SWEEP)('has every stop of a figure’s traffic slider', async () => {
+    const { page, problems } = await openBrowserPage();
+    await page.goto('learn/llm-serving#when-the-gpus-are-full');
+    const figure = page.locator('#when-the-gpus-are-full .lesson-figure');
+    await figure.getByRole('slider').press('Home');
+    await figure.getByRole('img', { name: /No bottleneck/ }).waitFor();
+    for (let stop = 1; stop < TRAFFIC_FACTORS.length; stop++) {
+      const previous = await figure.locator('img').getAttribute('src');
+      await page.keyboard.press('ArrowRight');
+      await expect
+        .poll(() => figure.locator('img').getAttribute('src'), { timeout: 20_000 })
+        .not.toBe(previous);
+    }
+    await figure.getByRole('img', { name: /Bottleneck: the gpus/ }).waitFor();
     expect(problems).toEqual([]);
   });
 

@@ -308,6 +308,19 @@ describe('course endpoints', () => {
     }
   });
 
+  it('runs every figure of a system under load at the highest traffic that it offers', async () => {
+    const figures = getCurriculum(core.services).lessons.flatMap(({ id, pages }) =>
+      pages.flatMap((page) =>
+        page.design ? { lessonId: id, figureId: page.id, theme: 'light' as const } : [],
+      ),
+    );
+    for (const figure of sampleSweep(figures.toReversed(), 1)) {
+      const { alt, trafficFactors } = await call('Lee', 'learn/figure', figure);
+      const busiest = await call('Lee', 'learn/figure', { ...figure, traffic: trafficFactors!.at(-1) });
+      expect(busiest.alt, figure.figureId).not.toBe(alt);
+    }
+  });
+
   it('shares reading progress with chat, and only with its owner', async () => {
     const jo = createUser('Jo');
     await jo.runCommand('/learn raft');
@@ -335,6 +348,7 @@ describe('course endpoints', () => {
     ['learn/lesson', { id: '../README' }],
     ['learn/read', { lessonId: 'raft', pageId: 'no-such-page' }],
     ['learn/figure', { lessonId: 'raft', figureId: 'sources', theme: 'light' }],
+    ['learn/figure', { lessonId: 'caching', figureId: 'hot-keys', theme: 'light', traffic: 100 }],
     ['learn/search', { question: 'why '.repeat(101) }],
   ])('rejects bad input to %s', async (endpoint, input) => {
     expect(await request('Ida', endpoint, input)).toMatchObject({ failure: 'invalid' });

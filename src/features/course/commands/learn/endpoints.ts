@@ -2,6 +2,7 @@ import { stripMarkdown } from '@quorum/util';
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
+import { TRAFFIC_FACTORS } from '../../../../design/model/run-config.ts';
 import { toQuizItemArgs } from '../../../practice/index.ts';
 import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';
 import { buildArticle, drawFigure, summarizeLesson } from '../../article.ts';
@@ -37,10 +38,15 @@ export const courseEndpoints = defineEndpoints<CourseApi, CourseServices>({
     run: ({ id }, context) => buildArticle(requireLesson(id, context), context),
   },
   'learn/figure': {
-    input: z.object({ lessonId: idSchema, figureId: idSchema, theme: z.enum(['light', 'dark']) }),
+    input: z.object({
+      lessonId: idSchema,
+      figureId: idSchema,
+      theme: z.enum(['light', 'dark']),
+      traffic: z.literal(TRAFFIC_FACTORS).optional(),
+    }),
     policy: allowAll,
-    run: ({ lessonId, figureId, theme }, context) =>
-      drawFigure(requireLesson(lessonId, context), figureId, theme, context),
+    run: ({ lessonId, figureId, ...options }, context) =>
+      drawFigure(requireLesson(lessonId, context), figureId, options, context),
   },
   'learn/search': {
     input: z.object({ question: z.string().max(MAX_QUESTION_LENGTH) }),
