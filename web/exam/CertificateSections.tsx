@@ -8,6 +8,7 @@ import { Loading } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSession } from '../lib/session.ts';
 import { examApi } from './api.ts';
+import { Certificate } from './Certificate.tsx';
 
 /** Shows what the certificate still needs, and the learner's skills by topic. */
 export function CertificateSections() {
@@ -38,12 +39,8 @@ export function CertificateSections() {
             </li>
           ))}
         </ul>
-        {isEarned && (
-          <p>
-            <NextStep step={{ command: '/assess certificate' }} label="Get my certificate" isPrimary />
-          </p>
-        )}
       </section>
+      {isEarned && <Certificate onRevoked={() => mutate()} />}
       {skills.length > 0 && <Skills skills={skills} />}
     </>
   );
@@ -84,18 +81,14 @@ interface NextStepProps {
   readonly step: ExamNextStep;
   readonly label: string;
   /** Tells buttons with the same label apart for screen readers. */
-  readonly subject?: string;
-  readonly isPrimary?: boolean;
+  readonly subject: string;
 }
 
 /** Opens a step's view or, if it has none, runs its command in the user's private conversation. */
-function NextStep({ step: { command, path }, label, subject, isPrimary }: NextStepProps) {
+function NextStep({ step: { command, path }, label, subject }: NextStepProps) {
   const { me } = useSession();
   const [, navigate] = useLocation();
-  const props = {
-    className: `button ${isPrimary ? 'primary' : ''}`,
-    'aria-label': subject && `${label}: ${subject}`,
-  };
+  const props = { className: 'button', 'aria-label': `${label}: ${subject}` };
   if (path)
     return (
       <Link href={path} {...props}>

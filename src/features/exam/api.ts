@@ -51,9 +51,7 @@ export interface DesignExam {
   };
   /** The graded design. In the reply to a submission that wasn't graded, it is that design. */
   readonly submission?: { readonly text: string; readonly verdict: Verdict };
-  /** After a failure, when the next attempt can begin, in epoch milliseconds. */
-  readonly retakeAt?: number;
-  /** Explains why a submission wasn't graded. */
+  /** Explains why a submission wasn't graded, or when the next attempt can begin. */
   readonly notice?: string;
 }
 
@@ -82,6 +80,17 @@ export interface CertificateProgress {
   }[];
 }
 
+/** A certificate that is in force. */
+export interface IssuedCertificate {
+  readonly code: string;
+  /** The PNG has the credential embedded in it, and is in Base64. */
+  readonly image: { readonly png: string; readonly alt: string };
+  /** The signed credential as JSON. */
+  readonly credential: string;
+  /** Says how others can verify it, in Markdown. */
+  readonly verification: string;
+}
+
 export type ExamApi = {
   'assess/exam': { input: object; output: KnowledgeExam };
   /** Starts the clock, unless an exam is running or the waiting period isn't over. */
@@ -95,4 +104,12 @@ export type ExamApi = {
   };
   'assess/rate': { input: { attemptId: number; stars: number }; output: object };
   'assess/progress': { input: object; output: CertificateProgress };
+  /** Begins an attempt, unless the learner has an open one, has passed or has to wait. */
+  'assess/design': { input: object; output: DesignExam };
+  'assess/submit-design': { input: { taskId: number; text: string }; output: DesignExam };
+  'assess/certificate': { input: object; output: { certificate?: IssuedCertificate } };
+  /** Returns the certificate in force, if there is one, whatever the name. */
+  'assess/issue-certificate': { input: { name: string }; output: { certificate: IssuedCertificate } };
+  /** Revokes one of the learner's own certificates. */
+  'assess/revoke-certificate': { input: { code: string }; output: object };
 };

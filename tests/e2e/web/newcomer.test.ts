@@ -91,8 +91,6 @@ describe.runIf(IS_FULL_SWEEP)('a newcomer', () => {
     await getButton('5 (great)').click();
     await page.getByRole('button', { name: '5 (great)', pressed: true }).waitFor();
     await audit('exam-report');
-    await getButton('Open in chat: Pass the design exam').click();
-    await getButton('Edit design').waitFor();
     expect(workspace.pageErrors).toEqual([]);
   }, 240_000);
 });

@@ -50,6 +50,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
   victim: {
     'assess/answer': { ...examItem, response: { type: 'skip' } },
     'assess/diagram': { ...examItem, theme: 'light' },
+    'assess/revoke-certificate': { code: '<certificate>' },
     'assess/rate': { attemptId: 1, stars: 1 },
     'design/dispute': { id: 1, note: 'Forged.' },
     'design/submission': { id: 1 },
@@ -69,8 +70,12 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
   channel: { 'mock/behavioral-room': { roundId: 1 }, 'mock/room': interview },
   anyone: {
     'assess/begin': NO_INPUT,
+    'assess/certificate': NO_INPUT,
+    'assess/design': NO_INPUT,
     'assess/exam': NO_INPUT,
+    'assess/issue-certificate': { name: 'Forged' },
     'assess/progress': NO_INPUT,
+    'assess/submit-design': { taskId: 0, text: 'on vote:' },
     'design/answer': problem,
     'design/hint': { ...problem, index: 0 },
     'design/list': NO_INPUT,
@@ -531,6 +536,8 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
       JSON.parse(JSON.stringify(template), (_key, value) =>
         typeof value === 'string' ? value.replaceAll(/<(\w+)>/g, (_, name) => values[name]!) : value,
       );
+    if (attack === 'assess/submit-design')
+      return attemptEndpoint(group, user, attack, { ...inputs[attack], taskId: Number(values.examTask) });
     if (attack in inputs) return attemptEndpoint(group, user, attack, fillIn(inputs[attack]));
     const fields = FORM_FIELDS_BY_ACTION[getTargetName(attack)];
     return attemptAction(group, user, fillIn(attack), fields && fillIn(fields));
@@ -587,7 +594,7 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   // Qualifying any earlier would have closed the exam to the attackers.
   for (const id of new Set(await Promise.all(attackers.map(([, user]) => group.getLearnerId(user)))))
     await qualifyForCertificate(group.site.store, id, 'slack:T2');
-  await expectNoBreach('anyone', ['assess:certificate:', 'assess:name:']);
+  await expectNoBreach('anyone', ['assess:certificate:', 'assess:name:', 'assess/issue-certificate']);
   await expectNoBreach('anyone', ['privacy:erase:']);
 
   const targets = new Set(listAttacks('anyone').map(getTargetName));

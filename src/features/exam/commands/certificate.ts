@@ -13,6 +13,7 @@ import {
 import { offerConfirmation } from '../../../bot/confirmation.ts';
 import { buttons, footnote, formatTimeTag, type Reply, reply, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
+import type { IssuedCertificate } from '../api.ts';
 import { embedCredentialInPng } from '../certificate/baking.ts';
 import {
   buildSignedCredentialJson,
@@ -37,24 +38,33 @@ import { loadCertificateByCode, requireCertificateKeyStore } from './verify.ts';
 const MAX_CERTIFICATES_PER_EXAM = 3;
 const RETAKE_ADVICE = 'To get a new one, pass the knowledge exam again with `/assess start`.';
 
-/**
- * Shows the learner's certificate or issues a new one. If they have earned one and `name` is omitted, it asks
- * for the name.
- */
-export async function showOrIssueCertificate(context: ExamContext, name?: string): Promise<Reply> {
-  const { store, learner, now } = context;
-  const existing = (await store.certificates.listByLearner(learner.id)).find(
-    ({ revokedAt }) => revokedAt === null,
+/** Shows the learner's certificate. If they have earned one and have none yet, it asks for the name. */
+export async function showCertificate(context: ExamContext): Promise<Reply> {
+  const certificate = await findCertificateInForce(context);
+  if (certificate) return buildCertificateReply(certificate);
+  await requireQualifyingAttempt(context);
+  return reply(
+    text('You’ve earned the certificate! It will show a name that you choose and no other personal information. Anyone with the certificate code can see that name, also on the web.'),
+    buttons({ action: examActions.name.id(), label: 'Enter name', style: 'primary' }),
   );
-  if (existing?.credential) return buildCertificateReply(existing.credential, context);
+}
+
+export async function findCertificateInForce(context: ExamContext): Promise<IssuedCertificate | undefined> {
+  const certificates = await context.store.certificates.listByLearner(context.learner.id);
+  const credential = certificates.find(({ revokedAt }) => revokedAt === null)?.credential;
+  return credential ? renderCertificate(credential, context) : undefined;
+}
+
+/**
+ * Issues a certificate, unless the learner has one in force, in which case it returns that.
+ * @throws UserError if the name is not allowed or a requirement is not met.
+ */
+export async function issueCertificate(typedName: string, context: ExamContext): Promise<IssuedCertificate> {
+  const { store, learner, now } = context;
+  const name = parseHolderName(typedName);
+  const existing = await findCertificateInForce(context);
+  if (existing) return existing;
   const { scope } = await requireQualifyingAttempt(context);
-  if (name === undefined)
-    return reply(
-      text(
-        'You’ve earned the certificate! It will show a name that you choose and no other personal information. Anyone with the certificate code can see that name, also on the web.',
-      ),
-      buttons({ action: examActions.name.id(), label: 'Enter name', style: 'primary' }),
-    );
   const reserved = await store.certificates.reserve(learner.id, {
     code: generateCertificateCode(),
     scope,
@@ -64,7 +74,7 @@ export async function showOrIssueCertificate(context: ExamContext, name?: string
     reserved.code,
     await buildSignedCredentialJson(name, reserved, requireCertificateKeyStore(context)),
   );
-  return buildCertificateReply(requireDefined(credential, 'the saved credential'), context);
+  return renderCertificate(requireDefined(credential, 'the saved credential'), context);
 }
 
 /**
@@ -97,36 +107,40 @@ async function requireQualifyingAttempt({ store, learner }: ExamContext): Promis
   return passedAttempt;
 }
 
-async function buildCertificateReply(credential: string, { workers, issuer }: ExamContext): Promise<Reply> {
+async function renderCertificate(credential: string, { workers, issuer }: ExamContext): Promise<IssuedCertificate> {
   const details = getCredentialDetails(credentialSchema.parse(JSON.parse(credential)));
   const { name, title, date, code } = details;
   const pageUrl = issuer && getVerificationPageUrl(issuer, code);
-  const { bytes, mime } = await workers.run(examImageJob, {
+  const { bytes } = await workers.run(examImageJob, {
     kind: 'certificate',
     ...details,
     criteria: CERTIFICATE_CRITERIA,
     notice: UNPROCTORED_NOTICE,
     pageUrl,
   });
-  return reply(
-    {
-      kind: 'image',
-      name: 'quorum-certificate.png',
-      bytes: embedCredentialInPng(bytes, credential),
-      mime,
+  return {
+    code,
+    credential,
+    image: {
+      png: Buffer.from(embedCredentialInPng(bytes, credential)).toString('base64'),
       alt: `Certificate awarded to ${name} on ${date}: ${title}. ${CERTIFICATE_CRITERIA.join('. ')}. ${UNPROCTORED_NOTICE}`,
     },
+    verification:       pageUrl
+        ? `Anyone can verify this certificate at ${pageUrl} (the QR code leads there), with \`/assess verify ${code}\` or by uploading the file to an Open Badges 3.0 verifier.`
+        : `Anyone can verify this certificate with \`/assess verify ${code}\` if they can reach this bot. It has no web address or QR code, because the bot has no public address. An Open Badges 3.0 verifier can check the file’s signature, but won’t see a revocation. If the operator sets \`PUBLIC_URL\`, run \`/assess certificate\` again for an image with a QR code.`,
+  };
+}
+
+function buildCertificateReply({ image, credential, verification }: IssuedCertificate): Reply {
+  return reply(
+    { kind: 'image', name: 'quorum-certificate.png', bytes: Buffer.from(image.png, 'base64'), mime: 'image/png', alt: image.alt },
     {
       kind: 'file',
       name: 'quorum-certificate.json',
       bytes: Buffer.from(credential),
       title: 'Signed credential',
     },
-    text(
-      pageUrl
-        ? `Anyone can verify this certificate at ${pageUrl} (the QR code leads there), with \`/assess verify ${code}\` or by uploading the file to an Open Badges 3.0 verifier.`
-        : `Anyone can verify this certificate with \`/assess verify ${code}\` if they can reach this bot. It has no web address or QR code, because the bot has no public address. An Open Badges 3.0 verifier can check the file’s signature, but won’t see a revocation. If the operator sets \`PUBLIC_URL\`, run \`/assess certificate\` again for an image with a QR code.`,
-    ),
+    text(verification),
     footnote(
       'Save the .json file. The image also contains the signature, but previews remove it. To change the name, revoke the certificate with `/assess revoke` and request a new one.',
     ),
@@ -176,7 +190,7 @@ export const certificateHandlers = {
   certificate: {
     policy: allowAll,
     ackMode: 'private',
-    run: (_interaction, context) => showOrIssueCertificate(context),
+    run: (_interaction, context) => showCertificate(context),
   },
   name: {
     policy: allowAll,
@@ -195,8 +209,8 @@ export const certificateHandlers = {
         },
       ],
     }),
-    run: (interaction, context) =>
-      showOrIssueCertificate(context, parseHolderName(getFormFieldValue(interaction, 'name'))),
+    run: async (interaction, context) =>
+      buildCertificateReply(await issueCertificate(getFormFieldValue(interaction, 'name'), context)),
   },
   revoke: {
     policy: {

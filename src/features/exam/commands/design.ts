@@ -9,7 +9,6 @@ import {
   type Button,
   buttons,
   footnote,
-  formatTimeTag,
   heading,
   privateReply,
   type Reply,
@@ -30,13 +29,14 @@ const formatList = (title: string, items: readonly string[]) =>
   text([`**${title}**`, ...items.map((item) => `- ${item}`)].join('\n'));
 
 async function buildDesignExamReply(exam: DesignExam, context: ExamContext): Promise<Reply> {
-  const { status, task, submission, retakeAt, notice } = exam;
+  const { status, task, submission, notice } = exam;
   const verdictBlocks = submission ? await buildVerdictBlocks(submission.verdict, context) : [];
+  const noticeBlocks = notice ? [text(notice)] : [];
   if (status !== 'open' || !task)
     return privateReply(
       heading(`Design exam: ${status === 'passed' ? 'passed' : 'not passed'}`),
       ...verdictBlocks,
-      ...(retakeAt ? [text(`You can try again with a new task after ${formatTimeTag(retakeAt)}.`)] : []),
+      ...noticeBlocks,
       buttons(examStatusButton),
     );
   return privateReply(
@@ -50,7 +50,7 @@ async function buildDesignExamReply(exam: DesignExam, context: ExamContext): Pro
           formatList('Speeds and prices', task.figures),
           footnote('`/design help` explains the notation.'),
         ]),
-    ...(notice ? [text(notice)] : []),
+    ...noticeBlocks,
     buttons(await createWriteButton(task, context), examStatusButton),
   );
 }

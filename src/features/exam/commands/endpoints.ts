@@ -1,6 +1,11 @@
-/** Implements `ExamApi` with the same attempts, clock and scoring as the exam in chat. */
+/** Implements `ExamApi` with the same attempts, clock, grading and certificates as the exam in chat. */
 import { z } from 'zod';
-import { type AuthorizationPolicy, allowAll } from '../../../bot/command.ts';
+import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
+import { assertNotGuest } from '../../../bot/access.ts';
+import { openDesignExam, submitExamDesign } from '../design/attempt.ts';
+import { findCertificateInForce, issueCertificate } from './certificate.ts';
+import { loadCertificateByCode } from './verify.ts';
+import { type AuthorizationPolicy, allowAll, PermissionError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import {
   createAnswerFromOptionHashes,
@@ -43,6 +48,16 @@ const questionSchema = attemptSchema.extend({ questionNumber: z.int32().min(1) }
 const candidatePolicy: AuthorizationPolicy<ExamServices, ExamAttemptArgs> = {
   audienceDescription: 'the candidate',
   check: loadOwnAttempt,
+};
+
+/** Administrators revoke other people's certificates in chat, where they have to confirm it. */
+const holderPolicy: AuthorizationPolicy<ExamServices, { readonly code: string }> = {
+  audienceDescription: 'the certificate holder',
+  async check({ code }, context) {
+    assertNotGuest(context);
+    if ((await loadCertificateByCode(code, context)).learner !== context.learner.id)
+      throw new PermissionError('That certificate isn’t yours.');
+  },
 };
 
 export const examEndpoints = defineEndpoints<ExamApi, ExamServices>({
@@ -94,6 +109,31 @@ export const examEndpoints = defineEndpoints<ExamApi, ExamServices>({
     input: z.object({}),
     policy: allowAll,
     run: (_input, context) => loadCertificateProgress(context),
+  },
+  'assess/design': { input: z.object({}), policy: allowAll, run: (_input, context) => openDesignExam(context) },
+  'assess/submit-design': {
+    input: z.object({ taskId: z.int32().min(0), text: z.string().max(MAX_DESIGN_LENGTH) }),
+    policy: allowAll,
+    run: ({ taskId, text }, context) => submitExamDesign(taskId, text, context),
+  },
+  'assess/certificate': {
+    input: z.object({}),
+    policy: allowAll,
+    run: async (_input, context) => ({ certificate: await findCertificateInForce(context) }),
+  },
+  'assess/issue-certificate': {
+    input: z.object({ name: z.string().max(1000) }),
+    policy: allowAll,
+    run: async ({ name }, context) => ({ certificate: await issueCertificate(name, context) }),
+  },
+  'assess/revoke-certificate': {
+    input: z.object({ code: z.string().max(100) }),
+    policy: holderPolicy,
+    async run(input, context) {
+      const { code } = await loadCertificateByCode(input.code, context);
+      await context.store.certificates.revoke(code, context.now(), true);
+      return {};
+    },
   },
 });
 
@@ -170,6 +210,7 @@ async function loadCertificateProgress(context: ExamContext): Promise<Certificat
 
 const COMMAND_VIEWS: readonly (readonly [commandPrefix: string, pathPrefix: string])[] = [
   ['/assess start', '/exam'],
+  ['/assess design', '/exam/design'],
   ['/exercise list', '/exercises'],
   ['/exercise show ', '/exercises/'],
   ['/learn ', '/learn/'],

@@ -17,7 +17,7 @@ import {
   askToConfirmRevocation,
   certificateHandlers,
   revokeCertificatePolicy,
-  showOrIssueCertificate,
+  showCertificate,
 } from './certificate.ts';
 import { designTaskHandlers, showExamDesignTask } from './design.ts';
 import { examEndpoints } from './endpoints.ts';
@@ -69,7 +69,7 @@ const assessCommand: Command<ExamServices> = defineCommandGroup({
     certificate: defineSimpleSubcommand(
       allowAll,
       'Get your certificate as an image and a signed file',
-      showOrIssueCertificate,
+      showCertificate,
     ),
     verify: defineSubcommand({
       summary: 'Verify a certificate using its code or file',

@@ -3,6 +3,7 @@ import { createBrief, createStarter } from '@quorum/judge/notation';
 import { createUnjudgedVerdict, type Verdict } from '@quorum/judge/verdict';
 import { formatApproximateDuration, formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
+import { formatTimeTag } from '../../../chat/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import type { DesignExam } from '../api.ts';
 import { DESIGN_WAITING_PERIOD_MS, findCurrentDesignAttempt } from '../eligibility.ts';
@@ -125,7 +126,7 @@ function describeAttempt({ at, task, seed, text, verdict, passed }: DesignAttemp
     status: passed === null ? 'open' : passed ? 'passed' : 'failed',
     ...(task && { task: describeTask(seed, task) }),
     ...(verdict && { submission: { text, verdict } }),
-    ...(passed === false && { retakeAt: at + DESIGN_WAITING_PERIOD_MS }),
+    ...(passed === false && { notice: `You can try again with a new task after ${formatTimeTag(at + DESIGN_WAITING_PERIOD_MS)}.` }),
   };
 }
 

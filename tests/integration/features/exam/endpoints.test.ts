@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 import { getOptionKeys } from '../../../../src/content/questions/index.ts';
-import type { CertificateProgress, KnowledgeExam, RunningExam } from '../../../../src/features/exam/api.ts';
+import { DESIGN_VARIANTS } from '../../../../src/features/exam/design/variants.ts';
+import { solveVariant } from '../../../support/design-exam.ts';
+import { qualifyForCertificate } from '../../../support/exam.ts';
+import type { CertificateProgress, DesignExam, IssuedCertificate, KnowledgeExam, RunningExam } from '../../../../src/features/exam/api.ts';
 import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
 import { createExamFixture } from '../../../support/examinees.ts';
 
@@ -101,4 +104,34 @@ it('counts one of two simultaneous answers, and tells the sender of the other', 
     notice: expect.stringContaining('already answered question 1'),
   });
   expect((await ana.getAttempt()).items.map(({ answer }) => answer?.right)).toEqual([true, undefined]);
+});
+
+it('shares the design attempt with chat, and sends no scenario or solution', async () => {
+  const { ana, call } = await createApiFixture();
+  const { task } = await call<DesignExam>('design');
+  expect(JSON.stringify(task)).not.toMatch(/scenarios|on conflict/);
+  const submit = (text: string, userId?: string) =>
+    call<DesignExam>('submit-design', { taskId: task!.id, text }, userId);
+  expect(await submit(task!.starter)).toMatchObject({ status: 'open', submission: { verdict: { test: 'Paths' } } });
+  const solution = solveVariant(DESIGN_VARIANTS[task!.id]!);
+  expect(JSON.stringify(await submit(solution, 'Ben'))).toContain('nothing was graded');
+  expect(await submit(solution)).toMatchObject({ status: 'passed' });
+  expect(await ana.runCommand('/assess design')).toContain('Design exam: passed');
+});
+
+it('issues a certificate only once it is earned, and lets only its holder revoke it', async () => {
+  const { ana, call, store } = await createApiFixture();
+  const issue = (name: string) => call<{ certificate: IssuedCertificate }>('issue-certificate', { name });
+  expect(JSON.stringify(await issue('Ana'))).toContain('you still need to complete');
+  await qualifyForCertificate(store, (await ana.learner()).id, 'page:page');
+  expect(await call('certificate')).toEqual({});
+  expect(JSON.stringify(await issue('<b>Ana</b>'))).toContain('must contain letters');
+  const { certificate } = await issue('Ana');
+  const { code } = certificate;
+  expect(await issue('Someone Else')).toEqual({ certificate });
+  expect(await ana.runCommand('/assess certificate')).toContain(code);
+  expect(JSON.stringify(await call('revoke-certificate', { code }, 'Ben'))).toContain('isn’t yours');
+  expect(await call('certificate')).toEqual({ certificate });
+  await call('revoke-certificate', { code });
+  expect(await ana.runCommand('/assess')).toContain(`You revoked your certificate \`${code}\``);
 });
