@@ -46,7 +46,12 @@ export function Certificate({ onRevoked }: { onRevoked(): void }) {
           <div className="toolbar">
             <label>
               Name on the certificate{' '}
-              <input required autoComplete="name" value={name} onChange={(event) => setName(event.target.value)} />
+              <input
+                required
+                autoComplete="name"
+                value={name}
+                onChange={(event) => setName(event.target.value)}
+              />
             </label>
             <button type="submit" className="primary" aria-disabled={isBusy}>
               Issue certificate
@@ -59,7 +64,13 @@ export function Certificate({ onRevoked }: { onRevoked(): void }) {
   );
 }
 
-function CertificateFiles({ code, image, credential, verification, onRevoke }: IssuedCertificate & { onRevoke(): void }) {
+function CertificateFiles({
+  code,
+  image,
+  credential,
+  verification,
+  onRevoke,
+}: IssuedCertificate & { onRevoke(): void }) {
   const [isConfirming, setConfirming] = useState(false);
   const imageUrl = `data:image/png;base64,${image.png}`;
   return (
@@ -69,7 +80,11 @@ function CertificateFiles({ code, image, credential, verification, onRevoke }: I
         <a className="button" href={imageUrl} download="quorum-certificate.png">
           <Download /> Image
         </a>
-        <a className="button" href={`data:application/json,${encodeURIComponent(credential)}`} download="quorum-certificate.json">
+        <a
+          className="button"
+          href={`data:application/json,${encodeURIComponent(credential)}`}
+          download="quorum-certificate.json"
+        >
           <Download /> Signed file
         </a>
         <a className="button" href={`certificates/${code}`} target="_blank" rel="noreferrer">
@@ -87,8 +102,8 @@ function CertificateFiles({ code, image, credential, verification, onRevoke }: I
           onConfirm={onRevoke}
           onClose={() => setConfirming(false)}
         >
-          It will no longer be valid, and this can’t be undone. You can then request one with another name, but
-          one exam pass allows only three certificates.
+          It will no longer be valid, and this can’t be undone. You can then request one with another name,
+          but one exam pass allows only three certificates.
         </ConfirmDialog>
       )}
     </>

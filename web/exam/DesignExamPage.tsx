@@ -13,7 +13,7 @@ import { Page, PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { SplitPanes } from '../components/SplitPanes.tsx';
 import { Tabs } from '../components/Tabs.tsx';
 import { ResetDesignButton } from '../design/ResetDesignButton.tsx';
-import { BriefSections } from '../judge/BriefSections.tsx';
+import { BriefSection, BriefSections } from '../judge/BriefSections.tsx';
 import { JudgeWorkspace } from '../judge/JudgeWorkspace.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
@@ -29,7 +29,12 @@ export default function DesignExamPage() {
   if (!query.data) return <PendingPage query={query} />;
   const exam = query.data;
   return exam.task ? (
-    <Workspace key={exam.task.id} exam={exam} task={exam.task} onGraded={(graded) => query.mutate(graded, { revalidate: false })} />
+    <Workspace
+      key={exam.task.id}
+      exam={exam}
+      task={exam.task}
+      onGraded={(graded) => query.mutate(graded, { revalidate: false })}
+    />
   ) : (
     <Page title="Design exam">
       <Outcome {...exam} />
@@ -105,7 +110,14 @@ function Workspace({ exam, task, onGraded }: WorkspaceProps) {
           label="Width of the left pane"
           direction="row"
           defaultFirstPanePercent={34}
-          firstPane={<Tabs label="Design exam" tabs={[{ id: 'task', label: 'Task', content: statement }]} selectedId="task" onSelect={setTabId} />}
+          firstPane={
+            <Tabs
+              label="Design exam"
+              tabs={[{ id: 'task', label: 'Task', content: statement }]}
+              selectedId="task"
+              onSelect={setTabId}
+            />
+          }
           secondPane={<section aria-label="Design">{design}</section>}
         />
       ) : (
@@ -139,14 +151,12 @@ function Outcome({ status, notice }: DesignExam) {
     <div className="callout info" role="status">
       <span>
         {status !== 'open' && <strong>{RESULT_TEXTS[status]} </strong>}
-        {notice && <Markdown source={notice} isInline />} {status !== 'open' && <Link href="/exam">View your progress</Link>}
+        {notice && <Markdown source={notice} isInline />}{' '}
+        {status !== 'open' && <Link href="/exam">View your progress</Link>}
       </span>
     </div>
   );
 }
-
-const formatSection = (title: string, items: readonly string[]) =>
-  [`## ${title}`, ...items.map((item) => `- ${item}`)].join('\n');
 
 function Statement({ statement, rules, brief, figures }: DesignExamTask) {
   return (
@@ -158,9 +168,9 @@ function Statement({ statement, rules, brief, figures }: DesignExamTask) {
         <h1>Design exam</h1>
       </header>
       <Markdown source={statement} />
-      <Markdown source={formatSection('Rules', rules)} />
+      <BriefSection title="Rules" items={rules} />
       <BriefSections brief={brief} />
-      <Markdown source={formatSection('Speeds and prices', figures)} />
+      <BriefSection title="Speeds and prices" items={figures} />
     </div>
   );
 }

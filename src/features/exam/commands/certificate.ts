@@ -44,7 +44,9 @@ export async function showCertificate(context: ExamContext): Promise<Reply> {
   if (certificate) return buildCertificateReply(certificate);
   await requireQualifyingAttempt(context);
   return reply(
-    text('You’ve earned the certificate! It will show a name that you choose and no other personal information. Anyone with the certificate code can see that name, also on the web.'),
+    text(
+      'You’ve earned the certificate! It will show a name that you choose and no other personal information. Anyone with the certificate code can see that name, also on the web.',
+    ),
     buttons({ action: examActions.name.id(), label: 'Enter name', style: 'primary' }),
   );
 }
@@ -107,7 +109,10 @@ async function requireQualifyingAttempt({ store, learner }: ExamContext): Promis
   return passedAttempt;
 }
 
-async function renderCertificate(credential: string, { workers, issuer }: ExamContext): Promise<IssuedCertificate> {
+async function renderCertificate(
+  credential: string,
+  { workers, issuer }: ExamContext,
+): Promise<IssuedCertificate> {
   const details = getCredentialDetails(credentialSchema.parse(JSON.parse(credential)));
   const { name, title, date, code } = details;
   const pageUrl = issuer && getVerificationPageUrl(issuer, code);
@@ -125,15 +130,21 @@ async function renderCertificate(credential: string, { workers, issuer }: ExamCo
       png: Buffer.from(embedCredentialInPng(bytes, credential)).toString('base64'),
       alt: `Certificate awarded to ${name} on ${date}: ${title}. ${CERTIFICATE_CRITERIA.join('. ')}. ${UNPROCTORED_NOTICE}`,
     },
-    verification:       pageUrl
-        ? `Anyone can verify this certificate at ${pageUrl} (the QR code leads there), with \`/assess verify ${code}\` or by uploading the file to an Open Badges 3.0 verifier.`
-        : `Anyone can verify this certificate with \`/assess verify ${code}\` if they can reach this bot. It has no web address or QR code, because the bot has no public address. An Open Badges 3.0 verifier can check the file’s signature, but won’t see a revocation. If the operator sets \`PUBLIC_URL\`, run \`/assess certificate\` again for an image with a QR code.`,
+    verification: pageUrl
+      ? `Anyone can verify this certificate at ${pageUrl} (the QR code leads there), with \`/assess verify ${code}\` or by uploading the file to an Open Badges 3.0 verifier.`
+      : `Anyone can verify this certificate with \`/assess verify ${code}\` if they can reach this bot. It has no web address or QR code, because the bot has no public address. An Open Badges 3.0 verifier can check the file’s signature, but won’t see a revocation. If the operator sets \`PUBLIC_URL\`, run \`/assess certificate\` again for an image with a QR code.`,
   };
 }
 
 function buildCertificateReply({ image, credential, verification }: IssuedCertificate): Reply {
   return reply(
-    { kind: 'image', name: 'quorum-certificate.png', bytes: Buffer.from(image.png, 'base64'), mime: 'image/png', alt: image.alt },
+    {
+      kind: 'image',
+      name: 'quorum-certificate.png',
+      bytes: Buffer.from(image.png, 'base64'),
+      mime: 'image/png',
+      alt: image.alt,
+    },
     {
       kind: 'file',
       name: 'quorum-certificate.json',

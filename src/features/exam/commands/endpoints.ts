@@ -1,10 +1,8 @@
 /** Implements `ExamApi` with the same attempts, clock, grading and certificates as the exam in chat. */
-import { z } from 'zod';
+
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
+import { z } from 'zod';
 import { assertNotGuest } from '../../../bot/access.ts';
-import { openDesignExam, submitExamDesign } from '../design/attempt.ts';
-import { findCertificateInForce, issueCertificate } from './certificate.ts';
-import { loadCertificateByCode } from './verify.ts';
 import { type AuthorizationPolicy, allowAll, PermissionError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import {
@@ -24,9 +22,11 @@ import {
   syncExamClock,
 } from '../attempt.ts';
 import { computeCompetencies } from '../competency.ts';
+import { openDesignExam, submitExamDesign } from '../design/attempt.ts';
 import { evaluateCertificateRequirements } from '../requirements.ts';
 import { getExamDeadline } from '../result.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
+import { findCertificateInForce, issueCertificate } from './certificate.ts';
 import {
   answerExamQuestion,
   describeWaitAfterErasure,
@@ -41,6 +41,7 @@ import {
 } from './knowledge.ts';
 import { buildExamReport, findRetakeTime } from './result.ts';
 import { getShortTitle } from './status.ts';
+import { loadCertificateByCode } from './verify.ts';
 
 const attemptSchema = z.object({ attemptId: z.int32().min(0) });
 const questionSchema = attemptSchema.extend({ questionNumber: z.int32().min(1) });
@@ -110,7 +111,11 @@ export const examEndpoints = defineEndpoints<ExamApi, ExamServices>({
     policy: allowAll,
     run: (_input, context) => loadCertificateProgress(context),
   },
-  'assess/design': { input: z.object({}), policy: allowAll, run: (_input, context) => openDesignExam(context) },
+  'assess/design': {
+    input: z.object({}),
+    policy: allowAll,
+    run: (_input, context) => openDesignExam(context),
+  },
   'assess/submit-design': {
     input: z.object({ taskId: z.int32().min(0), text: z.string().max(MAX_DESIGN_LENGTH) }),
     policy: allowAll,

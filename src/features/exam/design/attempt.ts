@@ -126,7 +126,9 @@ function describeAttempt({ at, task, seed, text, verdict, passed }: DesignAttemp
     status: passed === null ? 'open' : passed ? 'passed' : 'failed',
     ...(task && { task: describeTask(seed, task) }),
     ...(verdict && { submission: { text, verdict } }),
-    ...(passed === false && { notice: `You can try again with a new task after ${formatTimeTag(at + DESIGN_WAITING_PERIOD_MS)}.` }),
+    ...(passed === false && {
+      notice: `You can try again with a new task after ${formatTimeTag(at + DESIGN_WAITING_PERIOD_MS)}.`,
+    }),
   };
 }
 

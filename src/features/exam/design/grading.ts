@@ -1,20 +1,32 @@
-/** Judges a design by the exam's one extra rule, that every service states its instances, and then as usual. */
+/** Judges a design by the exam's two extra rules, and then as usual. */
 import { judgeDesign } from '@quorum/judge';
-import { createBrief, type NotationError, readFlowDesign } from '@quorum/judge/notation';
+import { createBrief, flattenStatements, type NotationError, readFlowDesign } from '@quorum/judge/notation';
 import { createUnjudgedVerdict, type Verdict } from '@quorum/judge/verdict';
 import { createExamSpecification } from './specification.ts';
 import type { DesignTask } from './variants.ts';
 
-/** A service that the judge sizes would fit every load, so one design could pass them all. */
+/**
+ * Both rules keep one design from fitting every load. A service that the judge sizes would grow with it, and the judge
+ * estimates background work low, which could hide the CPU time of `verify`.
+ */
 export function findTextErrors(task: DesignTask, text: string): readonly NotationError[] {
   const { design, errors } = readFlowDesign(createBrief(createExamSpecification(task)), text);
   if (errors.length > 0) return errors;
-  return design.components
+  const unsized = design.components
     .filter(({ type, size }) => type === 'service' && size.instances === undefined)
     .map(({ name, line }) => ({
       line,
       message: `In the exam, you size every service yourself. Declare this one with a line such as \`${name}: service, 3 instances\`.`,
     }));
+  const misplaced = design.flows
+    .filter(({ trigger }) => trigger.kind !== 'operation' || trigger.operation !== 'vote')
+    .flatMap(({ statements }) => flattenStatements(statements))
+    .filter(({ verb }) => verb === 'call')
+    .map(({ line }) => ({
+      line,
+      message: 'The reply to a vote depends on `verify`, so only `on vote` may call it.',
+    }));
+  return [...unsized, ...misplaced];
 }
 
 /** It can take seconds of CPU time, so a server must call it in a worker. */

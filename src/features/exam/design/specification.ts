@@ -209,7 +209,7 @@ export function createExamSpecification(task: DesignTask): Specification {
     },
     calls: {
       verify: {
-        description: `Checks the ballot’s signature, and is refused if it is forged. It takes ${VERIFY_CPU_MS} ms of CPU time in the service that calls it.`,
+        description: `Checks the ballot’s signature, and is refused if it is forged. Only \`vote\` may call it, and it takes ${VERIFY_CPU_MS} ms of that service’s CPU time.`,
         fields: ['ballot'],
         deduplicates: 'always',
         isRequired: true,

@@ -1,10 +1,16 @@
 import { expect, it } from 'vitest';
 import { getOptionKeys } from '../../../../src/content/questions/index.ts';
+import type {
+  CertificateProgress,
+  DesignExam,
+  IssuedCertificate,
+  KnowledgeExam,
+  RunningExam,
+} from '../../../../src/features/exam/api.ts';
 import { DESIGN_VARIANTS } from '../../../../src/features/exam/design/variants.ts';
+import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
 import { solveVariant } from '../../../support/design-exam.ts';
 import { qualifyForCertificate } from '../../../support/exam.ts';
-import type { CertificateProgress, DesignExam, IssuedCertificate, KnowledgeExam, RunningExam } from '../../../../src/features/exam/api.ts';
-import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
 import { createExamFixture } from '../../../support/examinees.ts';
 
 async function createApiFixture() {
@@ -112,7 +118,10 @@ it('shares the design attempt with chat, and sends no scenario or solution', asy
   expect(JSON.stringify(task)).not.toMatch(/scenarios|on conflict/);
   const submit = (text: string, userId?: string) =>
     call<DesignExam>('submit-design', { taskId: task!.id, text }, userId);
-  expect(await submit(task!.starter)).toMatchObject({ status: 'open', submission: { verdict: { test: 'Paths' } } });
+  expect(await submit(task!.starter)).toMatchObject({
+    status: 'open',
+    submission: { verdict: { test: 'Paths' } },
+  });
   const solution = solveVariant(DESIGN_VARIANTS[task!.id]!);
   expect(JSON.stringify(await submit(solution, 'Ben'))).toContain('nothing was graded');
   expect(await submit(solution)).toMatchObject({ status: 'passed' });

@@ -94,6 +94,12 @@ it('rejects a design that enforces any other limit, whatever its sizes', () => {
 it.each([
   ['huge sizes', /\d+ instances/, '100000 instances', { test: 'Capacity', mistake: 'sizing' }],
   ['a service that the judge sizes', /api: .*/, '', { verdict: 'not-judged', errors: [{}] }],
+  [
+    'verification in another flow',
+    'on total:',
+    'on change in votes:\n  call verify\nworker: service, 2 instances\non total:',
+    { errors: [{ message: expect.stringContaining('only `on vote`') }] },
+  ],
   ['one row for a hot counter', /, split \d+ ways/, '', { test: 'Capacity', mistake: 'overload' }],
   ['a stale total', 'ttl 5 s', 'ttl 1 min', { test: 'Races' }],
   ['a forged ballot that counts', ' else return forged', '', { test: 'Races' }],

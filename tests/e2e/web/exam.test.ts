@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { openStore } from '../../../src/app/store/index.ts';
+import { chooseVariantIndex, DESIGN_VARIANTS } from '../../../src/features/exam/design/variants.ts';
+import { solveVariant } from '../../support/design-exam.ts';
+import { qualifyForCertificate } from '../../support/exam.ts';
+import { IS_FULL_SWEEP } from '../../support/sweep.ts';
+import { auditView, startWorkspace } from '../../support/workspace.ts';
+
+const FIRST_LEARNER_ID = 1;
+
+describe.runIf(IS_FULL_SWEEP)('the exam page', () => {
+  it('grades a design, and issues and revokes a certificate, without chat', async ({ onTestFinished }) => {
+    const workspace = await startWorkspace();
+    const store = await openStore(workspace.server.env.DATABASE_URL!);
+    onTestFinished(async () => {
+      await store.close();
+      await workspace.close();
+    });
+    const page = await workspace.openPage('Ana', '/exam');
+    const getButton = (name: string) => page.getByRole('button', { name, exact: true });
+    const audit = async (name: string) => expect.soft(await auditView(page, name)).toEqual([]);
+    async function submit() {
+      await getButton('Submit').click();
+      await getButton('Submit for grading').click();
+    }
+
+    await page.getByRole('link', { name: 'Open: Pass the design exam' }).click();
+    await page.getByRole('heading', { name: 'Speeds and prices' }).waitFor();
+    expect(await page.getByRole('tab', { name: /stress/i }).count()).toBe(0);
+    await submit();
+    await page.getByText('This didn’t use up your attempt.').waitFor();
+    await audit('design-exam');
+
+    await getButton('Text').click();
+    await page.locator('.cm-content').click();
+    await page.keyboard.press('ControlOrMeta+A');
+    await page.keyboard.insertText(solveVariant(DESIGN_VARIANTS[chooseVariantIndex(FIRST_LEARNER_ID, 0)]!));
+    await submit();
+    await page.getByText('You passed the design exam.').waitFor();
+    await page.reload();
+    await page.getByRole('heading', { name: 'Accepted' }).waitFor();
+    await audit('design-exam-passed');
+
+    await qualifyForCertificate(store, FIRST_LEARNER_ID, 'page:page');
+    await page.getByRole('link', { name: 'View your progress' }).click();
+    await page.getByLabel('Name on the certificate').pressSequentially('Ana Okafor');
+    await audit('certificate-name');
+    await getButton('Issue certificate').click();
+    await page.getByRole('img', { name: /^Certificate awarded to Ana Okafor/ }).scrollIntoViewIfNeeded();
+    await audit('certificate');
+    const download = page.waitForEvent('download');
+    await page.getByRole('link', { name: 'Signed file' }).click();
+    expect((await download).suggestedFilename()).toBe('quorum-certificate.json');
+    const address = await page.getByRole('link', { name: 'Verification page' }).getAttribute('href');
+    expect(await (await page.request.get(address!)).text()).toContain('Ana Okafor');
+    await getButton('Revoke').click();
+    await getButton('Revoke it').click();
+    await getButton('Issue certificate').waitFor();
+    expect(workspace.pageErrors).toEqual([]);
+  }, 240_000);
+});
