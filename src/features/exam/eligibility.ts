@@ -18,7 +18,7 @@ export const getWaitingPeriodEnd = (attempts: readonly ExamAttempt[]): number =>
  * Returns the attempts or design submissions that did not begin during the waiting period of an earlier one,
  * newest first. Only a second account can produce the others.
  */
-export function dropEarlyRetakes<T extends { readonly at: number; readonly cooldownWaiver?: unknown }>(
+function dropEarlyRetakes<T extends { readonly at: number; readonly cooldownWaiver?: unknown }>(
   attempts: readonly T[],
   cooldownMs: number,
 ): T[] {
