@@ -31,6 +31,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   isolation: async () => (await import('./isolation.ts')).benchmarkIsolationAgainstPostgres(),
   'judge-random': async () => (await import('./judge.ts')).benchmarkRandomDesigns(),
   'judge-reductions': async () => (await import('./judge.ts')).benchmarkSearchReductions(),
+  'judge-stress': async () => (await import('./judge.ts')).benchmarkStressTest(),
   'judge-catalog': async () => (await import('./judge-catalog.ts')).benchmarkJudgeCatalog(),
   'judge-replay': async () => (await import('./judge-replay.ts')).benchmarkJudgeReplay(),
   load: async () => {
@@ -98,7 +99,7 @@ program
 
 program
   .command('judge-speed')
-  .description("Compares the judge's CPU time with that of `design run` in another checkout.")
+  .description("Compares the judge's verdicts and CPU time with those of another checkout.")
   .argument('<folder>', 'the other checkout, already built')
   .action(async (folder) => {
     const { compareJudgeSpeed } = await import('./judge.ts');

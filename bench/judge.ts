@@ -1,17 +1,20 @@
 /** Measures the judge: how often luck passes it, whether its reductions change a verdict, and how fast it is. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { judgeDesign } from '@quorum/judge';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { judgeDesign, stressDesign } from '@quorum/judge';
 import { getFollowUp } from '@quorum/judge/problem';
+import { TRAFFIC_STOPS } from '@quorum/judge/stress-report';
 import { createRandomStream } from '@quorum/sim';
+import { meanBy, range } from 'es-toolkit';
+import type { JudgedProblem } from '../src/content/problems/judged.ts';
 import {
   createRandomDesign,
   listMutants,
   loadAllJudgedProblems,
   searchRaces,
 } from '../tests/support/judge.ts';
-import { runBatch } from './compare.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 
 const RANDOM_DESIGNS_PER_PROBLEM = 200;
@@ -118,51 +121,91 @@ export async function benchmarkSearchReductions(): Promise<BenchmarkResult[]> {
   ];
 }
 
+const SPEED_ROUNDS = 3;
+
+function measureCpuMs(run: () => unknown): number {
+  const before = process.cpuUsage();
+  run();
+  const { user, system } = process.cpuUsage(before);
+  return (user + system) / 1000;
+}
+
+/** Pairs each listed design with the problem or follow-up that it answers. */
+const listCases = (problems: readonly JudgedProblem[]) =>
+  problems.flatMap(({ id, specification, designs }) =>
+    designs.map(({ folder, name, text }) => ({
+      path: `${id}/${folder}/${name}`,
+      specification: (folder === 'follow-up' && getFollowUp(specification)) || specification,
+      text,
+    })),
+  );
+
+/** Loads the judge and the listed designs of a checkout. Version 1.0 has no packages. */
+async function importJudge(root: string) {
+  const load = (path: string) => import(pathToFileURL(resolve(root, path)).href);
+  const folder = existsSync(join(root, 'packages')) ? 'packages/judge/src' : 'src/design/judge';
+  const judge: typeof judgeDesign = (await load(`${folder}/judge.ts`)).judgeDesign;
+  return { judge, cases: listCases(await (await load('tests/support/judge.ts')).loadAllJudgedProblems()) };
+}
+
 /**
- * Compares the CPU time of the judge on the listed designs with that of `design run` on the same problems' sandbox
- * designs in another checkout. Both run in a process that is already warm.
+ * Judges every listed design here and in another checkout, in turns and in one process, and compares the verdicts and
+ * the CPU times.
  *
- * @param baseline The folder of a built checkout.
+ * @param baseline The folder of a checkout whose packages are installed.
  */
 export async function compareJudgeSpeed(baseline: string): Promise<BenchmarkResult[]> {
-  const problems = await loadJudgeableProblems();
-  const commands = problems.flatMap(({ id }) => [`run ${id}`, `run ${id}:working`]);
-  const [, ...runs] = await runBatch(baseline, 'design', [commands[0] ?? '', ...commands]);
-  const judgeAll = (folder: string) =>
-    problems.flatMap(({ specification, designs }) =>
-      designs
-        .filter((design) => design.folder === folder)
-        .map(({ text }) => {
-          const before = process.cpuUsage();
-          judgeDesign(specification, text);
-          const { user, system } = process.cpuUsage(before);
-          return (user + system) / 1000;
-        }),
-    );
-  const acceptances = judgeAll('accepted');
-  const [accepting, rejecting] = [computeUpperMedian(acceptances), computeUpperMedian(judgeAll('rejected'))];
-  const getMedianRun = (remainder: number) =>
-    computeUpperMedian(runs.filter((_, index) => index % 2 === remainder).map(({ cpuMs }) => cpuMs));
-  const [failing, passing] = [getMedianRun(0), getMedianRun(1)];
+  const old = await importJudge(baseline);
+  const [beforeMs, afterMs]: [number[], number[]] = [[], []];
+  let [compared, changed] = [0, 0];
+  for (const { path, specification, text } of listCases(await loadAllJudgedProblems())) {
+    const oldCase = old.cases.find((one) => one.path === path);
+    if (!oldCase) continue;
+    const judgeBefore = () => old.judge(oldCase.specification, oldCase.text);
+    const judgeAfter = () => judgeDesign(specification, text);
+    const [before, after] = [judgeBefore(), judgeAfter()];
+    compared++;
+    if (before.verdict !== after.verdict || before.test !== after.test) {
+      changed++;
+      process.stderr.write(`${path} was ${before.verdict} and is ${after.verdict}.\n`);
+    }
+    if (after.verdict !== 'accepted') continue;
+    const rounds = range(SPEED_ROUNDS).map(() => ({
+      before: measureCpuMs(judgeBefore),
+      after: measureCpuMs(judgeAfter),
+    }));
+    beforeMs.push(computeUpperMedian(rounds.map((round) => round.before)));
+    afterMs.push(computeUpperMedian(rounds.map((round) => round.after)));
+  }
+  const ratio = computeUpperMedian(afterMs) / computeUpperMedian(beforeMs);
   return [
-    { name: 'median failing sandbox run', value: failing, unit: 'ms' },
-    { name: 'median rejection', value: rejecting, unit: 'ms' },
+    { name: 'listed designs compared', value: compared, unit: 'designs' },
+    { name: 'verdicts that differ', value: changed, unit: 'designs', target: '0', ok: changed === 0 },
+    { name: 'median accepted verdict in the baseline', value: computeUpperMedian(beforeMs), unit: 'ms' },
+    { name: 'median accepted verdict', value: computeUpperMedian(afterMs), unit: 'ms' },
+    { name: 'relative to the baseline', value: ratio, unit: 'x', target: '<= 0.75', ok: ratio <= 0.75 },
+  ];
+}
+
+/** Moves the traffic slider through all its stops on every listed design that passes Paths. */
+export async function benchmarkStressTest(): Promise<BenchmarkResult[]> {
+  const timesMs = listCases(await loadAllJudgedProblems())
+    .filter(({ specification, text }) => judgeDesign(specification, text).passedTests.includes('Paths'))
+    .map(({ specification, text }) =>
+      meanBy(TRAFFIC_STOPS, (traffic) =>
+        measureCpuMs(() => stressDesign(specification, text, { traffic, killed: [] })),
+      ),
+    );
+  const medianMs = computeUpperMedian(timesMs);
+  return [
+    { name: 'listed designs that pass Paths', value: timesMs.length, unit: 'designs' },
     {
-      name: 'speedup of a rejection',
-      value: failing / rejecting,
-      unit: 'x',
-      target: '>= 10',
-      ok: failing >= 10 * rejecting,
+      name: 'CPU time per move, median design',
+      value: medianMs,
+      unit: 'ms',
+      target: '<= 20',
+      ok: medianMs <= 20,
     },
-    { name: 'median passing sandbox run', value: passing, unit: 'ms' },
-    { name: 'median acceptance', value: accepting, unit: 'ms' },
-    { name: 'slowest acceptance', value: Math.max(...acceptances), unit: 'ms' },
-    {
-      name: 'time of an acceptance, relative to a passing run',
-      value: accepting / passing,
-      unit: 'x',
-      target: '<= 2',
-      ok: accepting <= 2 * passing,
-    },
+    { name: 'CPU time per move, slowest design', value: Math.max(...timesMs), unit: 'ms' },
   ];
 }

@@ -2,7 +2,7 @@
  * The rules that keep the architecture in ARCHITECTURE.md true. Each test names a rule, and the comment above it gives
  * the reason. A failure lists the files that break the rule.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { findFilesInImportCycles, listLocalImports } from '../support/import-graph.ts';
@@ -16,7 +16,7 @@ function listSourceFiles(folder: string): string[] {
     .map((entry) => join(entry.parentPath, entry.name).slice(root.length + 1));
 }
 
-const packageSources = readdirSync(join(root, 'packages')).map((name) => `packages/${name}/src`);
+const packageSources = globSync('packages/*/src', { cwd: root });
 const sourceFiles = ['src', ...packageSources, 'adapters', 'web', 'scenarios'].flatMap(listSourceFiles);
 const importsByFile = new Map(sourceFiles.map((file) => [file, listLocalImports(root, file)]));
 const features = readdirSync(join(root, 'src/features'));
@@ -91,6 +91,34 @@ describe('layers', () => {
   // To break a cycle, move what both sides need into a third file.
   it('files do not import each other in a cycle', () => {
     expect(findFilesInImportCycles(sourceFiles, (file) => importsByFile.get(file) ?? [])).toEqual([]);
+  });
+});
+
+describe('packages', () => {
+  const getPackage = (file: string) => /^packages\/([^/]+)\//.exec(file)?.[1];
+  const allFiles = [
+    ...sourceFiles,
+    ...['packages', 'content', 'tests', 'bench', 'tools'].flatMap(listSourceFiles),
+  ];
+
+  // A package can then be packed and used alone, and can change any file that its `exports` don't name. Imports by
+  // package name need no rule, because Node and the compiler refuse those that aren't declared.
+  it('no import by path enters or leaves a package', () => {
+    const crossings = [...new Set(allFiles)].flatMap((file) =>
+      listLocalImports(root, file)
+        .filter((imported) => getPackage(imported) !== getPackage(file))
+        .map((imported) => `${file} imports ${imported}`),
+    );
+    expect(crossings).toEqual([]);
+  });
+
+  // Every workspace is installed in a clone, so an undeclared one would be missed only once the package is packed.
+  it.each(packageSources)('%s imports only what its manifest declares', (folder) => {
+    const { dependencies = {} } = JSON.parse(read(`${folder}/../package.json`));
+    const imported = listSourceFiles(folder).flatMap(
+      (file) => read(file).match(/(?<=^(?:import|export|\}).* from ')(?:@[\w-]+\/)?\w[\w-]*/gm) ?? [],
+    );
+    expect(new Set(imported)).toEqual(new Set(Object.keys(dependencies)));
   });
 });
 
