@@ -1,14 +1,23 @@
 /** The subcommands of `quorum design` that belong to the judge. They keep no submissions, so nothing is locked. */
 import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
-import { judgeDesign } from '@quorum/judge';
-import { createBrief, createStarter, listBriefSections } from '@quorum/judge/notation';
+import { judgeDesign, stressDesign } from '@quorum/judge';
+import {
+  buildArchitectureGraph,
+  createBrief,
+  createStarter,
+  listBriefSections,
+  readFlowDesign,
+} from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import { formatNotationError, formatVerdict, formatVerdictTitle } from '@quorum/judge/report';
+import { listStressParagraphs, parseTraffic, type StressSettings } from '@quorum/judge/stress-report';
 import type { Verdict } from '@quorum/judge/verdict';
 import { listJudgedTitles, requireJudgedTarget } from '../content/problems/judged-targets.ts';
 import { buildSequenceView } from '../design/diagram/sequence.ts';
 import { layoutSequence } from '../design/diagram/sequence-layout.ts';
+import { layoutStress } from '../design/diagram/stress.ts';
+import type { DiagramLayout } from '../infra/render/diagram-layout.ts';
 import { convertSvgToPng, renderLayoutSvg } from '../infra/render/render.ts';
 import { describeReadError, EXIT_FAILURE, parseInteger, UsageError, writeOutput } from './command-line.ts';
 
@@ -32,6 +41,25 @@ export function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: (
     .action(async (name, file, { followUp = false }) => {
       const { specification } = await requireJudgedTarget(name, followUp);
       await reportVerdict(judgeDesign(specification, readDesignFile(file)), specification, getOptions());
+    });
+  design
+    .command('stress')
+    .description(
+      'Show a design at more traffic, or with components killed. The exit status is 0 whatever gives way.',
+    )
+    .argument('<problem>', PROBLEM_DESCRIPTION)
+    .argument('<file>', 'the design, or - for standard input')
+    .option('--traffic <multiple>', "a multiple of the problem's peak, from 1x to 100x", '1x')
+    .option(
+      '--kill <name>',
+      'a component that loses one server, or a third party that is down (repeatable)',
+      (name, earlier: string[] = []) => [...earlier, ...name.split(',')],
+    )
+    .option('--follow-up', FOLLOW_UP_DESCRIPTION)
+    .action(async (name, file, { traffic, kill = [], followUp = false }) => {
+      const { specification } = await requireJudgedTarget(name, followUp);
+      const settings = { traffic: parseTraffic(traffic), killed: kill };
+      await reportStress(specification, readDesignFile(file), settings, getOptions());
     });
   design
     .command('starter')
@@ -116,7 +144,7 @@ async function reportVerdict(
   if (verdict.verdict !== 'accepted') process.exitCode = EXIT_FAILURE;
 }
 
-async function writeDiagram(verdict: Verdict, { format, out, light }: OutputOptions): Promise<void> {
+async function writeDiagram(verdict: Verdict, options: OutputOptions): Promise<void> {
   const view = buildSequenceView(verdict);
   if (!view) {
     process.stderr.write(
@@ -124,6 +152,29 @@ async function writeDiagram(verdict: Verdict, { format, out, light }: OutputOpti
     );
     return;
   }
-  const svg = await renderLayoutSvg(layoutSequence(view), light ? 'light' : 'dark');
+  await writeImage(layoutSequence(view), options);
+}
+
+async function writeImage(layout: DiagramLayout, { format, out, light }: OutputOptions): Promise<void> {
+  const svg = await renderLayoutSvg(layout, light ? 'light' : 'dark');
   writeOutput(format === 'svg' ? svg : (await convertSvgToPng(svg)).bytes, out);
+}
+
+async function reportStress(
+  specification: Specification,
+  text: string,
+  settings: StressSettings,
+  options: OutputOptions,
+): Promise<void> {
+  const { format, out } = options;
+  const result = stressDesign(specification, text, settings);
+  if (format === 'json') return writeOutput(JSON.stringify(result, null, 1), out);
+  if (format === 'text') {
+    const paragraphs = [result.headline, ...listStressParagraphs(result), ...result.notes];
+    return writeOutput(paragraphs.join('\n\n').replaceAll('**', ''), out);
+  }
+  const brief = createBrief(specification);
+  const layout = layoutStress(buildArchitectureGraph(brief, readFlowDesign(brief, text).design), result);
+  if (!layout) throw new UsageError('This design is too large to draw. Use --format text or json.');
+  await writeImage(layout, options);
 }

@@ -4,7 +4,7 @@ import { memoize } from 'es-toolkit';
 import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
 import { simulateAndBuildDesignView } from '../../src/design/diagram/lab-response.ts';
 import type { DesignLabRequest } from '../../src/design/verdict/evaluate.ts';
-import { designJob, sequenceRenderJob } from '../../src/features/design/jobs.ts';
+import { designJob, sequenceRenderJob, stressJob, stressPictureJob } from '../../src/features/design/jobs.ts';
 import { designTextJobHandlers } from '../../src/features/design/text-handlers.ts';
 import { examImageJob } from '../../src/features/exam/jobs.ts';
 import { examTextJobHandlers } from '../../src/features/exam/text-handlers.ts';
@@ -61,6 +61,10 @@ export class FakeWorkers implements WorkerPool {
       this.#stubs.set(jobName, async (input) => structuredClone(await execute(input, UNLIMITED_BUDGET)));
     this.stub(chartRenderJob, ({ name, view }) => this.#recordChart(name, view));
     this.stub(figureRenderJob, () => PIXEL_PICTURE);
+    this.stub(stressPictureJob, async (request) => ({
+      result: await this.run(stressJob, request),
+      picture: PIXEL_PICTURE,
+    }));
   }
 
   stub<Input, Output>(

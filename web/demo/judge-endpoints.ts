@@ -54,6 +54,11 @@ export const judgeEndpoints: LocalEndpoints<Omit<JudgeApi, 'design/dispute'>> = 
     writeSubmissions(target, kept.reverse());
     return describeSubmission(submission);
   },
+  async 'design/stress'(input) {
+    const result = await runInWorker('stress', input);
+    if (!result) throw new Error('The stress test ran out of time. Simplify the design, and try again.');
+    return result;
+  },
   async 'design/submission'({ id }) {
     const submission = (await listProblems())
       .flatMap(({ id: problem }) =>

@@ -1,9 +1,10 @@
 import type { Verdict } from '@quorum/judge/verdict';
-import type { JudgeTarget, SubmissionDetails } from '../../src/features/design/api.ts';
+import type { JudgeApi, JudgeTarget, SubmissionDetails } from '../../src/features/design/api.ts';
 import type { ColorTheme } from '../../src/infra/render/palette.ts';
 
 export interface WorkerJobs {
   judge: { input: JudgeTarget & { text: string }; output: Verdict };
+  stress: JudgeApi['design/stress'];
   /** The diagram's `url` is SVG source. */
   draw: { input: { verdict: Verdict; theme: ColorTheme }; output: SubmissionDetails['diagram'] };
 }

@@ -1,6 +1,6 @@
-/** The Web Worker that judges designs and draws their counterexamples. It answers each `WorkerRequest` in turn. */
+/** The Web Worker that judges and stress-tests designs, and draws their counterexamples. It answers each `WorkerRequest` in turn. */
 
-import { judgeDesign } from '@quorum/judge';
+import { judgeDesign, stressDesign } from '@quorum/judge';
 import { buildSequenceView } from '../../src/design/diagram/sequence.ts';
 import { reportLoaded } from '../lib/workers.ts';
 import { loadSpecification } from './specification.ts';
@@ -12,6 +12,7 @@ addEventListener('message', async ({ data }: MessageEvent<WorkerRequest>) =>
 
 async function respond({ job, input }: WorkerRequest): Promise<WorkerResponse> {
   try {
+    if (job === 'stress') return { output: await stress(input) };
     return { output: job === 'judge' ? await judge(input) : await draw(input) };
   } catch (error) {
     return { error: error instanceof Error ? error.message : String(error) };
@@ -22,6 +23,12 @@ async function judge(input: WorkerJobs['judge']['input']) {
   const specification = await loadSpecification(input);
   reportLoaded();
   return judgeDesign(specification, input.text);
+}
+
+async function stress(input: WorkerJobs['stress']['input']) {
+  const specification = await loadSpecification(input);
+  reportLoaded();
+  return stressDesign(specification, input.text, input);
 }
 
 async function draw({ verdict, theme }: WorkerJobs['draw']['input']) {

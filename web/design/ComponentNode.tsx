@@ -1,9 +1,16 @@
+import type { BoxStress } from '@quorum/judge/stress-report';
 import { Handle, type Node, type NodeProps, Position } from '@xyflow/react';
-import { Flame, PowerOff, TriangleAlert } from 'lucide-react';
+import { Flame, Power, TriangleAlert } from 'lucide-react';
+import { createContext, use } from 'react';
 import { KIND_ICONS } from './kind-icons.ts';
-import type { ComponentResult, OutlineComponent } from './layout.ts';
+import type { OutlineComponent } from './layout.ts';
 
-export type ComponentNodeType = Node<{ component: OutlineComponent; result?: ComponentResult }, 'component'>;
+export type ComponentNodeType = Node<{ component: OutlineComponent }, 'component'>;
+
+/** Gives each component that has a stress result a kill switch. */
+export const KillSwitchContext = createContext<
+  { readonly killed: readonly string[]; toggle(name: string): void } | undefined
+>(undefined);
 
 /** Queueing delay climbs steeply above this utilization. */
 const HIGH_UTILIZATION = 0.8;
@@ -11,27 +18,56 @@ const HIGH_UTILIZATION = 0.8;
 /** Uses nonbreaking spaces, so that a line never ends between a number and its unit. */
 const attachUnits = (text: string): string => text.replace(/(?<=\d) /g, '\u00a0');
 
-export function ComponentNode({ data: { component, result }, isConnectable }: NodeProps<ComponentNodeType>) {
+function chooseTone({ isOverloaded, isDown, utilization }: BoxStress): string {
+  if (isOverloaded || isDown) return 'danger';
+  return (utilization ?? 0) >= HIGH_UTILIZATION ? 'warning' : '';
+}
+
+function KillSwitch({ name }: { readonly name: string }) {
+  const switches = use(KillSwitchContext);
+  if (!switches) return null;
+  const isKilled = switches.killed.includes(name);
+  return (
+    <button
+      type="button"
+      className="kill-switch nodrag nopan"
+      aria-label={`Kill ${name}`}
+      aria-pressed={isKilled}
+      title={isKilled ? 'Restore it' : 'Kill one server'}
+      onClick={() => switches.toggle(name)}
+    >
+      <Power />
+    </button>
+  );
+}
+
+function StressReadout({ name, stress }: { readonly name: string; readonly stress: BoxStress }) {
+  const { load, backlog, loss, utilization, isBottleneck } = stress;
+  return (
+    <>
+      <span className="metric">{load}</span>
+      {(backlog ?? loss) && <span className="metric">{backlog ?? loss}</span>}
+      {utilization !== null && (
+        <span className="meter" style={{ width: `${Math.min(1, utilization) * 100}%` }} />
+      )}
+      {isBottleneck && (
+        <span className={`badge ${chooseTone(stress) || 'info'}`}>
+          <Flame />
+          Bottleneck
+        </span>
+      )}
+      <KillSwitch name={name} />
+    </>
+  );
+}
+
+export function ComponentNode({ data: { component }, isConnectable }: NodeProps<ComponentNodeType>) {
   const Icon = KIND_ICONS[component.kind];
-  const { definition, activity } = component;
-  const { role, down, metric = '', utilization } = result ?? {};
-  const tone =
-    role === 'bottleneck' || down
-      ? 'danger'
-      : role || (utilization ?? 0) >= HIGH_UTILIZATION
-        ? 'warning'
-        : '';
-  const BadgeIcon = role === 'bottleneck' ? Flame : down ? PowerOff : TriangleAlert;
-  const badge = [role && { bottleneck: 'Bottleneck', affected: 'Affected' }[role], down]
-    .filter(Boolean)
-    .join(' · ');
-  // The metric is often the utilization itself.
-  const showsUtilization =
-    utilization !== undefined && utilization >= 0.005 && !metric.endsWith('utilization');
+  const { name, definition, activity, stress } = component;
   return (
     <div
-      className={`component ${tone} ${activity ? 'active' : ''}`}
-      title={`${component.name}: ${definition}`}
+      className={`component ${stress ? `stressed ${chooseTone(stress)}` : ''} ${activity ? 'active' : ''}`}
+      title={`${name}: ${definition}`}
     >
       <Handle
         type="target"
@@ -40,24 +76,11 @@ export function ComponentNode({ data: { component, result }, isConnectable }: No
         isConnectableStart={false}
       />
       <Icon />
-      <strong>{component.name}</strong>
-      <span className={result || activity?.label ? 'definition' : 'definition roomy'}>
-        {attachUnits(definition)}
-      </span>
-      {result && (
-        <span className="metric">
-          <span>{metric}</span>
-          {showsUtilization && <span>{Math.round(utilization * 100)}% util.</span>}
-        </span>
-      )}
-      {utilization !== undefined && (
-        <span className="meter" style={{ width: `${Math.min(1, utilization) * 100}%` }} />
-      )}
-      {badge && (
-        <span className={`badge ${tone}`}>
-          <BadgeIcon />
-          {badge}
-        </span>
+      <strong>{name}</strong>
+      {stress ? (
+        <StressReadout name={name} stress={stress} />
+      ) : (
+        <span className={activity?.label ? 'definition' : 'definition roomy'}>{attachUnits(definition)}</span>
       )}
       {activity?.label && (
         <span className={`badge activity ${activity.hasFailed ? 'danger' : 'info'}`}>

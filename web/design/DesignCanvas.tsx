@@ -37,13 +37,7 @@ import {
   renameComponents,
   useClipboard,
 } from './clipboard.ts';
-import {
-  type CallEdgeRoute,
-  type ComponentResult,
-  type DesignOutline,
-  formatPath,
-  NODE_SIZE,
-} from './layout.ts';
+import { type CallEdgeRoute, type DesignOutline, formatPath, NODE_SIZE } from './layout.ts';
 import { measureNote, NoteEditorContext, NoteNode, type NoteNodeType } from './NoteNode.tsx';
 import { useWhiteboard } from './useWhiteboard.ts';
 
@@ -55,8 +49,6 @@ export type CanvasEdit =
 
 interface DesignCanvasProps {
   readonly design: DesignOutline;
-  /** Measurements to show on the components. */
-  readonly results?: readonly ComponentResult[];
   /** Without it, arrows cannot be added, and only notes can be deleted. */
   onEdit?(edit: CanvasEdit): void;
   /** Without it, only notes can be copied and pasted. */
@@ -154,7 +146,7 @@ export function DesignCanvas(props: DesignCanvasProps) {
   );
 }
 
-function Canvas({ design, results, onEdit, source, whiteboard }: DesignCanvasProps) {
+function Canvas({ design, onEdit, source, whiteboard }: DesignCanvasProps) {
   const [container, { width, height }] = useElementSize<HTMLDivElement>();
   const flow = useReactFlow();
   const isConnecting = useConnection(({ inProgress }) => inProgress);
@@ -190,8 +182,7 @@ function Canvas({ design, results, onEdit, source, whiteboard }: DesignCanvasPro
 
   const nodes = useStableItems<CanvasNode>([
     ...design.components.map((component): ComponentNodeType => {
-      const { name, kind } = component;
-      const measured = results?.find((one) => one.name === name);
+      const { name, kind, stress } = component;
       return {
         id: getComponentId(name),
         type: 'component',
@@ -199,8 +190,10 @@ function Canvas({ design, results, onEdit, source, whiteboard }: DesignCanvasPro
         ...NODE_SIZE,
         measured: NODE_SIZE,
         selected: selectedIds.has(getComponentId(name)),
-        ariaLabel: [name, kind, measured?.role, measured?.metric, measured?.down].filter(Boolean).join(', '),
-        data: { component, result: measured },
+        ariaLabel: [name, kind, stress?.load, stress?.backlog, stress?.isBottleneck && 'bottleneck']
+          .filter(Boolean)
+          .join(', '),
+        data: { component },
       };
     }),
     ...notes.map(

@@ -1,5 +1,6 @@
 import { Graph, layout } from '@dagrejs/dagre';
-import type { ComponentType } from '@quorum/judge/notation';
+import type { GraphArrow, GraphBox } from '@quorum/judge/notation';
+import type { BoxStress } from '@quorum/judge/stress-report';
 import { type DiagramPoint, type DiagramRect, placeDiagram } from '../../src/design/diagram/place/index.ts';
 
 export const NODE_SIZE = { width: 184, height: 72 } as const;
@@ -15,38 +16,19 @@ const MAX_RANKED_CALLS = 100;
 export interface DesignOutline {
   readonly title: string;
   readonly components: readonly OutlineComponent[];
-  readonly calls: readonly {
-    readonly from: string;
-    readonly to: string;
-    readonly label: string;
-    /** The caller does not wait, so the arrow is dashed. */
-    readonly async?: boolean;
+  readonly calls: readonly (GraphArrow & {
     /** Makes the arrow stand out or fade, without moving anything. */
     readonly emphasis?: 'active' | 'muted';
     /** Is shown in place of `label`, which still decides the layout. */
     readonly activeLabel?: string;
-  }[];
+  })[];
 }
 
-export interface OutlineComponent {
-  readonly name: string;
-  /** It determines the icon. */
-  readonly kind: ComponentType | 'client' | 'third party';
-  /** The text below the name, such as `postgres: seats, orders`. */
-  readonly definition: string;
+export interface OutlineComponent extends GraphBox {
+  /** What a stress test found. */
+  readonly stress?: BoxStress;
   /** Marks the component as part of a step that is being played, with a few words on what happens there. */
   readonly activity?: { readonly label?: string; readonly hasFailed?: boolean };
-}
-
-export interface ComponentResult {
-  readonly name: string;
-  /** The most relevant measurement, such as `45% utilization`. */
-  readonly metric: string;
-  /** It is 1 at full capacity, and is absent for a client. */
-  readonly utilization?: number;
-  readonly role?: 'bottleneck' | 'affected';
-  /** The loss of instances, such as `1 of 4 down`. */
-  readonly down?: string;
 }
 
 export interface CallEdgeRoute {

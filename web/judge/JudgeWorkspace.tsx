@@ -7,6 +7,7 @@ import { formatVerdictTitle } from '@quorum/judge/report';
 import { Send } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import type { JudgeTarget } from '../../src/features/design/api.ts';
 import { goToLine } from '../components/CodeEditor.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
@@ -27,12 +28,13 @@ import { useBuilder } from './useBuilder.tsx';
 import { TestOverview, VerdictView, type VerdictViewProps } from './VerdictView.tsx';
 
 const CounterexamplePlayer = lazy(() => import('./CounterexamplePlayer.tsx'));
+const StressView = lazy(() => import('./StressView.tsx'));
 const FlowDiagram = lazy(() => import('./FlowDiagram.tsx'));
 
 /** From this width in pixels, the panels are beside the editor instead of below it. */
 const SIDE_BY_SIDE_MIN_WIDTH = 1100;
 
-type PanelId = 'verdict' | 'requirements' | 'diagram' | 'help';
+type PanelId = 'verdict' | 'requirements' | 'diagram' | 'stress' | 'help';
 
 export interface JudgedDesign
   extends Omit<VerdictViewProps, 'hasLineNumbers' | 'onHighlightLine' | 'onPlay'> {
@@ -55,6 +57,8 @@ interface JudgeWorkspaceProps {
    */
   onSubmit?(): Promise<void>;
   readonly judged?: JudgedDesign;
+  /** The problem on which the design can be stress-tested. An interview or an exam leaves it out. */
+  readonly stressTarget?: JudgeTarget;
   /** The panel to show first. The default is the verdict if there is one. */
   readonly initialPanelId?: PanelId;
   /** The content of the toolbar, before Submit. */
@@ -72,6 +76,7 @@ export function JudgeWorkspace({
   whiteboard,
   onSubmit,
   judged,
+  stressTarget,
   initialPanelId,
   toolbar,
   children,
@@ -173,10 +178,20 @@ export function JudgeWorkspace({
       </Suspense>
     ),
   });
+  if (stressTarget)
+    panels.push({
+      id: 'stress',
+      label: 'Stress test',
+      content: selectedId === 'stress' && (
+        <Suspense fallback={<Loading />}>
+          <StressView target={stressTarget} brief={brief} text={text} design={reading.design} />
+        </Suspense>
+      ),
+    });
   panels.push({ id: 'help', label: 'Notation', content: <HelpTopics topics={NOTATION_HELP} /> });
 
   const direction = width >= SIDE_BY_SIDE_MIN_WIDTH ? 'row' : 'column';
-  const isDiagramShown = selectedId === 'diagram';
+  const isDiagramShown = selectedId === 'diagram' || selectedId === 'stress';
   return (
     <div ref={container} className={`judge-workspace ${direction}`}>
       <div className="toolbar">
@@ -230,11 +245,17 @@ export function JudgeWorkspace({
       </p>
       <div className="panes">
         <SplitPanes
-          layoutName={`judge/${direction}${showsMenus ? '/menus' : isDiagramShown ? '/diagram' : ''}`}
+          layoutName={`judge/${direction}${selectedId === 'stress' ? '/stress' : showsMenus ? '/menus' : isDiagramShown ? '/diagram' : ''}`}
           label="Editor size"
           direction={direction}
           defaultFirstPanePercent={
-            showsMenus ? 42 : isDiagramShown ? 26 : judged || panelId || direction === 'row' ? 46 : 62
+            showsMenus && selectedId !== 'stress'
+              ? 42
+              : isDiagramShown
+                ? 26
+                : judged || panelId || direction === 'row'
+                  ? 46
+                  : 62
           }
           firstPane={
             <>

@@ -1,74 +1,38 @@
-/** Derives the boxes and arrows of a design from its statements. */
-import { type Brief, type Flow, type FlowDesign, flattenStatements } from '@quorum/judge/notation';
+/** Marks what stands out in the diagram of a design. */
+import {
+  type Brief,
+  buildArchitectureGraph,
+  CLIENTS_BOX,
+  type FlowDesign,
+  findStoreName,
+  flattenStatements,
+  listFlowArrows,
+} from '@quorum/judge/notation';
+import { describeBox, type StressResult } from '@quorum/judge/stress-report';
 import type { Verdict } from '@quorum/judge/verdict';
 import type { DesignOutline, OutlineComponent } from '../design/layout.ts';
 
 type Arrow = DesignOutline['calls'][number];
 
-/** The parser lowercases every name, so this never collides with one of the learner's. */
-const CLIENTS = 'Clients';
-
-/** What stands out in the diagram: the flow that starts on a line, or a step of a counterexample. */
+/** What stands out in the diagram: the flow that starts on a line, a step of a counterexample, or a stress test's result. */
 export type DiagramFocus =
   | { readonly flowLine: number }
+  | { readonly stress: StressResult }
   | { readonly step: Verdict['counterexample'][number] };
 
 const toBoxName = (participant: string | undefined) =>
-  participant?.startsWith('client ') ? CLIENTS : participant;
+  participant?.startsWith('client ') ? CLIENTS_BOX : participant;
 
 export function outlineFlowDesign(brief: Brief, design: FlowDesign, focus?: DiagramFocus): DesignOutline {
-  const stored = [...design.tables, ...design.caches];
-  const findStore = (table: string) => stored.find(({ name }) => name === table)?.store ?? '';
-
-  function listArrows({ trigger, forEachRow, service, statements }: Flow): Arrow[] {
-    const arrows: Arrow[] = [];
-    if (trigger.kind === 'operation') arrows.push({ from: CLIENTS, to: service, label: trigger.operation });
-    if (trigger.kind === 'message') arrows.push({ from: trigger.queue, to: service, label: '', async: true });
-    if (trigger.kind === 'change')
-      arrows.push({ from: findStore(trigger.table), to: service, label: 'changes', async: true });
-    if (forEachRow) arrows.push({ from: service, to: findStore(forEachRow.table), label: 'select' });
-    for (const statement of flattenStatements(statements)) {
-      const add = (to: string, label: string) => arrows.push({ from: service, to, label });
-      if ('table' in statement) add(findStore(statement.table), statement.verb);
-      if (statement.verb === 'send') add(statement.queue, 'send');
-      if (statement.verb === 'call') add(brief.calls[statement.name]?.party ?? '', statement.name);
-    }
-    return arrows;
-  }
-
-  const arrows = design.flows.flatMap(listArrows);
-  const own = design.components.map(({ name, type }): OutlineComponent => {
-    const tables = stored.filter(({ store }) => store === name).map((table) => table.name);
-    return {
-      name,
-      kind: type,
-      definition: tables.length > 0 ? `${type}: ${tables.join(', ')}` : type,
-    };
-  });
-  const parties = [...new Set(Object.values(brief.calls).flatMap(({ party }) => party ?? []))]
-    // A third party is drawn before anything calls it, so that an arrow can be dragged to it.
-    .filter((party) => !own.some(({ name }) => name === party))
-    .map((name): OutlineComponent => ({ name, kind: 'third party', definition: 'third party' }));
-  const components: OutlineComponent[] = [
-    { name: CLIENTS, kind: 'client', definition: '' },
-    ...own,
-    ...parties,
-  ];
-
-  // A text with errors may name things that don't exist, and a task such as transcoding has no third party.
-  const names = new Set(components.map(({ name }) => name));
-  const drawable = arrows.filter(({ from, to }) => from !== to && names.has(from) && names.has(to));
-  const calls = [...Map.groupBy(drawable, ({ from, to }) => `${from} ${to}`).values()].flatMap((parallel) =>
-    parallel
-      .slice(0, 1)
-      .map((first) => ({ ...first, label: [...new Set(parallel.map(({ label }) => label))].join(', ') })),
-  );
-  const outline = { title: 'your design', components, calls };
+  const outline = { title: 'your design', ...buildArchitectureGraph(brief, design) };
   if (!focus) return outline;
+  if ('stress' in focus) return addStress(outline, focus.stress);
   if ('flowLine' in focus)
     return emphasizeArrows(
       outline,
-      design.flows.filter(({ line }) => line === focus.flowLine).flatMap(listArrows),
+      design.flows
+        .filter(({ line }) => line === focus.flowLine)
+        .flatMap((flow) => listFlowArrows(brief, design, flow)),
     );
 
   const { event, line = 0 } = focus.step;
@@ -80,22 +44,32 @@ export function outlineFlowDesign(brief: Brief, design: FlowDesign, focus?: Diag
       hasFailed: event.hasFailed || event.kind === 'fault',
     });
     // A reply, and the row that a timer picks up, travel against the arrow that asked for them.
-    const isForward = calls.some((call) => call.from === from && call.to === to);
+    const isForward = outline.calls.some((call) => call.from === from && call.to === to);
     return emphasizeArrows(marked, [isForward ? { from, to } : { from: to, to: from }]);
   }
   // Without an event, the step's line says which components it concerns.
-  const declared = [...stored, ...design.components.map((one) => ({ ...one, store: one.name }))].find(
-    (one) => one.line === line,
-  );
+  const declared = [
+    ...design.tables,
+    ...design.caches,
+    ...design.components.map((one) => ({ ...one, store: one.name })),
+  ].find((one) => one.line === line);
   const flow = design.flows.findLast((one) => one.line <= line);
   const statement = flattenStatements(flow?.statements ?? []).find((one) => one.line === line);
   const concerned =
     flow && (statement || flow.line === line)
-      ? [flow.service, statement && 'table' in statement ? findStore(statement.table) : '']
+      ? [flow.service, statement && 'table' in statement ? findStoreName(design, statement.table) : '']
       : [declared?.store ?? ''];
   return emphasizeArrows(markComponents(outline, concerned), [
     { from: concerned[0] ?? '', to: concerned[1] ?? '' },
   ]);
+}
+
+function addStress(outline: DesignOutline, result: StressResult): DesignOutline {
+  const components = outline.components.map((box) => {
+    const component = result.components.find(({ name }) => name === box.name);
+    return component ? { ...box, stress: describeBox(result, component) } : box;
+  });
+  return { ...outline, components };
 }
 
 /** An active arrow has only the labels that are given for it, or else all of its own. */

@@ -116,6 +116,7 @@ export function ProblemWorkspace({
           onChange={draft.setText}
           whiteboard={draft.whiteboard}
           onSubmit={submit}
+          stressTarget={target}
           judged={opened ? undefined : judgedDesign}
           toolbar={
             <>
@@ -143,6 +144,7 @@ export function ProblemWorkspace({
             key={opened.text}
             brief={brief}
             text={opened.text}
+            stressTarget={target}
             judged={opened.verdict ? { ...opened, verdict: opened.verdict } : judgedDesign}
             initialPanelId={shown || opened.verdict ? 'verdict' : 'diagram'}
             toolbar={

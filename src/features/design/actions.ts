@@ -31,3 +31,17 @@ export const judgeActions = {
     submission: noArgs,
   }),
 };
+
+/** Without a submission, the stress test uses the learner's draft. */
+const stressArgs = judgedProblemArgs.extend({
+  submissionId: integerArg.optional(),
+  traffic: z.coerce.number<number>(),
+  killed: z.array(z.string()),
+});
+
+/** `stress` opens a stress test. The selects `traffic` and `kill` supply the setting that changes. */
+export const stressActions = defineActions('design', {
+  stress: stressArgs,
+  traffic: stressArgs,
+  kill: stressArgs,
+});

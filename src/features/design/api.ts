@@ -1,6 +1,7 @@
 /** The JSON API of the judge and of saved designs. This file has only types, so that the browser can import it. */
 import type { Brief } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
+import type { StressResult, StressSettings } from '@quorum/judge/stress-report';
 import type { Verdict } from '@quorum/judge/verdict';
 
 export type DesignApi = SavedDesignsApi & JudgeApi;
@@ -31,6 +32,8 @@ export type JudgeApi = {
   'design/problem': { input: JudgeTarget; output: JudgedProblemDetails };
   /** Judges a design and keeps the submission. Mistakes in the text are not a failure: see `Verdict.errors`. */
   'design/submit': { input: JudgeTarget & { text: string }; output: SubmissionDetails };
+  /** Stress-tests a design, and keeps nothing. It is refused if the design fails Paths, and in an interview or an exam. */
+  'design/stress': { input: StressRequest; output: StressResult };
   /** Opens one of the user's own submissions. */
   'design/submission': { input: { id: number }; output: SubmissionDetails };
   /** Returns one hint as Markdown. `index` is below the problem's `hintCount`. Hints don't count as help. */
@@ -51,6 +54,8 @@ export interface JudgeTarget {
   readonly problem: string;
   readonly isFollowUp: boolean;
 }
+
+export type StressRequest = JudgeTarget & StressSettings & { readonly text: string };
 
 /** `docs/guide/judge.md` says when each applies. `PROBLEM_STATUS_LABELS` in `browser.ts` has their names. */
 export type ProblemStatus = 'not-started' | 'attempted' | 'solved-with-help' | 'solved';

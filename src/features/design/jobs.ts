@@ -1,13 +1,14 @@
+import type { StressResult } from '@quorum/judge/stress-report';
 import type { Verdict } from '@quorum/judge/verdict';
 import type { NonEmptyArray } from '@quorum/util';
 import type { SequenceView } from '../../design/diagram/sequence.ts';
 import type { DesignLabRequest, DesignReport } from '../../design/verdict/evaluate.ts';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
-import type { ImageWithAltText } from '../../infra/render/index.ts';
-import { defineRenderJob, getImageByteCount } from '../../infra/render/jobs.ts';
+import type { ImageWithAltText, RenderedImage } from '../../infra/render/index.ts';
+import { defineRenderJob, getImageByteCount, type Themed } from '../../infra/render/jobs.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
-import type { JudgeTarget } from './api.ts';
+import type { JudgeTarget, StressRequest } from './api.ts';
 
 /** The design lab's reports, together with the rendered diagram. */
 export interface DesignJobResult extends ImageWithAltText {
@@ -33,6 +34,20 @@ export const judgeJob: WorkerJobDescriptor<JudgeTarget & { readonly text: string
   comesInBursts: true,
   metrics: [recordSimulationJobMetric],
   getWorkloadKey: (request) => JSON.stringify(request),
+};
+
+/** Runs `stressDesign`, and rejects with its errors. */
+export const stressJob: WorkerJobDescriptor<StressRequest, StressResult> = { name: 'design-stress' };
+
+/** Like `stressJob`, but it also draws the result, unless the design is too large for that. */
+export const stressPictureJob: WorkerJobDescriptor<
+  Themed<StressRequest>,
+  { readonly result: StressResult; readonly picture?: RenderedImage }
+> = {
+  name: 'design-stress-picture',
+  isThemed: true,
+  metrics: [recordImageJobMetric],
+  getOutputBytes: ({ picture }) => picture?.bytes.length ?? 0,
 };
 
 /** Runs `outlineDesign` on a design that the judge has accepted. */

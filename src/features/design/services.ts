@@ -14,10 +14,12 @@ interface DesignStore {
   readonly drafts: DraftRepository;
   readonly learners: LearnerRepository;
   readonly designSubmissions: DesignSubmissionRepository;
-  /** The interview feature builds on this one, so this describes the one query that is needed from it. */
+  /** Interviews and exams build on this feature, so these describe the few queries that are needed from them. */
   readonly interviews: {
     findActive(learner: number): Promise<{ readonly state: { readonly problem: string } } | undefined>;
+    isInScoredInterview(learner: number): Promise<boolean>;
   };
+  readonly exams: { isTakingExam(learner: number, now: number): Promise<boolean> };
 }
 
 /**
@@ -52,5 +54,5 @@ export type JudgeContext = Pick<
   DesignContext,
   'learner' | 'user' | 'channelRef' | 'eventKey' | 'workers' | 'now' | 'onDesignSubmitted'
 > & {
-  readonly store: Omit<DesignStore, 'designs'>;
+  readonly store: Omit<DesignStore, 'designs' | 'exams'>;
 };

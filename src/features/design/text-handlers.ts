@@ -1,11 +1,12 @@
 /** Implements the jobs that parse or judge a design. The main thread never parses a text that a user wrote. */
 
-import { judgeDesign } from '@quorum/judge';
-import { createBrief, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
+import { judgeDesign, stressDesign } from '@quorum/judge';
+import { buildArchitectureGraph, createBrief, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
 import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
 import { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
-import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
-import { judgeJob, outlineJob, recognizeDesignJob } from './jobs.ts';
+import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
+import type { StressRequest } from './api.ts';
+import { judgeJob, outlineJob, recognizeDesignJob, stressJob } from './jobs.ts';
 import { recognizeDesign } from './recognize.ts';
 
 export const designTextJobHandlers: readonly JobHandler[] = [
@@ -19,6 +20,7 @@ export const designTextJobHandlers: readonly JobHandler[] = [
     if (verdict.verdict === 'not-judged' && isExhausted()) throw new DesignTrialTimeoutError();
     return verdict;
   }),
+  defineJobHandler(stressJob, async (request, budget) => (await runStressTest(request, budget)).result),
   defineJobHandler(outlineJob, async ({ problem, isFollowUp, text }, { readText }) => {
     const { specification } = await requireJudgedTarget(problem, isFollowUp);
     return readText(() =>
@@ -26,3 +28,16 @@ export const designTextJobHandlers: readonly JobHandler[] = [
     );
   }),
 ];
+
+/** Returns a stress test's result, and the boxes and arrows to draw it on. */
+export async function runStressTest(request: StressRequest, { readText, isExhausted }: JobBudget) {
+  const { specification } = await requireJudgedTarget(request.problem, request.isFollowUp);
+  const brief = createBrief(specification);
+  const graph = readText(() => buildArchitectureGraph(brief, readFlowDesign(brief, request.text).design));
+  const shouldStop = () => {
+    // The pool then retries with a longer budget, instead of caching an answer that was cut short.
+    if (isExhausted()) throw new DesignTrialTimeoutError();
+    return false;
+  };
+  return { graph, result: stressDesign(specification, request.text, request, { shouldStop }) };
+}

@@ -1,5 +1,6 @@
 import { simulateAndBuildDesignView } from '../../design/diagram/lab-response.ts';
 import { layoutSequence } from '../../design/diagram/sequence-layout.ts';
+import { layoutStress } from '../../design/diagram/stress.ts';
 import { renderDesignSvg } from '../../design/diagram/svg.ts';
 import {
   type DesignLabRequest,
@@ -8,8 +9,8 @@ import {
 } from '../../design/verdict/evaluate.ts';
 import { convertSvgToImage, convertSvgToPng, renderLayoutSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
-import { designJob, sequenceRenderJob } from './jobs.ts';
-import { designTextJobHandlers } from './text-handlers.ts';
+import { designJob, sequenceRenderJob, stressPictureJob } from './jobs.ts';
+import { designTextJobHandlers, runStressTest } from './text-handlers.ts';
 
 export { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
 
@@ -22,6 +23,14 @@ export const designJobHandlers: readonly JobHandler[] = [
     assertReadable(request, budget);
     const { view, ...result } = simulateAndBuildDesignView(request, toLimits(budget));
     return { picture: await convertSvgToImage(await renderDesignSvg(view, request.theme)), ...result };
+  }),
+  defineJobHandler(stressPictureJob, async (request, budget) => {
+    const { graph, result } = await runStressTest(request, budget);
+    const layout = layoutStress(graph, result);
+    return {
+      result,
+      picture: layout && (await convertSvgToImage(await renderLayoutSvg(layout, request.theme))),
+    };
   }),
   defineJobHandler(sequenceRenderJob, async (view) =>
     convertSvgToPng(await renderLayoutSvg(layoutSequence(view), view.theme)),

@@ -108,6 +108,34 @@ describe('design', () => {
     expect(await judge(RIGHT_DESIGN, '--follow-up')).toMatchObject({ status: 1 });
   });
 
+  it('stress-tests a design', async () => {
+    const file = path.join(folder, 'stressed.txt');
+    writeFileSync(file, RIGHT_DESIGN);
+    const stress = (...options: string[]) => commands.run('design', 'stress', 'payments', file, ...options);
+    const { status, text } = await stress(
+      '--traffic',
+      '10x',
+      '--kill',
+      'db',
+      '--kill',
+      'api',
+      '--format',
+      'json',
+    );
+    expect([status, JSON.parse(text)]).toMatchObject([
+      0,
+      { traffic: 10, killed: ['db', 'api'], bottleneck: 'worker' },
+    ]);
+    expect(JSON.parse(text).components).toContainEqual(
+      expect.objectContaining({ name: 'db', utilization: expect.any(Number) }),
+    );
+    expect((await stress('--traffic', '10x', '--format', 'svg')).text).toContain('backlog +');
+    expect(await stress('--kill', 'dv')).toMatchObject({
+      status: 2,
+      err: expect.stringContaining('You can kill `db`'),
+    });
+  });
+
   it('reports a mistake in the text with status 2, and still prints the verdict', async () => {
     const [, design, message] = BAD_DESIGNS[0]!;
     const { status, text, err } = await judge(design, '--format', 'json');

@@ -163,3 +163,24 @@ it.each(['Slack', 'the web app'])(
     expect((await ana.waitForMessages((all) => all.some(isPointer))).filter(isPointer)).toHaveLength(1);
   },
 );
+
+it.each(['Discord', 'Slack'])('updates a stress test in place on %s', async (platform) => {
+  const user = (platform === 'Discord' ? discord : slack).person('Sam');
+  await user.command('/design submit payments');
+  await user.press(await createReplyReader(user)('Write design'), 'Write design');
+  await user.getOpenForm();
+  await user.submit({ design: RIGHT_DESIGN });
+  await createReplyReader(user)('Stress test');
+
+  const listPictures = async (headline: RegExp) => {
+    const hasPicture = (pattern: RegExp) => (message: VisibleMessage) =>
+      message.images.some(({ alt }) => pattern.test(alt));
+    return (await user.waitForMessages((all) => all.some(hasPicture(headline)))).filter(
+      hasPicture(/the peak/),
+    );
+  };
+  await user.command('/design stress payments');
+  const [message] = await listPictures(/^At the peak/);
+  await user.choose(message!, ['30']);
+  expect(await listPictures(/^At 30x the peak/)).toHaveLength(1);
+});

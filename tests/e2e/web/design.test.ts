@@ -6,6 +6,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { BOOKING_DRAWING, createExcalidrawBox, createExcalidrawFile } from '../../support/drawings.ts';
+import { RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import {
   auditView,
@@ -67,6 +68,30 @@ async function writeText(page: Page, text: string): Promise<void> {
   await page.keyboard.insertText(text);
   await pollText(page).toBe(text);
 }
+
+it('stress-tests the design in the editor', async () => {
+  const page = await openProblem('Sam');
+  await page.getByRole('tab', { name: 'Stress test' }).click();
+  await page.getByRole('alert').getByText('passes the Paths test').waitFor();
+  await writeText(page, RIGHT_DESIGN.replace(', standby', '').trim());
+  await page.getByText('This design doesn’t pass the Faults test.').waitFor();
+
+  const slider = page.getByRole('slider', { name: 'Traffic' });
+  await slider.press('End');
+  await page.getByRole('status').getByText('At 100x the peak').waitFor();
+  await findNode(page, 'db')
+    .getByText(/^backlog \+[\d,]+\/s$/)
+    .waitFor();
+  expect(await auditView(page, 'stress')).toEqual([]);
+
+  await slider.press('Home');
+  await click(page, 'Kill db');
+  await page.getByText('is down, because no other server has its rows').waitFor();
+  // An edit applies at once, and the switch stays as it was.
+  await writeText(page, RIGHT_DESIGN.trim());
+  await page.getByText('Its standby takes over').waitFor();
+  await page.context().close();
+});
 
 it('keeps a box where it was dragged, across an edit and a reload', async () => {
   const page = await openProblem('Ben');

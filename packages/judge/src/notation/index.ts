@@ -3,6 +3,15 @@
 export { isCopyOf, outlineDesign } from '../outline.ts';
 export { type Brief, createBrief, createStarter, listBriefSections } from '../problem/brief.ts';
 export { listCompletions } from './complete.ts';
+export {
+  type ArchitectureGraph,
+  buildArchitectureGraph,
+  CLIENTS_BOX,
+  findStoreName,
+  type GraphArrow,
+  type GraphBox,
+  listFlowArrows,
+} from './graph.ts';
 export { formatJudgeNotationHelp, NOTATION_HELP } from './help.ts';
 export { findKnownNames, listColumns, listStatements } from './names.ts';
 export { parseFlowDesign } from './parse.ts';

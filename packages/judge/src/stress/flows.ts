@@ -25,7 +25,7 @@ export interface StressedSystem {
   findDownComponent(flow: Flow): string | undefined;
 }
 
-type Outcome = Omit<FlowStress, 'trigger' | 'line'>;
+type Outcome = Omit<FlowStress, 'trigger' | 'line' | 'operation'>;
 
 const isReplying = ({ trigger }: Flow) => trigger.kind === 'operation';
 
@@ -144,6 +144,12 @@ export function stressFlows(system: StressedSystem): FlowStress[] {
               system,
             ),
           );
-    return { trigger: flow.text, line: flow.line, ...(maxBy(outcomes, rankOutcome) ?? { status: 'ok' }) };
+    const operation = flow.trigger.kind === 'operation' ? flow.trigger.operation : null;
+    return {
+      trigger: flow.text,
+      line: flow.line,
+      operation,
+      ...(maxBy(outcomes, rankOutcome) ?? { status: 'ok' }),
+    };
   });
 }

@@ -8,7 +8,6 @@
  */
 import {
   capitalize,
-  formatCountWithNoun,
   formatTruncatedInlineCode,
   InvalidInputError,
   joinWithAnd,
@@ -133,17 +132,21 @@ const findBottleneck = (resources: readonly Resource[], traffic: number): Resour
 
 function describeFlows(flows: readonly FlowStress[]): string {
   const describe = (status: FlowStatus, singular: string, plural: string) => {
-    const triggers = flows.filter((flow) => flow.status === status).map(({ trigger }) => `\`${trigger}\``);
-    const subject =
-      triggers.length > 2 ? formatCountWithNoun(triggers.length, 'flow') : joinWithAnd(triggers);
-    return triggers.length === 0 ? [] : [`${subject} ${triggers.length === 1 ? singular : plural}`];
+    const subjects = uniq(
+      flows
+        .filter((flow) => flow.status === status)
+        .map(({ operation }) => (operation ? `\`${operation}\`` : 'background work')),
+    );
+    return subjects.length === 0
+      ? []
+      : [`${joinWithAnd(subjects)} ${subjects.length === 1 ? singular : plural}`];
   };
   const problems = [
     ...describe('failing', 'fails', 'fail'),
     ...describe('behind', 'falls behind', 'fall behind'),
     ...describe('slow', 'is too slow', 'are too slow'),
   ];
-  return problems.length > 0 ? joinWithAnd(problems) : 'every flow keeps up';
+  return problems.length > 0 ? problems.join(', and ') : 'every flow keeps up';
 }
 
 function findFailedTest(

@@ -12,8 +12,10 @@ import { DEFAULT_WARM_UP_SECONDS, type Specification } from '../problem/specific
 const SURVIVAL_REASONS: Readonly<Record<Exclude<ComponentType, 'postgres' | 'redis' | 'service'>, string>> = {
   dynamodb: 'DynamoDB keeps each partition in three Availability Zones, and elects a new leader if it must.',
   s3: 'S3 stores each object across at least three Availability Zones.',
-  cassandra: 'Cassandra keeps three copies of each row, and two of them still make a quorum.',
-  opensearch: 'OpenSearch keeps two copies of each shard, and the other one takes over.',
+  cassandra:
+    'Cassandra keeps three copies of each row, and two of them still make a quorum. The judge doesn’t count the extra load on the other nodes.',
+  opensearch:
+    'OpenSearch keeps two copies of each shard, and the other one takes over. The judge doesn’t count the extra load on the other nodes.',
   queue: 'SQS stores each message on several servers.',
   stream: 'Each partition has three copies, and another one takes over.',
   cdn: 'A CDN sends requests to its other edge servers.',

@@ -68,6 +68,8 @@ export interface FlowStress {
   /** The trigger as written, such as `on buy`. */
   readonly trigger: string;
   readonly line: number;
+  /** The operation that it answers. It is null for background work. */
+  readonly operation: string | null;
   readonly status: FlowStatus;
   /** The time to the reply, or to the end of background work. It is absent without a target, and in an overload. */
   readonly latency?: { readonly p99Ms: number; readonly targetMs: number };
@@ -132,7 +134,8 @@ export const describeComponentLoad = ({ isDown, utilization }: ComponentStress):
   isDown ? 'down' : utilization === null ? 'no fixed limit' : `${formatUtilization(utilization)} utilization`;
 
 /** What a component's box in a diagram shows. */
-export interface BoxStress {
+export interface BoxStress extends Pick<ComponentStress, 'utilization' | 'isDown'> {
+  /** The utilization in words. */
   readonly load: string;
   /** How fast its backlog grows, such as `backlog +1,200/s`. */
   readonly backlog?: string;
@@ -146,6 +149,8 @@ export function describeBox({ overloads, bottleneck }: StressResult, component: 
   const own = overloads.filter((overload) => overload.component === component.name);
   const perSecond = own.find(({ backlogPerSecond }) => backlogPerSecond !== null)?.backlogPerSecond;
   return {
+    utilization: component.utilization,
+    isDown: component.isDown,
     load: describeComponentLoad(component),
     backlog: perSecond ? `backlog +${formatRequestRate(perSecond)}` : undefined,
     loss: component.killOutcome === null || component.isDown ? undefined : 'lost a server',

@@ -31,7 +31,12 @@ const STATUS_ICONS = { bottleneck: ['×', 'bad'], affected: ['!', 'warning'] } a
 
 const getTextLines = (box: ComponentBoxView, maxNameWidth: number) => {
   const down = box.outageLabel === undefined ? [] : [`× ${box.outageLabel}`];
-  return [truncateToWidth(box.name, maxNameWidth, DESIGN_DIAGRAM_FONT_SIZE, 600), box.keyMetric, ...down];
+  return [
+    truncateToWidth(box.name, maxNameWidth, DESIGN_DIAGRAM_FONT_SIZE, 600),
+    box.keyMetric,
+    ...(box.details ?? []),
+    ...down,
+  ];
 };
 
 /** Returns the size of a box in pixels. Names wider than `maxNameWidth` are truncated. */
@@ -74,11 +79,10 @@ export function layoutComponentBox(
     strokeWidth: 2,
   });
   const metricPaint = box.role ? 'text' : 'muted';
-  getTextLines(box, maxNameWidth).forEach((line, i) => {
-    const style = [{ weight: 600 }, { paint: metricPaint }, { paint: 'lost' }][i] as {
-      weight?: 600;
-      paint?: ColorRole;
-    };
+  getTextLines(box, maxNameWidth).forEach((line, i, lines) => {
+    const isOutage = box.outageLabel !== undefined && i === lines.length - 1;
+    const style =
+      i === 0 ? ({ weight: 600 } as const) : ({ paint: isOutage ? 'lost' : metricPaint } as const);
     const start = x + 2 * BOX.pad + COMPONENT_ICON_SIZE;
     const width = draft.addText(line, start, y + 24 + i * BOX.line, {
       size: DESIGN_DIAGRAM_FONT_SIZE,

@@ -61,6 +61,8 @@ export interface ComponentBoxView {
   readonly instances?: number;
   /** The most relevant metric, such as `97 % busy`. */
   readonly keyMetric: string;
+  /** Further lines below the metric. */
+  readonly details?: readonly string[];
   /** It is absent for a healthy component. */
   readonly role?: ComponentRole;
   /** The worst loss of instances, such as `2 of 4 down` or `down for 15 s`. */

@@ -4,7 +4,7 @@ import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../bot/command.ts';
 import { buildQuestionDesignRunConfig } from '../../../design/examples/question-runs.ts';
-import { designActions, judgeActions } from '../actions.ts';
+import { designActions, judgeActions, stressActions } from '../actions.ts';
 import { loadDesign } from '../design-cache.ts';
 import type { DesignServices } from '../services.ts';
 import { designEndpoints } from './endpoints.ts';
@@ -14,6 +14,7 @@ import { offerToUsePastedDesign } from './pasted-design.ts';
 import { removedDesignInputs } from './removed.ts';
 import { buildRunReply } from './run-reply.ts';
 import { buildSavedDesignReply, savedSubcommand } from './saved.ts';
+import { stressActionHandlers, stressSubcommand } from './stress.ts';
 import { completeJudgedProblem, judgeActionHandlers, submitSubcommand } from './submit.ts';
 
 const listHelpTitles = (query: string): string[] =>
@@ -27,9 +28,10 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
   readOnly: true,
   summary: 'Submit a system design to the judge, which accepts it or shows how it fails.',
   defaultSubcommand: 'submit',
-  examples: ['/design submit payments', '/design help'],
+  examples: ['/design submit payments', '/design stress payments 10x', '/design help'],
   subcommands: {
     submit: submitSubcommand,
+    stress: stressSubcommand,
     help: defineSubcommand({
       summary: 'Learn the design notation',
       private: true,
@@ -61,9 +63,10 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       ? listHelpTitles(query).map((title) => ({ value: title, label: title }))
       : completeJudgedProblem(query),
   actions: bindActionHandlers(
-    { ...designActions, ...judgeActions },
+    { ...designActions, ...judgeActions, ...stressActions },
     {
       ...judgeActionHandlers,
+      ...stressActionHandlers,
       open: {
         policy: allowAll,
         ackMode: 'reply',

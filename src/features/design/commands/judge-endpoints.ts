@@ -8,7 +8,9 @@ import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { DesignSubmission, JudgeApi, SubmissionDetails } from '../api.ts';
 import { MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
+import { stressJob } from '../jobs.ts';
 import { revealListedDesign } from '../judge/listed-designs.ts';
+import { requireStressTarget } from '../judge/stress.ts';
 import {
   describeJudgedProblem,
   disputeSubmission,
@@ -45,6 +47,18 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
       const target = await requireUnlockedTarget(request, context);
       const { submission } = await submitDesign(target, request.text, context);
       return describeSubmission(submission, context);
+    },
+  },
+  'design/stress': {
+    input: targetSchema.extend({
+      text: z.string().max(MAX_DESIGN_LENGTH),
+      traffic: z.number(),
+      killed: z.array(z.string().max(200)).max(100),
+    }),
+    policy: allowAll,
+    async run(request, context) {
+      const { problem } = await requireStressTarget(request, context);
+      return context.workers.run(stressJob, { ...request, problem });
     },
   },
   'design/submission': {

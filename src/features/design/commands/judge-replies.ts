@@ -22,7 +22,7 @@ import {
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { type JudgedTarget, requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
-import { judgeActions } from '../actions.ts';
+import { judgeActions, stressActions } from '../actions.ts';
 import type { DesignSubmission, JudgedProblemSummary, JudgeTarget } from '../api.ts';
 import {
   FROM_MEMORY_EXPLANATION,
@@ -42,20 +42,20 @@ import type { DesignContext } from '../services.ts';
 import { createDesignFileBlock } from './design-file.ts';
 
 /** Slack's limit for the label of a select's option. */
-const MAX_OPTION_LENGTH = 75;
+export const MAX_OPTION_LENGTH = 75;
 
 const EDIT_LABEL = 'Edit design';
 const NOTATION_BUTTON: Button = { action: judgeActions.notation.id(), label: 'Notation help' };
 const PROBLEMS_BUTTON: Button = { action: judgeActions.problems.id(), label: 'All problems' };
 
-const toActionArgs = ({ problem, isFollowUp }: JudgeTarget) => ({
+export const toActionArgs = ({ problem, isFollowUp }: JudgeTarget) => ({
   problemId: problem,
   part: isFollowUp ? ('follow-up' as const) : undefined,
 });
 
 const formatTitle = ({ title, isFollowUp }: JudgedTarget) => (isFollowUp ? `${title}: follow-up` : title);
 
-const createBriefButton = (target: JudgeTarget, label = 'Problem'): Button => ({
+export const createBriefButton = (target: JudgeTarget, label = 'Problem'): Button => ({
   action: judgeActions.brief.id(toActionArgs(target)),
   label,
 });
@@ -263,6 +263,19 @@ export async function buildSubmissionReply(
     ),
     buttons(
       ...nextSteps,
+      ...(verdict.passedTests.includes('Paths')
+        ? [
+            {
+              action: stressActions.stress.id({
+                ...toActionArgs(target),
+                submissionId: id,
+                traffic: 1,
+                killed: [],
+              }),
+              label: 'Stress test',
+            },
+          ]
+        : []),
       ...(submission.isDisputed
         ? []
         : [{ action: judgeActions.dispute.id({ submissionId: id }), label: 'Dispute' }]),

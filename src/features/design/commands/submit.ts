@@ -58,6 +58,12 @@ const ACCEPTED_DESIGN_FILES: FileConstraints = {
   largest: 4 * MAX_DESIGN_LENGTH,
 };
 
+export const designFileOption = z
+  .string()
+  .optional()
+  .describe('The design as a text file')
+  .meta({ chat: 'file', accepts: ACCEPTED_DESIGN_FILES });
+
 const submitInput = z.object({
   problem: z
     .string()
@@ -65,11 +71,7 @@ const submitInput = z.object({
     .optional()
     .describe('A problem or tutorial, such as payments or payments:follow-up (default: list them)')
     .meta({ hasAutocomplete: true, takesWholeInput: true }),
-  file: z
-    .string()
-    .optional()
-    .describe('The design as a text file')
-    .meta({ chat: 'file', accepts: ACCEPTED_DESIGN_FILES }),
+  file: designFileOption,
   design: z
     .string()
     .max(MAX_DESIGN_LENGTH)
@@ -109,15 +111,29 @@ export const submitSubcommand = defineSubcommand<DesignServices, typeof submitIn
 });
 
 /** Where a command is typed as text, the design follows the problem's name on new lines or in a code block. */
-function parseProblemOption(input: string): { request: JudgeTarget; pastedText: string } {
+export function parseProblemOption(input: string): { request: JudgeTarget; pastedText: string } {
   const nameLength = input.search(/\n|```|$/);
   const name = input.slice(0, Math.min(nameLength, 200)).trim();
   const problem = name.replace(/[\s:]+follow-?up$/i, '');
   return { request: { problem, isFollowUp: problem !== name }, pastedText: input.slice(nameLength).trim() };
 }
 
-const readUpload = async ({ files }: DesignContext) =>
+export const readUpload = async ({ files }: DesignContext) =>
   (await readTextAttachment(files.file, ACCEPTED_DESIGN_FILES))?.text;
+
+/** Takes a design out of its code block, saves it as the learner's draft, and returns it. */
+export async function saveAsDraft(
+  target: JudgeTarget,
+  source: string,
+  context: DesignContext,
+  openedHash?: string,
+): Promise<string> {
+  const designText = extractCodeBlock(source);
+  if (designText.length > MAX_DESIGN_LENGTH)
+    throw new UserError(`A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`);
+  await saveChatDraft(getProblemDraftName(target), designText, openedHash, context);
+  return designText;
+}
 
 async function judgeAndReply(
   request: JudgeTarget,
@@ -126,10 +142,7 @@ async function judgeAndReply(
   openedHash?: string,
 ): Promise<Reply> {
   const target = await requireUnlockedTarget(request, context);
-  const designText = extractCodeBlock(source);
-  if (designText.length > MAX_DESIGN_LENGTH)
-    throw new UserError(`A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`);
-  await saveChatDraft(getProblemDraftName(target), designText, openedHash, context);
+  const designText = await saveAsDraft(target, source, context, openedHash);
   const { submission, notice } = await submitDesign(target, designText, context);
   return buildSubmissionReply(submission, context, { notice });
 }
@@ -146,7 +159,7 @@ export async function completeJudgedProblem(query: string): Promise<SelectOption
     .map(({ id, title }) => ({ value: id, label: title }));
 }
 
-const toTarget = ({ problemId = '', part }: ActionArgs<typeof judgeActions.brief>): JudgeTarget => ({
+export const toTarget = ({ problemId = '', part }: ActionArgs<typeof judgeActions.brief>): JudgeTarget => ({
   problem: problemId,
   isFollowUp: part === 'follow-up',
 });

@@ -5,6 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import type { Verdict } from '@quorum/judge/verdict';
+import { DAY_MS } from '@quorum/util';
 import { and, type Column, desc, eq, gte, inArray, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
 import { upgradeChatUser } from '../../../chat/legacy-events.ts';
 import {
@@ -375,6 +376,15 @@ export function createExamRepository(database: Database) {
           );
         return { ...attempt, ...changes };
       }),
+    /** A design attempt has no time limit, so it counts only for a day, in case it was abandoned. */
+    isTakingExam: (learner: number, now: number): Promise<boolean> =>
+      database.read(
+        async (db) =>
+          (await selectAttemptsByLearner(db, { learner })).some(({ endedAt }) => endedAt === null) ||
+          (await selectDesignsByLearner(db, { learner })).some(
+            ({ passed, task, at }) => passed === null && task !== null && now < at + DAY_MS,
+          ),
+      ),
     /** Returns the learner's design attempts, newest first. */
     listDesignAttempts: (learner: number): Promise<readonly DesignAttempt[]> =>
       database.read((db) => selectDesignsByLearner(db, { learner })),

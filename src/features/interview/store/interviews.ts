@@ -26,7 +26,7 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { formatReplyText, type InterviewEffect } from '../effects.ts';
-import { type InterviewState, isInterviewOver } from '../interview.ts';
+import { type InterviewState, isInterviewOver, isPractice } from '../interview.ts';
 import type {
   InterviewerBallot,
   InterviewParticipant,
@@ -333,6 +333,10 @@ export function createInterviewRepository(database: Database) {
     /** Returns the learner's unfinished interview, if any. */
     findActive: (learner: number): Promise<InterviewRecord | undefined> =>
       fetchFirstRow(readInterviews((db) => selectRunning(db, { learner }))),
+    async isInScoredInterview(learner: number): Promise<boolean> {
+      const running = await readInterviews((db) => selectRunning(db, { learner }));
+      return running.some(({ state }) => !isPractice(state));
+    },
     /** Moves the interview to another channel or thread. */
     setChannel: (id: number, channelRef: ChannelRef): Promise<void> =>
       database.write((db) => update(db, id, { channelRef })),

@@ -1,0 +1,28 @@
+/** The stress test of a learner's design. Chat and the web app's endpoint both call these functions. */
+import { UserError } from '../../../bot/command.ts';
+import type { JudgedTarget } from '../../../content/problems/judged-targets.ts';
+import type { JudgeTarget } from '../api.ts';
+import type { DesignContext } from '../services.ts';
+import { requireUnlockedTarget } from './submissions.ts';
+
+/**
+ * Resolves a problem for a stress test. It is refused for every problem while the learner is being scored, because a
+ * design can be adapted to another problem to learn the same answers.
+ *
+ * @throws UserError during a scored interview or an exam, and whatever `requireUnlockedTarget` throws.
+ */
+export async function requireStressTarget(
+  request: JudgeTarget,
+  context: DesignContext,
+): Promise<JudgedTarget> {
+  const { store, learner, now } = context;
+  if (await store.interviews.isInScoredInterview(learner.id))
+    throw new UserError(
+      'The stress test is unavailable during a scored interview. It comes back once you finish or run `/mock end`.',
+    );
+  if (await store.exams.isTakingExam(learner.id, now()))
+    throw new UserError(
+      'The stress test is unavailable during an exam. It comes back once you finish, or a day after you started.',
+    );
+  return requireUnlockedTarget(request, context);
+}

@@ -1,0 +1,138 @@
+/** A traffic slider and kill switches for the design in the editor, with what the judge's models say about them. */
+import './stress.css';
+import { type Brief, buildArchitectureGraph, type FlowDesign } from '@quorum/judge/notation';
+import {
+  describeComponentLoad,
+  describeFailedTest,
+  describeFlowStress,
+  describeOverloadedResource,
+  describeStressBill,
+  FLOW_STATUS_LABELS,
+  type FlowStatus,
+  type StressResult,
+  TRAFFIC_STOPS,
+} from '@quorum/judge/stress-report';
+import { formatDollars } from '@quorum/util';
+import { xor } from 'es-toolkit';
+import { useEffect, useId, useState } from 'react';
+import type { JudgeTarget, StressRequest } from '../../src/features/design/api.ts';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { InlineCode } from '../components/InlineCode.tsx';
+import { Loading } from '../components/Page.tsx';
+import { designApi } from '../design/api.ts';
+import { KillSwitchContext } from '../design/ComponentNode.tsx';
+import FlowDiagram from './FlowDiagram.tsx';
+
+const STATUS_TONES: Readonly<Record<FlowStatus, string>> = {
+  ok: 'success',
+  slow: 'warning',
+  behind: 'danger',
+  failing: 'danger',
+};
+
+/** Asks for one result at a time, and then for the newest settings, so that a dragged slider can't flood the server. */
+function useStress(request: StressRequest) {
+  const wanted = JSON.stringify(request);
+  const [asked, setAsked] = useState(wanted);
+  const { data, error, isValidating } = designApi.useQuery('design/stress', JSON.parse(asked), {
+    keepPreviousData: true,
+  });
+  useEffect(() => {
+    if (!isValidating) setAsked(wanted);
+  }, [isValidating, wanted]);
+  return { result: data, error, isCurrent: asked === wanted && !isValidating };
+}
+
+interface StressViewProps {
+  readonly target: JudgeTarget;
+  readonly brief: Brief;
+  readonly text: string;
+  readonly design: FlowDesign;
+}
+
+export default function StressView({ target, brief, text, design }: StressViewProps) {
+  const sliderId = useId();
+  const [stopIndex, setStopIndex] = useState(0);
+  const [switchedOff, setSwitchedOff] = useState<readonly string[]>([]);
+  const traffic = TRAFFIC_STOPS[stopIndex] ?? 1;
+  // An edit may have removed or renamed something that was killed.
+  const { calls } = buildArchitectureGraph(brief, design);
+  const killed = switchedOff.filter(
+    (name) => design.components.some((one) => one.name === name) || calls.some(({ to }) => to === name),
+  );
+  const toggle = (name: string) => setSwitchedOff(xor(killed, [name]));
+  const { result, error, isCurrent } = useStress({ ...target, text, traffic, killed });
+
+  if (error) return <ErrorMessage error={error} />;
+  if (!result) return <Loading />;
+  return (
+    <div className="stress" aria-busy={!isCurrent}>
+      <div className="stress-controls">
+        <label htmlFor={sliderId}>Traffic</label>
+        <input
+          id={sliderId}
+          type="range"
+          min={0}
+          max={TRAFFIC_STOPS.length - 1}
+          value={stopIndex}
+          aria-valuetext={`${traffic} times the peak`}
+          onChange={(event) => setStopIndex(event.target.valueAsNumber)}
+        />
+        <output htmlFor={sliderId}>{traffic}x the peak</output>
+        <p role="status">
+          <InlineCode text={result.headline} />
+        </p>
+      </div>
+      <div className="stress-diagram">
+        <KillSwitchContext value={{ killed, toggle }}>
+          <FlowDiagram brief={brief} design={design} focus={{ stress: result }} />
+        </KillSwitchContext>
+      </div>
+      <StressDetails result={result} />
+    </div>
+  );
+}
+
+function StressDetails({ result }: { readonly result: StressResult }) {
+  const { failedTest, components, overloads, flows, notes } = result;
+  const events = [
+    ...(failedTest ? [describeFailedTest(failedTest)] : []),
+    ...components.flatMap(({ killOutcome }) => killOutcome ?? []),
+    ...overloads.map(describeOverloadedResource),
+  ];
+  return (
+    <div className="panel stack">
+      {events.map((sentence) => (
+        <p key={sentence} className="callout">
+          <span>
+            <InlineCode text={sentence} />
+          </span>
+        </p>
+      ))}
+      <h2>Operations and background work</h2>
+      <ul>
+        {flows.map((flow) => (
+          <li key={flow.line}>
+            <span className={`badge ${STATUS_TONES[flow.status]}`}>{FLOW_STATUS_LABELS[flow.status]}</span>{' '}
+            <code>{flow.trigger}</code> <InlineCode text={describeFlowStress(flow)} />
+          </li>
+        ))}
+      </ul>
+      <h2>Bill</h2>
+      <p>{describeStressBill(result)}</p>
+      <ul>
+        {components.map((component) => (
+          <li key={component.name}>
+            <code>{component.name}</code> ({component.description}): {describeComponentLoad(component)}
+            {component.monthlyCost > 0 && `, ${formatDollars(component.monthlyCost)}`}
+          </li>
+        ))}
+      </ul>
+      {notes.map((note) => (
+        <p key={note} className="hint">
+          <InlineCode text={note} />
+        </p>
+      ))}
+    </div>
+  );
+}
