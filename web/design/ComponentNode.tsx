@@ -23,7 +23,7 @@ function chooseTone({ isOverloaded, isDown, utilization }: BoxStress): string {
   return (utilization ?? 0) >= HIGH_UTILIZATION ? 'warning' : '';
 }
 
-function KillSwitch({ name }: { readonly name: string }) {
+export function KillSwitch({ name }: { readonly name: string }) {
   const switches = use(KillSwitchContext);
   if (!switches) return null;
   const isKilled = switches.killed.includes(name);

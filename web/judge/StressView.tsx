@@ -20,7 +20,7 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
-import { KillSwitchContext } from '../design/ComponentNode.tsx';
+import { KillSwitch, KillSwitchContext } from '../design/ComponentNode.tsx';
 import FlowDiagram from './FlowDiagram.tsx';
 
 const STATUS_TONES: Readonly<Record<FlowStatus, string>> = {
@@ -83,12 +83,14 @@ export default function StressView({ target, brief, text, design }: StressViewPr
           <InlineCode text={result.headline} />
         </p>
       </div>
-      <div className="stress-diagram">
-        <KillSwitchContext value={{ killed, toggle }}>
-          <FlowDiagram brief={brief} design={design} focus={{ stress: result }} />
-        </KillSwitchContext>
-      </div>
-      <StressDetails result={result} />
+      <KillSwitchContext value={{ killed, toggle }}>
+        <div className="stress-results">
+          <div className="stress-diagram">
+            <FlowDiagram brief={brief} design={design} focus={{ stress: result }} />
+          </div>
+          <StressDetails result={result} />
+        </div>
+      </KillSwitchContext>
     </div>
   );
 }
@@ -101,12 +103,10 @@ function StressDetails({ result }: { readonly result: StressResult }) {
     ...overloads.map(describeOverloadedResource),
   ];
   return (
-    <div className="panel stack">
+    <div className="stress-details panel stack">
       {events.map((sentence) => (
-        <p key={sentence} className="callout">
-          <span>
-            <InlineCode text={sentence} />
-          </span>
+        <p key={sentence}>
+          <InlineCode text={sentence} />
         </p>
       ))}
       <h2>Operations and background work</h2>
@@ -114,7 +114,10 @@ function StressDetails({ result }: { readonly result: StressResult }) {
         {flows.map((flow) => (
           <li key={flow.line}>
             <span className={`badge ${STATUS_TONES[flow.status]}`}>{FLOW_STATUS_LABELS[flow.status]}</span>{' '}
-            <code>{flow.trigger}</code> <InlineCode text={describeFlowStress(flow)} />
+            <code>{flow.trigger}</code>
+            <div className="hint">
+              <InlineCode text={describeFlowStress(flow)} />
+            </div>
           </li>
         ))}
       </ul>
@@ -122,9 +125,12 @@ function StressDetails({ result }: { readonly result: StressResult }) {
       <p>{describeStressBill(result)}</p>
       <ul>
         {components.map((component) => (
-          <li key={component.name}>
-            <code>{component.name}</code> ({component.description}): {describeComponentLoad(component)}
-            {component.monthlyCost > 0 && `, ${formatDollars(component.monthlyCost)}`}
+          <li key={component.name} className="stress-component">
+            <KillSwitch name={component.name} />
+            <span>
+              <code>{component.name}</code> ({component.description}): {describeComponentLoad(component)}
+              {component.monthlyCost > 0 && `, ${formatDollars(component.monthlyCost)}`}
+            </span>
           </li>
         ))}
       </ul>

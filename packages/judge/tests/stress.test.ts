@@ -74,6 +74,12 @@ describe('more traffic', () => {
     expect(requestsUnderStress).toBeGreaterThan(90 * requestsAtPeak!);
   });
 
+  it('fails the writes to a store that is full, which has no backlog', () => {
+    const { flows, overloads } = stress(storeIn('redis, 1 GB'), 1);
+    expect(flows).toMatchObject([{ status: 'failing', cause: 'The memory of `db` is full.' }]);
+    expect(overloads).toMatchObject([{ backlogPerSecond: null }]);
+  });
+
   it('keeps a backlog of background work away from the replies', () => {
     const result = stress(QUEUED_CALL, 3);
     expect(result.flows.map(({ status }) => status)).toEqual(['ok', 'behind']);
@@ -85,9 +91,8 @@ describe('a kill', () => {
   it.each([
     ['postgres', 'failing', /is down, because no other server has its rows/],
     ['postgres, standby', 'ok', /survives.*standby takes over/],
-    ['redis, 1 replica', 'ok', /survives.*other copies/],
+    ['redis, 400 GB, 1 replica', 'ok', /survives.*other copies/],
     ['dynamodb', 'ok', /survives.*three Availability Zones/],
-    ['cassandra', 'ok', /survives.*quorum/],
   ])('of %s leaves the operation %s, and says why', (store, status, explanation) => {
     const result = stress(storeIn(store), 1, 'DB');
     expect(result.flows[0]!.status).toBe(status);

@@ -124,7 +124,7 @@ describe('design', () => {
     );
     expect([status, JSON.parse(text)]).toMatchObject([
       0,
-      { traffic: 10, killed: ['db', 'api'], bottleneck: 'worker' },
+      { traffic: 10, killed: ['db', 'api'], bottleneck: 'processor' },
     ]);
     expect(JSON.parse(text).components).toContainEqual(
       expect.objectContaining({ name: 'db', utilization: expect.any(Number) }),

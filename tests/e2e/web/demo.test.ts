@@ -179,7 +179,7 @@ describe('the static demo', () => {
       await submitTutorialDesign(page, 'accepted/1-insert-decides');
       await waitForText('The design meets every requirement');
       await page.getByRole('tab', { name: 'Stress test' }).click();
-      await page.getByRole('button', { name: 'Kill postgres' }).click();
+      await page.getByRole('button', { name: 'Kill postgres' }).first().click();
       await waitForText('no other server has its rows');
       await page.evaluate(`{
       const key = 'progress/submissions/tutorial-2-conditions';

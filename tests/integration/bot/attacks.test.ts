@@ -22,7 +22,7 @@ import {
 } from '../../support/group.ts';
 import { ana, ben, PRIVATE_MARKER, studyGroupFlows } from '../../support/group-flows.ts';
 import { createTestGuestSessions, signInAsGuest } from '../../support/guests.ts';
-import { createUnlistedDesign } from '../../support/judged-designs.ts';
+import { createUnlistedDesign, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 /**

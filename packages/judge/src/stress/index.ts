@@ -272,7 +272,7 @@ export function stressDesign(
   return {
     traffic,
     killed,
-    headline: `${capitalize(describeSettings({ traffic, killed }))}, ${describeFlows(flows)}.${limit}`,
+    headline: `${capitalize(describeSettings({ traffic, killed }))}${killed.length > 0 ? ':' : ','} ${describeFlows(flows)}.${limit}`,
     components,
     bottleneck: bottleneck ? (bottleneck.owner ?? bottleneck.name) : null,
     overloads: uniqBy(orderBy(overloads, ['utilization'], ['desc']), ({ resource }) => resource),

@@ -31,7 +31,7 @@ it('turns up the traffic on a submission, and kills and restores a component', a
     /30x the peak with db killed.*`db` survives/s,
   );
   expect(await ana.choose('Traffic: 30x the peak', '1')).toContain(
-    'At the peak with db killed, every flow keeps up.',
+    'At the peak with db killed: every flow keeps up.',
   );
   expect(await ana.choose('Kill or restore a component', 'db')).not.toContain('killed');
 });
