@@ -53,6 +53,8 @@ export class WorkScheduler {
   readonly #cpuShare: number;
   /** The CPU time if the service time has no usable mean that it could be a share of, and otherwise 0. */
   readonly #fixedCpuUs: number;
+  /** Turns the CPU time that a write would have in proportion to its duration into the one that is stated. */
+  readonly #writeCpuFactor: number;
   readonly #fanOut: FanOut | undefined;
   readonly #replyTimesUs: Float64Array;
   readonly #rng: () => number;
@@ -72,6 +74,9 @@ export class WorkScheduler {
     const hasMean = serviceTime.mean > 0 && Number.isFinite(serviceTime.mean);
     this.#cpuShare = cpu?.timeMs === undefined ? 1 : hasMean ? cpu.timeMs / serviceTime.mean : 0;
     this.#fixedCpuUs = hasMean ? 0 : (cpu?.timeMs ?? 0) * 1000;
+    const proportionalWriteMs = (cpu?.timeMs ?? serviceTime.mean) * (station.writeTimeFactor ?? 1);
+    this.#writeCpuFactor =
+      cpu?.writeTimeMs !== undefined && proportionalWriteMs > 0 ? cpu.writeTimeMs / proportionalWriteMs : 1;
     this.#fanOut = fanOut;
     this.#replyTimesUs = new Float64Array(fanOut?.nodes.length ?? 0);
     this.#rng = rng;
@@ -93,7 +98,7 @@ export class WorkScheduler {
     const needsAll = fanOut.repliesNeeded === fanOut.nodeCount;
     let slowestUs = 0;
     for (let n = 0; n < fanOut.nodeCount; n++) {
-      const timeUs = this.#runOn(fanOut.nodes[n]!, -1, nowUs, slowdown);
+      const timeUs = this.#runOn(fanOut.nodes[n]!, writtenRow, nowUs, slowdown);
       slowestUs = Math.max(slowestUs, timeUs);
       if (needsAll) continue;
       let position = n;
@@ -108,7 +113,9 @@ export class WorkScheduler {
     let workUs = this.#serviceTime.sample(this.#rng) * slowdown * 1000;
     let waitUs = 0;
     if (this.cores !== undefined) {
-      const cpuUs = workUs * this.#cpuShare + this.#fixedCpuUs * slowdown;
+      const cpuUs =
+        (workUs * this.#cpuShare + this.#fixedCpuUs * slowdown) *
+        (writtenRow >= 0 ? this.#writeCpuFactor : 1);
       waitUs = this.cores.reserve(instance, nowUs, cpuUs);
       workUs = Math.max(workUs, cpuUs);
     }

@@ -6,7 +6,6 @@
 import { formatCountWithNoun, formatRequestRate } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
 import { type Design, type DesignComponent, type DesignDoubt, getDesignComponent } from '../model/design.ts';
-import { DEFAULT_CORES } from '../model/kinds/cpu-settings.ts';
 import type { ComponentKindId } from '../model/kinds/index.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 import { estimateUsualTraffic } from '../simulation/usual-traffic.ts';
@@ -49,7 +48,7 @@ export const listOverloadedMachines = (design: Design, run: DesignRunMetrics): O
       return [];
     const { rate, cost } = estimateInstanceLoad(design, component, findPeakRatePerInstance(metrics, run));
     const neededCores = (rate * cost) / maxRatePerCore;
-    const cores = kind === 'cache' ? 1 : Math.min(MAX_USEFUL_CORES, Number(settings.cores) || DEFAULT_CORES);
+    const cores = kind === 'cache' ? 1 : Math.min(MAX_USEFUL_CORES, Number(settings.cores) || 2);
     return neededCores > cores ? { component, rate, cores, neededCores } : [];
   });
 

@@ -4,7 +4,7 @@ import { defineComponentKind } from '../kind.ts';
 import { FixedHitRateCache, LruCacheModel } from '../mechanisms/cache-models.ts';
 import { FAILURE_SETTINGS } from './failure-settings.ts';
 import { HOT_KEY_REWRITES } from './key-settings.ts';
-import { defineNodesSetting, defineServiceTimeSetting } from './shared.ts';
+import { CATALOG, defineMeanServiceTimeSetting, defineNodesSetting } from './shared.ts';
 
 /** Redis refuses connections beyond `maxclients`, which is 10,000 by default. */
 const MAX_CLIENTS = 10_000;
@@ -70,12 +70,12 @@ export default defineComponentKind({
       }),
       phrase: 'TTL #',
     },
-    processingTime: defineServiceTimeSetting('exp:0.1'),
+    processingTime: defineMeanServiceTimeSetting(CATALOG.roundTripMs, CATALOG.redisCommandCpuMs),
     throughput: {
       param: numberParam({
         description: 'how many operations the single thread of one node can run',
         unit: 'per second',
-        default: 100_000,
+        default: 1000 / CATALOG.redisCommandCpuMs,
         min: 1,
         max: 10_000_000,
       }),

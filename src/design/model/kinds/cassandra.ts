@@ -1,3 +1,4 @@
+import { VCPUS } from '@quorum/judge/catalog';
 import { choiceParam, intParam, numberParam } from '@quorum/sim';
 import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { formatCountWithNoun } from '@quorum/util';
@@ -6,7 +7,13 @@ import { QuorumRouter } from '../mechanisms/cluster-routers.ts';
 import { KEY_COUNT, PartitionedKeySpace } from '../mechanisms/key-space.ts';
 import { ReplicationLagModel } from '../mechanisms/replication-lag.ts';
 import { defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts';
-import { defineCoresSetting, defineCpuTimeSetting, findIneffectiveCpuTime } from './cpu-settings.ts';
+import {
+  defineCoresSetting,
+  defineCpuTimeSetting,
+  deriveCatalogSpeed,
+  findIneffectiveCpuTime,
+  WRITE_CPU_TIME_SETTING,
+} from './cpu-settings.ts';
 import { FAILURE_SETTINGS } from './failure-settings.ts';
 import {
   defineKeysSetting,
@@ -16,7 +23,7 @@ import {
   PARTITION_KEY_REWRITE,
   WRITE_SHARE_REWRITE,
 } from './key-settings.ts';
-import { defineNodesSetting, defineServiceTimeSetting } from './shared.ts';
+import { CATALOG, defineMeanServiceTimeSetting, defineNodesSetting } from './shared.ts';
 
 const CONSISTENCY_LEVELS = ['ONE', 'TWO', 'THREE', 'QUORUM', 'ALL'] as const;
 type ConsistencyLevel = (typeof CONSISTENCY_LEVELS)[number];
@@ -76,11 +83,7 @@ function computeMissProbability(settings: ReplicationSettings): number {
   return probability;
 }
 
-/**
- * By default, a node runs 10,000 replica operations per second on 4 vCPUs. Netflix measured about 11,000
- * replica writes per second on nodes of that size ("Benchmarking Cassandra Scalability on AWS", 2011). The
- * latency, the lag and the share of reads are our assumptions. Repair and compaction are not modeled.
- */
+/** The lag and the share of reads are our assumptions. Repair and compaction are not modeled. */
 export default defineComponentKind({
   id: 'cassandra',
   title: 'Wide-column store',
@@ -120,9 +123,10 @@ export default defineComponentKind({
     readConsistency: defineConsistencySetting('read'),
     writeConsistency: defineConsistencySetting('write'),
     reads: defineReadShareSetting(0.5),
-    processingTime: defineServiceTimeSetting('exp:2'),
-    cores: defineCoresSetting(4),
-    cpuTime: defineCpuTimeSetting(0.4, 'replica'),
+    processingTime: defineMeanServiceTimeSetting(CATALOG.cassandraLatencyMs),
+    cores: defineCoresSetting(VCPUS.cassandra),
+    cpuTime: defineCpuTimeSetting(CATALOG.cassandraReadCpuMs, 'replica'),
+    writeCpuTime: WRITE_CPU_TIME_SETTING,
     capacity: defineCapacitySetting('node'),
     keys: defineKeysSetting('keys'),
     lag: {
@@ -150,6 +154,8 @@ export default defineComponentKind({
       assumption: 'is modeled and priced as a Cassandra cluster that you run yourself',
     },
   ],
+  deriveSettings: ({ cpuTime, capacity }) =>
+    deriveCatalogSpeed({ cpuTime, capacity }, [`writes use ${CATALOG.cassandraWriteCpuMs} ms of CPU`]),
   describeAssumptions: (name, { instances, replicationFactor }) =>
     instances < replicationFactor
       ? [
@@ -172,6 +178,7 @@ export default defineComponentKind({
     cpu: toCapacityCpuSpec(settings.capacity, settings.cores) ?? {
       cores: settings.cores,
       timeMs: settings.cpuTime,
+      ...(settings.writeCpuTime > 0 && { writeTimeMs: settings.writeCpuTime }),
     },
     createKeyRouter: (health, rng) =>
       new QuorumRouter(

@@ -3,7 +3,7 @@ import { CLOUDFRONT_LIMITS } from '@quorum/sim/aws/cloudfront';
 import { defineComponentKind } from '../kind.ts';
 import { FixedHitRateCache } from '../mechanisms/cache-models.ts';
 import { defineRateLimitSetting, toRateLimitSpec } from './capacity-settings.ts';
-import { defineResponseSizeSetting, defineServiceTimeSetting } from './shared.ts';
+import { CATALOG, defineMeanServiceTimeSetting, defineResponseSizeSetting } from './shared.ts';
 
 /** We assume that file popularity follows Zipf's law (Breslau et al., INFOCOM 1999). */
 const FILE_POPULARITY = { keys: parseKeyDistribution('zipf:1'), keyCount: 10_000, ttl: 0 };
@@ -35,7 +35,7 @@ export default defineComponentKind({
       phrase: 'objects of #',
       alternativePhrases: [RESPONSE_SIZE.phrase],
     },
-    processingTime: defineServiceTimeSetting('exp:10'),
+    processingTime: defineMeanServiceTimeSetting(CATALOG.cdnLatencyMs),
     limit: defineRateLimitSetting(CLOUDFRONT_LIMITS.rate.value),
   },
   sizeSetting: 'objectSize',

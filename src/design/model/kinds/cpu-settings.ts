@@ -5,12 +5,10 @@ import type { ComponentSetting, DerivedSetting } from '../kind.ts';
 import type { QueueingStationSpec } from '../mechanisms/station.ts';
 import { toCapacityCpuSpec } from './capacity-settings.ts';
 
-/** The `large` instances that the cost estimate uses when no size is given have two vCPUs. */
-export const DEFAULT_CORES = 2;
-
 interface CpuSettings {
   readonly cores: number;
   readonly cpuTime: number;
+  readonly writeCpuTime?: number;
   readonly processingTime: DistributionSampler;
   readonly capacity?: number;
 }
@@ -38,20 +36,36 @@ export const defineCpuTimeSetting = (defaultValue: number, per: string): Compone
   phrase: '# of CPU',
 });
 
+/** The CPU time of a write, for the kinds in which it differs from that of a read. */
+export const WRITE_CPU_TIME_SETTING: ComponentSetting<number> = {
+  param: numberParam({
+    description: 'the CPU time per write (0 means the same share of the processing time as for a read)',
+    unit: 'ms',
+    default: 0,
+    min: 0,
+    max: 3_600_000,
+  }),
+  phrase: 'writes use # of CPU',
+};
+
 /** Returns the CPU model for a kind in which it is optional, or `undefined` if the design leaves it out. */
-export const toOptionalCpuSpec = ({
-  cores,
-  cpuTime,
-  capacity = 0,
-}: CpuSettings): QueueingStationSpec['cpu'] =>
-  capacity > 0 || (cores === 0 && cpuTime === 0)
+export const toOptionalCpuSpec = (
+  { cores, cpuTime, writeCpuTime = 0, capacity = 0 }: CpuSettings,
+  defaultCores: number,
+): QueueingStationSpec['cpu'] =>
+  capacity > 0 || cores + cpuTime + writeCpuTime === 0
     ? toCapacityCpuSpec(capacity, cores)
-    : { cores: cores || DEFAULT_CORES, ...(cpuTime > 0 && { timeMs: cpuTime }) };
+    : {
+        cores: cores || defaultCores,
+        ...(cpuTime > 0 && { timeMs: cpuTime }),
+        ...(writeCpuTime > 0 && { writeTimeMs: writeCpuTime }),
+      };
 
 /** Says what was filled in if a design gives only the cores or only the CPU time. */
 export function describeCpuAssumptions(
   name: string,
   { cores, cpuTime, processingTime, capacity = 0 }: CpuSettings,
+  defaultCores: number,
 ): string[] {
   if (capacity > 0) return [];
   if (cores > 0 && cpuTime === 0)
@@ -59,13 +73,25 @@ export function describeCpuAssumptions(
       `All of the processing time of \`${name}\` (${formatDesignDuration(processingTime.mean)}) is assumed to be CPU time. If part of it is waiting, add a setting such as \`1 ms of CPU\`.`,
     ];
   return cores === 0 && cpuTime > 0
-    ? [`\`${name}\` is assumed to have ${DEFAULT_CORES} vCPUs per instance.`]
+    ? [`\`${name}\` is assumed to have ${defaultCores} vCPUs per instance.`]
     : [];
 }
 
 /** An author who gives only the CPU time does not mean that each request also waits for the default time. */
 export const deriveWorkFromCpuTime = ({ cpuTime }: Partial<CpuSettings>): readonly DerivedSetting[] =>
   cpuTime ? [[`${cpuTime} ms`, 'only its CPU time is stated']] : [];
+
+/**
+ * Returns the catalog's CPU figures, given as phrases, for a component whose line says nothing about its speed.
+ * An author who states a time or a capacity describes a different workload, which those figures must not limit.
+ */
+export const deriveCatalogSpeed = (
+  { processingTime, cpuTime, capacity }: Partial<CpuSettings>,
+  phrases: readonly string[],
+): readonly DerivedSetting[] =>
+  processingTime || cpuTime || capacity
+    ? []
+    : phrases.map((phrase) => [phrase, 'that is the figure in the judge’s catalog']);
 
 /** A stated capacity sets the CPU time, so the two cannot both apply. */
 export const findIneffectiveCpuTime = ({ capacity = 0 }: Pick<CpuSettings, 'capacity'>) =>

@@ -1,6 +1,8 @@
+import { COMPONENT_SIZES } from '@quorum/judge/catalog';
 import { choiceParam, intParam, numberParam } from '@quorum/sim';
 import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { RDS_LIMITS } from '@quorum/sim/aws/rds';
+import { requireDefined } from '@quorum/util';
 import { defineComponentKind } from '../kind.ts';
 import { ShardRouter } from '../mechanisms/key-routers.ts';
 import { PartitionedKeySpace } from '../mechanisms/key-space.ts';
@@ -9,10 +11,12 @@ import { defineCapacitySetting } from './capacity-settings.ts';
 import {
   defineCoresSetting,
   defineCpuTimeSetting,
+  deriveCatalogSpeed,
   deriveWorkFromCpuTime,
   describeCpuAssumptions,
   findIneffectiveCpuTime,
   toOptionalCpuSpec,
+  WRITE_CPU_TIME_SETTING,
 } from './cpu-settings.ts';
 import { FAILURE_SETTINGS } from './failure-settings.ts';
 import {
@@ -24,7 +28,9 @@ import {
   PARTITION_KEY_REWRITE,
   WRITE_SHARE_REWRITE,
 } from './key-settings.ts';
-import { defineQueueLimitSetting, defineServiceTimeSetting } from './shared.ts';
+import { CATALOG, defineMeanServiceTimeSetting, defineQueueLimitSetting } from './shared.ts';
+
+const DEFAULT_CORES = requireDefined(COMPONENT_SIZES.postgres.vcpus, 'the sizes of PostgreSQL').min;
 
 export default defineComponentKind({
   id: 'database',
@@ -66,7 +72,7 @@ export default defineComponentKind({
       phrase: '# connections',
     },
     queue: defineQueueLimitSetting(1000),
-    processingTime: defineServiceTimeSetting('exp:5'),
+    processingTime: defineMeanServiceTimeSetting(CATALOG.roundTripMs, CATALOG.postgresReadCpuMs),
     writeTime: {
       param: numberParam({
         description: 'the mean processing time of a write (0 means the same as that of a read)',
@@ -79,6 +85,7 @@ export default defineComponentKind({
     },
     cores: defineCoresSetting(0),
     cpuTime: defineCpuTimeSetting(0, 'query'),
+    writeCpuTime: WRITE_CPU_TIME_SETTING,
     capacity: defineCapacitySetting('instance'),
     shards: {
       param: intParam({
@@ -157,6 +164,12 @@ export default defineComponentKind({
   ],
   deriveSettings: (written) => [
     ...deriveWorkFromCpuTime(written),
+    // A write holds its row for all of its time, so the time of a commit gives a hot row the catalog's capacity.
+    ...deriveCatalogSpeed(written, [
+      `${CATALOG.postgresReadCpuMs} ms of CPU`,
+      `writes use ${CATALOG.postgresWriteCpuMs} ms of CPU`,
+      `writes take ${CATALOG.postgresCommitMs} ms`,
+    ]),
     ...(written.capacity
       ? [
           [
@@ -166,7 +179,7 @@ export default defineComponentKind({
         ]
       : []),
   ],
-  describeAssumptions: describeCpuAssumptions,
+  describeAssumptions: (name, settings) => describeCpuAssumptions(name, settings, DEFAULT_CORES),
   findIneffectiveSettings: (settings) => ({
     ...findIneffectiveCpuTime(settings),
     ...(settings.replicas === 0 &&
@@ -192,7 +205,7 @@ export default defineComponentKind({
       settings.processingTime.mean > 0 && {
         writeTimeFactor: settings.writeTime / settings.processingTime.mean,
       }),
-    cpu: toOptionalCpuSpec(settings),
+    cpu: toOptionalCpuSpec(settings, DEFAULT_CORES),
     locksRows: getSkewedKeys(settings.rows) !== undefined,
     createKeyRouter: (health, rng) =>
       new ShardRouter(

@@ -18,7 +18,7 @@ import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import type { UsualRequestsPerSecond } from '../mechanisms/station.ts';
 import { OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../mechanisms/visits.ts';
 import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITE } from './key-settings.ts';
-import { defineServiceTimeSetting } from './shared.ts';
+import { CATALOG, defineMeanServiceTimeSetting } from './shared.ts';
 
 export default defineComponentKind({
   id: 'dynamodb',
@@ -83,7 +83,7 @@ export default defineComponentKind({
       param: keyDistributionParam({ description: 'the distribution of partition keys', default: 'uniform' }),
       phrase: 'keys #',
     },
-    processingTime: defineServiceTimeSetting('exp:4'),
+    processingTime: defineMeanServiceTimeSetting(CATALOG.dynamodbLatencyMs),
     isNew: {
       param: booleanParam({
         description:

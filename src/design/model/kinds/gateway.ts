@@ -19,6 +19,9 @@ import {
   LOAD_SHEDDING_SETTINGS,
 } from './shared.ts';
 
+/** The catalog has no gateway, so this size is our assumption. */
+const DEFAULT_CORES = 2;
+
 export default defineComponentKind({
   id: 'gateway',
   title: 'API gateway',
@@ -47,7 +50,7 @@ export default defineComponentKind({
       ? [[`concurrency ${Math.min(100_000, Math.ceil(limit / 2))}`, 'it is sized by its rate limit'] as const]
       : []),
   ],
-  describeAssumptions: describeCpuAssumptions,
+  describeAssumptions: (name, settings) => describeCpuAssumptions(name, settings, DEFAULT_CORES),
   sizeSetting: 'responseSize',
   capacitySettings: ['instances', 'limit'],
   getBilledUsage: (_, month) => [['api.http', month.requests]],
@@ -56,7 +59,7 @@ export default defineComponentKind({
     concurrency: settings.concurrency,
     ...getWaitQueueLimits(settings),
     serviceTime: settings.processingTime,
-    cpu: toOptionalCpuSpec(settings),
+    cpu: toOptionalCpuSpec(settings, DEFAULT_CORES),
     errorRate: settings.errors,
     isProxy: true,
     choosesOneCall: true,

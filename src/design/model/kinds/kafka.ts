@@ -2,10 +2,10 @@ import { choiceParam, intParam, keyDistributionParam, numberParam } from '@quoru
 import { HOURS_PER_MONTH, toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { DAY_MS, HOUR_MS } from '@quorum/util';
 import { defineComponentKind } from '../kind.ts';
-import { KafkaCluster } from '../mechanisms/kafka-cluster.ts';
+import { FOLLOWER_ACK_MS, KafkaCluster } from '../mechanisms/kafka-cluster.ts';
 import { defineCapacitySetting } from './capacity-settings.ts';
 import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITE } from './key-settings.ts';
-import { defineMessageRetentionSetting, defineServiceTimeSetting } from './shared.ts';
+import { CATALOG, defineMeanServiceTimeSetting, defineMessageRetentionSetting } from './shared.ts';
 
 /** The throughput and the price of a broker both grow in proportion to its size. */
 const BROKER_SIZE_FACTORS = {
@@ -18,12 +18,11 @@ const BROKER_SIZE_FACTORS = {
 };
 
 /**
- * An express.m7g.large broker sustains 15.6 MB/s from producers, and a partition takes at most 15 MB/s (Amazon
- * MSK Developer Guide, "Amazon MSK quota", https://docs.aws.amazon.com/msk/latest/developerguide/limits.html).
+ * An express.m7g.large broker sustains 15.6 MB/s from producers (Amazon MSK Developer Guide,
+ * "Amazon MSK quota", https://docs.aws.amazon.com/msk/latest/developerguide/limits.html).
  * Those brokers keep three replicas, so we assume that one can store three times its ingress.
  */
 const BROKER_KB_PER_SECOND = 3 * 15_600;
-const PARTITION_KB_PER_SECOND = 15_000;
 
 /** A group reassigns the partitions of a silent consumer after `session.timeout.ms` (Kafka 3.0 and later). */
 const CONSUMER_SESSION_TIMEOUT_MS = 45_000;
@@ -128,8 +127,8 @@ export default defineComponentKind({
     },
     // The default is `log.retention.hours`.
     retention: defineMessageRetentionSetting(7 * DAY_MS, 60_000, 3650 * DAY_MS),
-    // We assume this time for a round trip to the leader.
-    processingTime: defineServiceTimeSetting('exp:2'),
+    // The catalog's time for a send includes the wait for the followers, which the cluster adds.
+    processingTime: defineMeanServiceTimeSetting(CATALOG.sendLatencyMs - FOLLOWER_ACK_MS),
   },
   rewrites: [...HOT_KEY_REWRITES, PARTITION_KEY_REWRITE],
   sizeSetting: 'recordSize',
@@ -162,7 +161,10 @@ export default defineComponentKind({
           acks: settings.acks,
           keys: settings.keys,
           electionMs: settings.election,
-          recordsPerPartition: PARTITION_KB_PER_SECOND / settings.recordSize,
+          recordsPerPartition: Math.min(
+            CATALOG.streamPartitionRecords,
+            (CATALOG.streamPartitionMb * 1000) / settings.recordSize,
+          ),
           recordsPerBroker:
             settings.capacity ||
             (BROKER_KB_PER_SECOND * BROKER_SIZE_FACTORS[settings.size]) / settings.recordSize,

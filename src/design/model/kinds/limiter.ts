@@ -6,11 +6,12 @@ import { defineComponentKind } from '../kind.ts';
 import { type AdmissionGate, type GateLimits, RateLimitGate } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import {
+  CATALOG,
   defineConcurrencySetting,
   defineErrorRateSetting,
   defineInstancesSetting,
+  defineMeanServiceTimeSetting,
   defineQueueLimitSetting,
-  defineServiceTimeSetting,
 } from './shared.ts';
 
 /** A limit such as 100 per minute would otherwise allow no burst at all. The figure is our assumption. */
@@ -41,7 +42,7 @@ export default defineComponentKind({
     instances: defineInstancesSetting(2),
     concurrency: defineConcurrencySetting(10_000),
     queue: defineQueueLimitSetting(1000),
-    processingTime: defineServiceTimeSetting('exp:0.5'),
+    processingTime: defineMeanServiceTimeSetting(CATALOG.roundTripMs),
     limit: {
       param: numberParam({
         description: 'the limit on all requests together, shared by all instances',

@@ -3,7 +3,7 @@ import { countBillableSqsRequests } from '@quorum/sim/aws/cost';
 import { SQS_DEFAULTS, SQS_QUOTAS, SQS_VISIBILITY_AND_RECEIVE_LIMITS } from '@quorum/sim/aws/sqs';
 import { defineComponentKind } from '../kind.ts';
 import { defineCapacitySetting, toRateLimitSpec } from './capacity-settings.ts';
-import { defineMessageRetentionSetting, defineServiceTimeSetting } from './shared.ts';
+import { CATALOG, defineMeanServiceTimeSetting, defineMessageRetentionSetting } from './shared.ts';
 
 export default defineComponentKind({
   id: 'queue',
@@ -49,7 +49,7 @@ export default defineComponentKind({
       SQS_QUOTAS.minRetention.value,
       SQS_QUOTAS.maxRetention.value,
     ),
-    processingTime: defineServiceTimeSetting('exp:8'),
+    processingTime: defineMeanServiceTimeSetting(CATALOG.sendLatencyMs),
     brokers: {
       param: intParam({
         description: 'the number of brokers, which matters only if each has a capacity (they never fail)',

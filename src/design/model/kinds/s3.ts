@@ -7,7 +7,11 @@ import { defineComponentKind } from '../kind.ts';
 import { type AdmissionGate, describeOverallLimit, type GateLimits } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import { OPERATION_READ, OPERATION_UNSPECIFIED } from '../mechanisms/visits.ts';
-import { defineServiceTimeSetting } from './shared.ts';
+import { CATALOG, defineServiceTimeSetting } from './shared.ts';
+
+/** The spread of the latency is our assumption. A lognormal distribution has a mean of exp(μ + σ² / 2). */
+const LATENCY_SIGMA = 0.4;
+const LATENCY_MU = Math.log(CATALOG.s3LatencyMs) - LATENCY_SIGMA ** 2 / 2;
 
 export default defineComponentKind({
   id: 's3',
@@ -48,7 +52,7 @@ export default defineComponentKind({
       }),
       phrase: 'objects of #',
     },
-    processingTime: defineServiceTimeSetting('lognormal:3.2:0.4'),
+    processingTime: defineServiceTimeSetting(`lognormal:${LATENCY_MU.toFixed(3)}:${LATENCY_SIGMA}`),
   },
   // These are the limits that every prefix has.
   sizeSetting: 'objectSize',

@@ -1,3 +1,4 @@
+import { VCPUS } from '@quorum/judge/catalog';
 import { intParam } from '@quorum/sim';
 import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { formatCountWithNoun } from '@quorum/util';
@@ -5,9 +6,14 @@ import { defineComponentKind } from '../kind.ts';
 import { ScatterGatherRouter } from '../mechanisms/cluster-routers.ts';
 import { PartitionedKeySpace } from '../mechanisms/key-space.ts';
 import { defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts';
-import { defineCoresSetting, defineCpuTimeSetting } from './cpu-settings.ts';
+import {
+  defineCoresSetting,
+  defineCpuTimeSetting,
+  deriveCatalogSpeed,
+  WRITE_CPU_TIME_SETTING,
+} from './cpu-settings.ts';
 import { defineReadShareSetting, WRITE_SHARE_REWRITE } from './key-settings.ts';
-import { defineNodesSetting, defineServiceTimeSetting } from './shared.ts';
+import { CATALOG, defineMeanServiceTimeSetting, defineNodesSetting } from './shared.ts';
 
 /** A node rejects a search when this many are queued (Elasticsearch reference, "Thread pool settings"). */
 const SEARCH_QUEUE_SIZE = 1000;
@@ -15,9 +21,15 @@ const SEARCH_QUEUE_SIZE = 1000;
 /** We assume that nobody means to put more shards than this on the default three nodes. */
 const MAX_SHARDS_ON_DEFAULT_NODES = 12;
 
+/** Five shards with one replica each is the default of Amazon OpenSearch Service. */
+const DEFAULT_SHARDS = 5;
+
+/** The catalog states the CPU time of a query over all shards. */
+const getQueryCpuMsPerShard = (shards: number): number =>
+  Number((CATALOG.searchQueryCpuMs / shards).toPrecision(3));
+
 /**
- * Five shards with one replica each is the default of Amazon OpenSearch Service. The node size, the times and
- * the share of queries are our assumptions. A query that cannot reach every shard counts as failed, although
+ * The share of queries is our assumption. A query that cannot reach every shard counts as failed, although
  * Elasticsearch can return partial results. Lost copies are not rebuilt during a run.
  */
 export default defineComponentKind({
@@ -50,7 +62,7 @@ export default defineComponentKind({
       param: intParam({
         description: 'the number of primary shards',
         unit: 'shards',
-        default: 5,
+        default: DEFAULT_SHARDS,
         min: 1,
         max: 500,
       }),
@@ -67,13 +79,14 @@ export default defineComponentKind({
       phrase: '# replicas',
     },
     reads: defineReadShareSetting(0.9),
-    processingTime: defineServiceTimeSetting('exp:10'),
-    cores: defineCoresSetting(4),
-    cpuTime: defineCpuTimeSetting(2, 'shard'),
+    processingTime: defineMeanServiceTimeSetting(CATALOG.roundTripMs, CATALOG.searchQueryCpuMs),
+    cores: defineCoresSetting(VCPUS.opensearch),
+    cpuTime: defineCpuTimeSetting(getQueryCpuMsPerShard(DEFAULT_SHARDS), 'shard'),
+    writeCpuTime: WRITE_CPU_TIME_SETTING,
     capacity: defineCapacitySetting('node'),
   },
   rewrites: [WRITE_SHARE_REWRITE],
-  deriveSettings: ({ shards = 0, replicas = 1, cores, processingTime, capacity }) => [
+  deriveSettings: ({ shards = DEFAULT_SHARDS, replicas = 1, cores, processingTime, cpuTime, capacity }) => [
     ...(shards > MAX_SHARDS_ON_DEFAULT_NODES
       ? [
           [
@@ -89,7 +102,10 @@ export default defineComponentKind({
             'a query keeps a core busy unless you say otherwise',
           ] as const,
         ]
-      : []),
+      : deriveCatalogSpeed({ cpuTime, capacity }, [
+          `${getQueryCpuMsPerShard(shards)} ms of CPU`,
+          `writes use ${CATALOG.searchWriteCpuMs} ms of CPU`,
+        ])),
   ],
   describeAssumptions: (name, { shards, cpuTime, capacity }) =>
     shards > 1 && capacity === 0
@@ -113,6 +129,7 @@ export default defineComponentKind({
     cpu: toCapacityCpuSpec(settings.capacity, settings.cores) ?? {
       cores: settings.cores,
       timeMs: settings.cpuTime,
+      ...(settings.writeCpuTime > 0 && { writeTimeMs: settings.writeCpuTime }),
     },
     isUnreplicated: settings.replicas === 0,
     createKeyRouter: (health, rng) =>

@@ -1,3 +1,4 @@
+import { VCPUS } from '@quorum/judge/catalog';
 import { intParam, numberParam } from '@quorum/sim';
 import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { formatCountWithNoun } from '@quorum/util';
@@ -6,6 +7,7 @@ import { defineCapacitySetting } from './capacity-settings.ts';
 import {
   defineCoresSetting,
   defineCpuTimeSetting,
+  deriveCatalogSpeed,
   deriveWorkFromCpuTime,
   describeCpuAssumptions,
   findIneffectiveCpuTime,
@@ -14,11 +16,12 @@ import {
 import { FAILURE_SETTINGS } from './failure-settings.ts';
 import {
   APPLICATION_RESPONSE_SIZE_SETTING,
+  CATALOG,
   defineConcurrencySetting,
   defineErrorRateSetting,
   defineInstancesSetting,
+  defineMeanServiceTimeSetting,
   defineQueueLimitSetting,
-  defineServiceTimeSetting,
   getWaitQueueLimits,
   LOAD_SHEDDING_SETTINGS,
 } from './shared.ts';
@@ -28,9 +31,8 @@ const DEFAULT_TARGET_UTILIZATION = 0.6;
 
 /**
  * A service that is sized by its cores or capacity should not run out of threads that its author never mentioned.
- * Tomcat has 200 by default. We assume more for large instances, and enough to hold 250 ms of a stated capacity.
+ * We assume more than the default for large instances, and enough to hold 250 ms of a stated capacity.
  */
-const MIN_DERIVED_CONCURRENCY = 200;
 const SLOTS_PER_CORE = 32;
 
 export default defineComponentKind({
@@ -62,9 +64,9 @@ export default defineComponentKind({
   ],
   settings: {
     instances: defineInstancesSetting(2),
-    concurrency: defineConcurrencySetting(32),
+    concurrency: defineConcurrencySetting(CATALOG.serviceConcurrency),
     queue: defineQueueLimitSetting(100),
-    processingTime: defineServiceTimeSetting('exp:10'),
+    processingTime: defineMeanServiceTimeSetting(CATALOG.roundTripMs, CATALOG.serviceRunCpuMs),
     cores: defineCoresSetting(0),
     cpuTime: defineCpuTimeSetting(0, 'request'),
     capacity: defineCapacitySetting('instance'),
@@ -113,23 +115,19 @@ export default defineComponentKind({
     },
   ],
   deriveSettings: (written) => {
-    const { cores = 0, cpuTime = 0, capacity = 0 } = written;
-    if (cores + cpuTime + capacity === 0) return [];
-    const slots = Math.min(
-      100_000,
-      Math.ceil(Math.max(MIN_DERIVED_CONCURRENCY, cores * SLOTS_PER_CORE, capacity / 4)),
-    );
+    const { cores = 0, capacity = 0 } = written;
+    const slots = Math.min(100_000, Math.ceil(Math.max(cores * SLOTS_PER_CORE, capacity / 4)));
+    const reason = `it is sized by its ${capacity > 0 ? 'capacity' : 'CPUs'} and not by its threads`;
     return [
       ...deriveWorkFromCpuTime(written),
-      [
-        `concurrency ${slots}`,
-        `it is sized by its ${capacity > 0 ? 'capacity' : 'CPUs'} and not by its threads`,
-      ],
+      ...deriveCatalogSpeed(written, [`${CATALOG.serviceRunCpuMs} ms of CPU`]),
+      ...(slots > CATALOG.serviceConcurrency ? [[`concurrency ${slots}`, reason] as const] : []),
     ];
   },
   describeAssumptions: (name, settings) => [
-    ...describeCpuAssumptions(name, settings),
-    ...(settings.targetUtilization !== DEFAULT_TARGET_UTILIZATION && toOptionalCpuSpec(settings) === undefined
+    ...describeCpuAssumptions(name, settings, VCPUS.service),
+    ...(settings.targetUtilization !== DEFAULT_TARGET_UTILIZATION &&
+    toOptionalCpuSpec(settings, VCPUS.service) === undefined
       ? [
           `\`${name}\` scales on the share of its concurrency limit that is in use. To scale on CPU, add a setting such as \`2 vCPUs\`.`,
         ]
@@ -151,16 +149,14 @@ export default defineComponentKind({
   },
   capacitySettings: ['instances'],
   getBilledUsage: ({ cores }, month) => [
-    cores > 0
-      ? ['ec2.m7g.vcpu', toMonthlyInstanceHours(month.instances * cores)]
-      : ['ec2.m7g.large', toMonthlyInstanceHours(month.instances)],
+    ['ec2.m7g.vcpu', toMonthlyInstanceHours(month.instances * (cores || VCPUS.service))],
   ],
   station: (settings) => ({
     instances: settings.instances,
     concurrency: settings.concurrency,
     ...getWaitQueueLimits(settings),
     serviceTime: settings.processingTime,
-    cpu: toOptionalCpuSpec(settings),
+    cpu: toOptionalCpuSpec(settings, VCPUS.service),
     errorRate: settings.errors,
     ...(settings.maxInstances > settings.instances && {
       autoscaling: {

@@ -1,9 +1,14 @@
+import { getCatalog } from '@quorum/judge/catalog';
 import type { DistributionSampler } from '@quorum/sim';
 import { distributionParam, intParam, numberParam } from '@quorum/sim';
 import { DEFAULT_RESPONSE_KB } from '@quorum/sim/aws/cost';
+import { sum } from 'es-toolkit/math';
 import type { ComponentSetting, ComponentSettingValues } from '../kind.ts';
 import type { QueueingStationSpec } from '../mechanisms/station.ts';
 import { definePhraseSetting } from './traffic-phrases.ts';
+
+/** The judge's figures. They are the defaults wherever both have one, so that a lesson and a problem agree. */
+export const CATALOG = getCatalog();
 
 /** The settings in this file are shared by several kinds, each of which passes its own default. */
 export const defineInstancesSetting = (defaultValue: number): ComponentSetting<number> => ({
@@ -71,6 +76,10 @@ export const defineServiceTimeSetting = (defaultValue: string): ComponentSetting
   }),
   phrase: '#',
 });
+
+/** Defines an exponentially distributed service time whose default is the sum of these means, in milliseconds. */
+export const defineMeanServiceTimeSetting = (...partsMs: number[]): ComponentSetting<DistributionSampler> =>
+  defineServiceTimeSetting(`exp:${Number(sum(partsMs).toPrecision(6))}`);
 
 export const defineErrorRateSetting = (defaultValue = 0): ComponentSetting<number> => ({
   param: numberParam({

@@ -11,7 +11,7 @@ import type { AdmissionGate, GateLimits } from '../mechanisms/gates.ts';
 import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-space.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITE } from './key-settings.ts';
-import { defineMessageRetentionSetting, defineServiceTimeSetting } from './shared.ts';
+import { CATALOG, defineMeanServiceTimeSetting, defineMessageRetentionSetting } from './shared.ts';
 
 export default defineComponentKind({
   id: 'stream',
@@ -51,7 +51,7 @@ export default defineComponentKind({
       DAY_MS,
       365 * DAY_MS,
     ),
-    processingTime: defineServiceTimeSetting('exp:12'),
+    processingTime: defineMeanServiceTimeSetting(CATALOG.sendLatencyMs),
   },
   rewrites: [...HOT_KEY_REWRITES, PARTITION_KEY_REWRITE],
   sizeSetting: 'recordSize',

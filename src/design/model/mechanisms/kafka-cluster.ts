@@ -13,7 +13,7 @@ interface KafkaClusterSpec {
   readonly acks: 'all' | '1' | '0';
   readonly keys: KeyDistribution;
   readonly electionMs: number;
-  /** The records per second that fit into a partition's byte limit. */
+  /** The records per second that a partition accepts. */
   readonly recordsPerPartition: number;
   /** The records per second that fit into a broker's byte limit, as a leader or as a follower. */
   readonly recordsPerBroker: number;
@@ -25,7 +25,7 @@ interface KafkaClusterSpec {
  */
 export const KAFKA_VISIBILITY_DELAY_US = 20_000;
 /** We assume that waiting for the followers adds this much to a write with `acks=all`. */
-const FOLLOWER_ACK_MS = 3;
+export const FOLLOWER_ACK_MS = 3;
 /** We assume that writes spread over at least this many distinct keys. */
 const MIN_KEY_COUNT = 10_000;
 /** A partition or broker absorbs a burst of this much work before it throttles producers. */

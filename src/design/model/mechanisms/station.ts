@@ -25,9 +25,9 @@ export interface QueueingStationSpec {
   readonly writeTimeFactor?: number;
   /**
    * The cores of each instance, and the mean time for which a request occupies one. That time is part of the
-   * service time, or all of it if `timeMs` is absent.
+   * service time, or all of it if `timeMs` is absent. A write occupies one for `writeTimeMs`, if that is given.
    */
-  readonly cpu?: { readonly cores: number; readonly timeMs?: number };
+  readonly cpu?: { readonly cores: number; readonly timeMs?: number; readonly writeTimeMs?: number };
   /** A write locks the row that the key router drew for it, for the whole of its service time. */
   readonly locksRows?: boolean;
   /** Creates the router that picks a data store's instances by key and operation, in place of balancing. */
