@@ -15,7 +15,6 @@ export type { DesignSubmission } from './api.ts';
 export {
   createDesignRunConfig,
   getCachedDesign,
-  loadDesign,
   saveDesign,
   subscribeToDesignCacheUpdates,
 } from './design-cache.ts';

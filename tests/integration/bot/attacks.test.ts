@@ -92,7 +92,6 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'exercise/show': { id: 'bulkhead' },
     'exercise/submit': solution,
     'leaderboard/rows': { period: 'all' },
-    'learn/design': figure,
     'learn/figure': figure,
     'learn/lesson': { id: 'raft' },
     'learn/outline': NO_INPUT,
