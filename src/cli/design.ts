@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
 import { formatJudgeNotationHelp } from '@quorum/judge/notation';
-import { formatTitledHeadline } from '@quorum/sim';
 import { getProblemCatalog } from '../content/problems/index.ts';
 import { simulateAndBuildDesignView } from '../design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../design/diagram/svg.ts';
@@ -9,9 +8,9 @@ import { DESIGN_FAULT_OPTIONS } from '../design/model/fault-description.ts';
 import { importDrawing, NOT_A_DRAWING_MESSAGE } from '../design/text/import/drawing.ts';
 import { detectDrawingFormat } from '../design/text/import/formats.ts';
 import { describeProposal, formatProposalAsDesign } from '../design/text/import/proposal-text.ts';
-import { type DesignReport, formatDesignIssue, parseAndCheckDesign } from '../design/verdict/evaluate.ts';
+import { parseAndCheckDesign } from '../design/verdict/evaluate.ts';
 import { parseDesignFault } from '../design/verdict/fault-input.ts';
-import { describeDesignReport, formatTargetLine } from '../design/verdict/report-text.ts';
+import { formatDesignReport } from '../design/verdict/report-text.ts';
 import { convertSvgToPng } from '../infra/render/render.ts';
 import {
   createChoiceOption,
@@ -128,30 +127,13 @@ async function runAndReport(
       ? []
       : [parseDesignFault(parseAndCheckDesign(text).design, kind, component, duration)];
   const runConfig = { text, seed, faults, ...(seconds !== undefined && { seconds }) };
-  const { view, reports } = simulateAndBuildDesignView({ kind: 'run', runConfig, shouldFindFixes: false });
-  const [report] = reports;
+  const { view, report } = simulateAndBuildDesignView(runConfig);
   if (format === 'svg' || format === 'png') {
     const svg = await renderDesignSvg(view, light ? 'light' : 'dark');
     writeOutput(format === 'svg' ? svg : (await convertSvgToPng(svg)).bytes, out);
-  } else if (format === 'json') writeOutput(JSON.stringify(reports, null, 1), out);
-  else writeOutput(formatReport(report), out);
+  } else if (format === 'json') writeOutput(JSON.stringify([report], null, 1), out);
+  else writeOutput(formatDesignReport(report), out);
   if (report.verdict?.isMet === false) process.exitCode = EXIT_FAILURE;
-}
-
-function formatReport(report: DesignReport): string {
-  const { load, targets, cost, warnings } = describeDesignReport(report);
-  return [
-    formatTitledHeadline(report),
-    load,
-    '',
-    ...targets.map(formatTargetLine),
-    ...cost.lines.map((line) => `  ${line}`),
-    `  ${cost.total} per month. ${cost.note}`,
-    ...cost.sources.map(({ source, accessedOn }) => `  Source: ${source}, ${accessedOn}`),
-    ...warnings,
-    ...[...report.problems, ...report.diagnostics].map(formatDesignIssue),
-    ...report.defaultedSettings.map((line) => `Defaults for ${line}`),
-  ].join('\n');
 }
 
 /** Reads a design, which may be an Excalidraw or draw.io drawing. The parser reads Mermaid itself. */

@@ -6,8 +6,7 @@
  *   model/       What a design is (`design.ts`). `kind.ts` and `kinds/` define the component types.
  *   text/        `parse.ts` turns text into a design, and `format.ts` turns it back. `import/` reads drawings.
  *   simulation/  Follows requests through a design (`index.ts`) and measures the run (`metrics.ts`).
- *   verdict/     `evaluate.ts` checks the targets and finds the bottleneck, the fixes that work and the maximum
- *                load. `report-text.ts` puts the result into words.
+ *   verdict/     `evaluate.ts` checks the targets and finds the bottleneck. `report-text.ts` puts the result into words.
  *   judge/       Judges the answer to a problem, which has a notation of its own (`judge.ts`).
  *   diagram/     `lab-response.ts` answers a request with a report and a diagram, which `svg.ts` renders.
  *   examples/    The sandbox's examples (`library.ts`), the judged problems (`judged-problems.ts`), and the questions

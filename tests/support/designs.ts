@@ -1,5 +1,4 @@
 import { formatDesignDuration } from '@quorum/util';
-import { buildDesignComparisonView, type DesignComparisonView } from '../../src/design/diagram/comparison.ts';
 import {
   buildDesignRunView,
   type DesignDiagramFindings,
@@ -115,17 +114,6 @@ export const runTicketShopWithOutage = (): DesignRunFixture =>
   runTicketShop(50, 'poisson:400', [
     { atMs: 25_000, durationMs: 15_000, effect: { kind: 'kill', component: 'Seats' } },
   ]);
-
-/** Compares the ticket shop with too few database connections and with enough. */
-export const createTicketShopComparison = (): DesignComparisonView =>
-  buildDesignComparisonView(
-    { caption: '5 connections', ...runTicketShop(5) },
-    { caption: '50 connections', ...runTicketShop(50) },
-    {
-      headline: 'With 50 connections instead of 5, Seats keeps up with the sale.',
-      subtitle: 'Ticket shop · seed 7 · 60 s',
-    },
-  );
 
 /** Runs the orders design with one of its two zones permanently lost. */
 export const runOrdersWithZoneLoss = (): DesignRunFixture =>

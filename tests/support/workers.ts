@@ -3,7 +3,7 @@ import { chooseRunsToCompare, extendRunPastReaction, generateRunQuestion, summar
 import { memoize } from 'es-toolkit';
 import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
 import { simulateAndBuildDesignView } from '../../src/design/diagram/lab-response.ts';
-import type { DesignLabRequest } from '../../src/design/verdict/evaluate.ts';
+import type { DesignRunConfig } from '../../src/design/model/run-config.ts';
 import { designJob, sequenceRenderJob, stressJob, stressPictureJob } from '../../src/features/design/jobs.ts';
 import { designTextJobHandlers } from '../../src/features/design/text-handlers.ts';
 import { examImageJob } from '../../src/features/exam/jobs.ts';
@@ -42,7 +42,6 @@ const UNLIMITED_BUDGET: JobBudget = {
   cpuMs: Number.POSITIVE_INFINITY,
   wallClockMs: Number.POSITIVE_INFINITY,
   isExhausted: () => false,
-  hasUsed: () => false,
   readText: (read) => read(),
 };
 
@@ -91,16 +90,16 @@ export class FakeWorkers implements WorkerPool {
 
 /** Like the real pool, this simulates an identical request only once. The same request always has the same result. */
 const simulateDesignOnce = memoize(
-  (request: DesignLabRequest) => {
-    const { reports, alt } = simulateAndBuildDesignView(request);
-    return { reports, alt };
+  (runConfig: DesignRunConfig) => {
+    const { report, alt } = simulateAndBuildDesignView(runConfig);
+    return { report, alt };
   },
-  { getCacheKey: (request) => JSON.stringify(request) },
+  { getCacheKey: (runConfig) => JSON.stringify(runConfig) },
 );
 
-const runDesignJob = (request: DesignLabRequest) => ({
+const runDesignJob = ({ runConfig }: { runConfig: DesignRunConfig }) => ({
   picture: PIXEL_PICTURE,
-  ...structuredClone(simulateDesignOnce(request)),
+  ...structuredClone(simulateDesignOnce(runConfig)),
 });
 
 /** Stubs every job so that simulations really run but each image is a single pixel. */

@@ -2,7 +2,6 @@ import { formatDesignDuration, getElementOrThrow, isNonEmpty } from '@quorum/uti
 import { formatDecimal } from '../../infra/render/text-metrics.ts';
 import type { ResultBadgeView } from '../../infra/render/timeline/frame.ts';
 import type { MetricChartView, TimeSeriesView } from '../../infra/render/timeline/tracks.ts';
-import type { DesignComparisonView } from './comparison.ts';
 import type { ComponentRole } from './view/types.ts';
 import type {
   ArchitectureView,
@@ -28,24 +27,6 @@ export function buildDesignAltText(view: DesignRunView): string[] {
   return getTotalLength(fullText) <= MAX_ALT_TEXT_LENGTH
     ? fullText
     : appendWhileFits([...head, summarizeBottleneck(view), ...chartLines], describeCallPaths(view));
-}
-
-/** Builds the alt text of a comparison, with the bottleneck of each run and their metrics side by side. */
-export function buildDesignComparisonAltText(view: DesignComparisonView): string[] {
-  const [upper, lower] = view.runs;
-  const upperPaths = describeCallPaths(upper);
-  const lowerPaths = describeCallPaths(lower);
-  const hasSamePaths = upperPaths.join() === lowerPaths.join();
-  return appendWhileFits(
-    [
-      view.headline,
-      view.subtitle,
-      ...describeFaults(view),
-      ...view.runs.map((run) => `${appendBadge(run.caption, run)}: ${summarizeBottleneck(run)}`),
-      ...view.tracks.map(describeComparedTrack),
-    ],
-    hasSamePaths ? upperPaths : [`${upper.caption}:`, ...upperPaths, `${lower.caption}:`, ...lowerPaths],
-  );
 }
 
 const getTotalLength = (lines: readonly string[]): number => lines.join('\n').length;
@@ -130,16 +111,3 @@ const describeLimits = ({ limits }: MetricChartView): string[] =>
 
 const describeTrack = (track: MetricChartView): string =>
   `${track.title} (${track.unit}): ${[...track.series.map((one) => `${one.legend} peaks at ${formatPeak(one)}`), ...describeLimits(track)].join(', ')}`;
-
-/** Returns text such as `Latency (ms), peak values: p99 911 (first design) and 448 (second design)`. */
-function describeComparedTrack(track: MetricChartView): string {
-  const legends = [...new Set(track.series.map(({ legend }) => legend))];
-  const details = legends.map((legend) => {
-    const sides = [0, 1].flatMap((run) => {
-      const one = track.series.find((series) => series.legend === legend && series.comparedRunIndex === run);
-      return one ? [`${formatPeak(one)} ${run === 0 ? '(first design)' : '(second design)'}`] : [];
-    });
-    return `${legend} ${sides.join(' and ')}`;
-  });
-  return `${track.title} (${track.unit}), peak values: ${[...details, ...describeLimits(track)].join(', ')}`;
-}

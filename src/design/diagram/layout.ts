@@ -1,4 +1,4 @@
-import { DiagramBuilder, type DiagramLayout, formatLinePath } from '../../infra/render/diagram-layout.ts';
+import { DiagramBuilder, type DiagramLayout } from '../../infra/render/diagram-layout.ts';
 import { truncateToWidth, wrapText } from '../../infra/render/text-metrics.ts';
 import {
   DIAGRAM_MARGIN_PX,
@@ -8,12 +8,10 @@ import {
 import { layoutTimelineAnnotations, measureAnnotationsHeight } from '../../infra/render/timeline/faults.ts';
 import {
   DIAGRAM_WIDTH_PX,
-  MAX_DIAGRAM_HEIGHT_PX,
   type TimeScale,
 } from '../../infra/render/timeline/frame.ts';
 import { AXIS_HEIGHT_PX, layoutTimeAxis } from '../../infra/render/timeline/layout.ts';
 import { layoutMetricCharts } from '../../infra/render/timeline/tracks.ts';
-import type { DesignComparisonView } from './comparison.ts';
 import { layoutArchitecture } from './layout/diagram.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE } from './layout/font-size.ts';
 import { layoutDesignLegend } from './layout/legend.ts';
@@ -38,53 +36,6 @@ export function layoutDesignRun(view: DesignRunView): DiagramLayout {
   y = layoutDesignLegend(draft, view, view.footer, y + 6, RIGHT);
   return draft.build(y + 12);
 }
-
-/**
- * Lays out two architectures with the same arrow scale, and the charts of both on shared axes. If the result
- * is too tall and the topologies are identical, only one architecture is drawn.
- */
-export function layoutDesignComparison(view: DesignComparisonView): DiagramLayout {
-  const fullLayout = drawComparison(view, true);
-  return fullLayout.height > MAX_DIAGRAM_HEIGHT_PX && hasSameTopology(...view.runs)
-    ? drawComparison(view, false)
-    : fullLayout;
-}
-
-function drawComparison(view: DesignComparisonView, shouldDrawBoth: boolean): DiagramLayout {
-  const draft = new DiagramBuilder(DIAGRAM_WIDTH_PX);
-  const [upper, lower] = view.runs;
-  const maxRate = Math.max(getMaxCallRate(upper), getMaxCallRate(lower));
-  let y = layoutDesignHeader(draft, view) + 12;
-  for (const run of view.runs) {
-    const isDrawn = shouldDrawBoth || run === lower;
-    const caption = isDrawn ? run.caption : `${run.caption} (same architecture as below)`;
-    draft.lines.push({ path: formatLinePath(0, y, DIAGRAM_WIDTH_PX, y), stroke: 'grid', strokeWidth: 2 });
-    const availableWidth =
-      RIGHT -
-      DIAGRAM_MARGIN_PX -
-      (run.badge ? measureBadgeWidth(run.badge, DESIGN_DIAGRAM_FONT_SIZE) + 20 : 0);
-    draft.addText(
-      truncateToWidth(caption, availableWidth, DESIGN_DIAGRAM_FONT_SIZE, 700),
-      DIAGRAM_MARGIN_PX,
-      y + 28,
-      { size: DESIGN_DIAGRAM_FONT_SIZE, weight: 700 },
-    );
-    if (run.badge) layoutResultBadge(draft, run.badge, y + 28, DESIGN_DIAGRAM_FONT_SIZE);
-    y = isDrawn ? layoutArchitecture(draft, run, y + 62, maxRate) + 16 : y + 56;
-  }
-  y = layoutCharts(draft, view, y + 6);
-  const board = { boxes: [...upper.boxes, ...lower.boxes], arrows: [...upper.arrows, ...lower.arrows] };
-  y = layoutDesignLegend(draft, board, view.footer, y + 6, RIGHT, [upper.caption, lower.caption]);
-  return draft.build(y + 12);
-}
-
-const hasSameTopology = (a: ArchitectureView, b: ArchitectureView): boolean =>
-  serializeTopology(a) === serializeTopology(b);
-const serializeTopology = ({ boxes, arrows }: ArchitectureView) =>
-  JSON.stringify([
-    boxes.map(({ name, kind }) => [name, kind]),
-    arrows.map(({ fromBoxIndex, toBoxIndex }) => [fromBoxIndex, toBoxIndex]),
-  ]);
 
 /** Returns the calls per second of the busiest arrow. */
 const getMaxCallRate = ({ arrows }: ArchitectureView) =>

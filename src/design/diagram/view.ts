@@ -3,8 +3,6 @@
  *
  * Read in this order:
  * 1. This file and `view/` decide what to show, given a design, its metrics and its evaluation.
- *   `comparison.ts` does
- *    the same for two runs.
  * 2. `place/` computes positions, and `layout.ts` and `layout/` draw the shapes and text.
  * 3. `alt-text.ts` describes the diagram for screen readers.
  */
@@ -61,12 +59,12 @@ export function buildDesignRunView(
   };
 }
 
-export const sanitizeBadgeText = (badge: ResultBadgeView): ResultBadgeView => ({
+const sanitizeBadgeText = (badge: ResultBadgeView): ResultBadgeView => ({
   ...badge,
   text: sanitizeLabel(badge.text, 60),
 });
 
-export const buildArchitectureView = (
+const buildArchitectureView = (
   design: Design,
   metrics: DesignRunMetrics,
   annotations: DesignDiagramFindings,

@@ -35,10 +35,6 @@ export interface DesignDoubt {
   readonly components?: readonly string[];
   /** The types of target that it can affect. Without it, it can affect every type. */
   readonly targets?: readonly DesignTarget['kind'][];
-  /** The simulation was pessimistic, so a target that it met is not in doubt. */
-  readonly affectsOnlyMisses?: true;
-  /** The simulation was optimistic, so a target that it missed is not in doubt. */
-  readonly affectsOnlyPasses?: true;
 }
 
 export interface DesignComponent {
@@ -208,21 +204,7 @@ export type DesignTarget =
   /** At most this share of replica reads (0 to 1) may return stale data. */
   | { readonly kind: 'stale-reads'; readonly share: number; readonly scope?: string; readonly line?: number }
   /** The estimated monthly cost may not exceed this many US dollars. */
-  | { readonly kind: 'cost'; readonly dollars: number; readonly line?: number }
-  /** After losing any single instance, zone or Region, the design must recover and meet its other targets. */
-  | { readonly kind: 'survives'; readonly loss: LossScope; readonly line?: number }
-  /** The recovery time objective: an outage may last at most `ms` milliseconds. */
-  | { readonly kind: 'rto'; readonly ms: number; readonly line?: number }
-  /** The recovery point objective: a failure may lose at most `ms` milliseconds of acknowledged writes. */
-  | { readonly kind: 'rpo'; readonly ms: number; readonly line?: number };
-
-export type LossScope = 'instance' | 'zone' | 'region';
-
-/** A target that is evaluated by simulating failures (see `verdict/survival.ts`). */
-export type FailureTarget = Extract<DesignTarget, { kind: 'survives' | 'rto' | 'rpo' }>;
-
-export const isFailureTarget = (target: DesignTarget): target is FailureTarget =>
-  target.kind === 'survives' || target.kind === 'rto' || target.kind === 'rpo';
+  | { readonly kind: 'cost'; readonly dollars: number; readonly line?: number };
 
 /**
  * A fault injected into a run. `atMs` counts from the start of the run, including the warm-up. A `durationMs` of

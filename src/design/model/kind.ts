@@ -33,11 +33,6 @@ export interface ComponentKind<S extends ComponentSettingDefinitions = Component
   describeAssumptions?(name: string, settings: ComponentSettingValues<S>): readonly string[];
   /** Returns the settings that have no effect given the other settings, each with an explanation. */
   findIneffectiveSettings?(settings: ComponentSettingValues<S>): Partial<Record<keyof S & string, string>>;
-  /**
-   * The settings that add capacity, most common first. They are tried as fixes when this component is the
-   * bottleneck.
-   */
-  readonly capacitySettings?: readonly (keyof S & string)[];
   /** The setting that holds the size in KB of a response, object or message, for the cost of data transfer. */
   readonly sizeSetting?: keyof S & string;
   /**

@@ -12,7 +12,6 @@ import type {
 } from '../model/design.ts';
 import { describeDesignFault } from '../model/fault-description.ts';
 import { componentKinds } from '../model/kinds/index.ts';
-import { JUDGE_ADVICE } from '../model/wording.ts';
 import {
   createDesignCall,
   DESIGN_CALL_SETTINGS,
@@ -46,7 +45,6 @@ import {
 import {
   EXAMPLE_DESIGN_TARGETS,
   formatDesignTarget,
-  isCorrectnessRule,
   looksLikeTarget,
   suggestDesignTargetCorrection,
 } from './targets.ts';
@@ -414,7 +412,7 @@ function assembleDesign(
       draft.doubts.push({ reason: `the cost estimate does not use ${quoted}`, targets: ['cost'] });
       continue;
     }
-    if (looksLikeTarget(raw) || isCorrectnessRule(raw))
+    if (looksLikeTarget(raw))
       targetStatements.push({ kind: 'targets', line, raw, targets: [{ kind: 'unrecognized', text: raw }] });
     else if (mentionsFault(raw))
       draft.ignore(
@@ -578,12 +576,6 @@ function resolveTargets(
   const resolved = targets.map((target): DesignTarget => {
     const text = formatDesignTarget(target);
     const quoted = formatTruncatedInlineCode(text);
-    if (target.kind === 'unrecognized' && isCorrectnessRule(text)) {
-      const message = `${quoted} is a rule about correctness, which a load test cannot check. For that, ${JUDGE_ADVICE}.`;
-      draft.diagnostics.push({ line, kind: 'unrecognized', message });
-      corrections.push(text);
-      return { ...target, line };
-    }
     if (target.kind === 'unrecognized') {
       const reason = errors?.get(text);
       messages.push(reason === undefined ? `${quoted} is not a valid SLO.` : `${quoted}: ${reason}.`);

@@ -8,7 +8,6 @@ import {
   parseDesignSettingValue,
   SettingValueParseError,
 } from '../model/values.ts';
-import { FAILURE_TARGET_FORMS, formatFailureTarget } from './failure-targets.ts';
 
 const YEAR_MS = 31_536_000_000;
 const time = numberParam({ description: 'time', unit: 'ms', default: 100, min: 0.001, max: YEAR_MS });
@@ -26,11 +25,6 @@ export const EXAMPLE_DESIGN_TARGETS = [
   'message age < 1 min',
   'at most 1% stale reads',
   'at most $2,000 per month',
-  'survives losing an instance',
-  'survives losing a zone',
-  'survives losing a Region',
-  'RTO < 2 min',
-  'RPO < 5 s',
 ] as const;
 
 const BELOW = ' ?<=? ?';
@@ -178,7 +172,6 @@ const FORMS: readonly TargetForm[] = [
     pattern: compile(String.raw`at most \$(?<dollars>[\d.,]+ ?[km]?) per month`),
     create: ({ dollars }) => ({ kind: 'cost', dollars: parseAmount(money, dollars) }),
   },
-  ...FAILURE_TARGET_FORMS,
 ];
 
 /** Lists every way to write a target, with the wordings of one form in one array. */
@@ -219,17 +212,12 @@ const TARGET_TOPICS: readonly (readonly [RegExp, string])[] = [
   [/\bfreshness\b/i, 'freshness < 2 min'],
   [/\b(?:stale|staleness)\b/i, 'at most 1% stale reads'],
   [/\b(?:budget|costs?)\b|\$[\d.,]+k? ?(?:a |per |\/)mo/i, 'at most $2,000 per month'],
-  [/\b(?:survive|tolerate)s?\b.*\bregion/i, 'survives losing a Region'],
-  [/\b(?:survive|tolerate)s?\b.*\b(?:instance|node|server)/i, 'survives losing an instance'],
-  [/\b(?:survives?|tolerates?|fault[- ]toleran\w+)\b/i, 'survives losing a zone'],
-  [/\brpo\b/i, 'RPO < 5 s'],
-  [/\brto\b/i, 'RTO < 2 min'],
 ];
 
 /** A label that introduces SLOs without saying what they measure, as in `SLO: p95 < 200 ms`. */
 const GENERIC_LABEL = /^(?:sl[oa]|target|goal|objective|nfr|(?:non[- ]?functional )?requirement)s?$/i;
 const METRIC_LABEL =
-  /^(?:\S+ )?(?:t?p\d[\d.]*|latency|response time|availability|uptime|error rate|throughput|durability|freshness|budget|cost|fault tolerance|rpo|rto|sl[oa])(?: (?:sl[oa]|target|goal))?$/i;
+  /^(?:\S+ )?(?:t?p\d[\d.]*|latency|response time|availability|uptime|error rate|throughput|durability|freshness|budget|cost|sl[oa])(?: (?:sl[oa]|target|goal))?$/i;
 
 /** Checks whether the text before a colon introduces SLOs instead of naming a component. */
 export const isTargetLabel = (label: string): boolean =>
@@ -241,19 +229,6 @@ export const looksLikeTarget = (text: string): boolean =>
   TARGET_TOPICS.some(([topic]) => topic.test(text)) ||
   findMisspelledTarget(text) !== undefined;
 
-/** The wordings of invariants and consistency guarantees, such as `no double booking` or `read your writes`. */
-const CORRECTNESS_RULES = [
-  /\b(?:exactly|at[ -]most|at[ -]least|only)[ -]once\b|\bonce (?:per|only)\b|\b(?:at most|only|exactly) one\b/i,
-  /\bdouble[ -]?(?:book|charg|spend|bill|count|sell|pay)|\bover[ -]?(?:sell|sold|book|draft|drawn)|\blost updates?\b/i,
-  /\b(?:no|not|nobody|cannot|can.t|without)\b.*\b(?:twice|duplicat\w+|negative|the same|more than once|races?)\b|\bnever\b/i,
-  /\bread[ -](?:your|my|after)[ -](?:own[ -])?writes?\b|\bmonotonic|\blineariz|\bserializab|\bconsisten(?:cy|t\b(?! hash))/i,
-  /\b(?:invariants?|idempoten\w+|atomic\w*|unique\w*|ordering|in order)\b/i,
-];
-
-/** Checks whether text states a rule about data, which requests in the sandbox do not carry. */
-export const isCorrectnessRule = (text: string): boolean =>
-  text.length <= MAX_TARGET_LENGTH && CORRECTNESS_RULES.some((rule) => rule.test(text));
-
 /** Parses one phrase of a line such as `Latency: p50 < 20 ms, p99 < 200 ms`, where the label may be part of the SLO. */
 export function parseLabeledTarget(label: string, phrase: string): DesignTargetParseResult | undefined {
   if (GENERIC_LABEL.test(label)) return parseDesignTarget(phrase);
@@ -261,7 +236,7 @@ export function parseLabeledTarget(label: string, phrase: string): DesignTargetP
   const withLabel = parseDesignTarget(`${metric} ${phrase}`);
   if (withLabel !== undefined && 'target' in withLabel) return withLabel;
   // A label such as `Read latency` narrows the SLO, so dropping it would change the meaning.
-  const canDropLabel = !/\s/.test(metric) || /^(?:response time|error rate|fault tolerance)$/i.test(metric);
+  const canDropLabel = !/\s/.test(metric) || /^(?:response time|error rate)$/i.test(metric);
   return (canDropLabel ? parseDesignTarget(phrase) : undefined) ?? withLabel;
 }
 
@@ -321,9 +296,5 @@ export function formatDesignTarget(target: DesignTarget): string {
       return `${target.share === 0 ? 'no' : `at most ${formatDesignSettingValue(share, target.share)}`} stale reads${scope ? ` in ${scope}` : ''}`;
     case 'cost':
       return `at most $${formatDesignSettingValue(money, target.dollars)} per month`;
-    case 'survives':
-    case 'rto':
-    case 'rpo':
-      return formatFailureTarget(target);
   }
 }

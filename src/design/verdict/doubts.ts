@@ -9,10 +9,8 @@ import {
 } from '../model/design.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
-import { findAssumedHitRateDoubts, findAssumedQuotaDoubts } from './assumed-quotas.ts';
 import { findScheduleDoubts } from './changing-traffic.ts';
 import { findIneffectiveCallSettings, findWrittenIneffectiveSettings } from './ineffective-settings.ts';
-import { findMachineDoubts } from './machine-limits.ts';
 import { findSamplingDoubts } from './sampling.ts';
 
 /** Finds doubts in a design or in its runs, which differ only in their seed. */
@@ -33,9 +31,6 @@ const DOUBT_FINDERS: readonly DoubtFinder[] = [
     })),
   findScheduleDoubts,
   findSamplingDoubts,
-  findAssumedQuotaDoubts,
-  findAssumedHitRateDoubts,
-  findMachineDoubts,
 ];
 
 export const collectDesignDoubts: DoubtFinder = (design, runs) =>

@@ -3,11 +3,9 @@ import { formatRoundedCount, joinWithAnd } from '@quorum/util';
 import type { DesignRunMetrics, WriteLoss } from '../simulation/metrics.ts';
 
 /** A loss of writes or messages, with a clause that says where it happened. */
-export interface DataLoss {
+interface DataLoss {
   readonly count: number;
   readonly location: string;
-  /** How much time the lost data covers, in milliseconds. It is `Infinity` if all stored data was lost. */
-  readonly spanMs: number;
 }
 
 const LOSS_DESCRIPTIONS: Readonly<Record<WriteLoss['cause'], (component: string) => string>> = {
@@ -25,21 +23,19 @@ export function listDataLosses(run: DesignRunMetrics, scope?: string): readonly 
   const isInScope = (name: string) => scope === undefined || isClient || name === scope;
   const writeLosses = run.writes.losses
     .filter(({ component }) => isInScope(component))
-    .map(({ cause, component, count, spanMs = Number.POSITIVE_INFINITY }) => ({
+    .map(({ cause, component, count }) => ({
       count,
-      spanMs,
       location: LOSS_DESCRIPTIONS[cause](component),
     }));
-  const messageLosses = run.components.flatMap(({ name, messages, requestCount }) => {
+  const messageLosses = run.components.flatMap(({ name, messages }) => {
     if (messages === undefined || !isInScope(name)) return [];
-    const msPerMessage = (run.seconds * 1000) / Math.max(1, requestCount);
     return [
       {
         count: messages.lost,
         location: `that ${name} discarded unprocessed (expired or on a failed broker)`,
       },
       { count: messages.deadLettered, location: `that ${name} dead-lettered without their being processed` },
-    ].map((loss) => ({ ...loss, spanMs: loss.count * msPerMessage }));
+    ];
   });
   return [...writeLosses, ...messageLosses]
     .filter(({ count }) => count > 0)

@@ -34,21 +34,6 @@ export function parseDesignFault(
   };
 }
 
-/** Checks whether the design contains the fault's target. */
-export function canApplyDesignFault(design: Design, { effect }: DesignFault): boolean {
-  if (effect.kind === 'lose-zone')
-    return listFailureDomains(design).some((zone) => zone.toLowerCase() === effect.zone.toLowerCase());
-  if (effect.kind === 'traffic') return effect.client === undefined;
-  if (effect.kind === 'poison')
-    return design.components.some(
-      ({ name, kind }) => name === effect.component && componentKinds[kind].stores === 'messages',
-    );
-  const requiredKind = effect.kind === 'cold-cache' ? 'cache' : undefined;
-  return design.components.some(
-    ({ name, kind }) => name === effect.component && kind === (requiredKind ?? kind),
-  );
-}
-
 /** A component without a zone is spread over all zones, with its first instance in the first zone. */
 function resolveZone(design: Design, input: string, component: DesignComponent | undefined): string {
   const zones = listFailureDomains(design);

@@ -45,7 +45,7 @@ const describeIdleConsumers: Check = (design, { name, kind, settings }) =>
 const describeWeakDurability: Check = ({ targets }, { name, kind, settings }) => {
   if (
     kind !== 'kafka' ||
-    !targets.some((target) => target.kind === 'no-data-loss' || target.kind === 'survives')
+    !targets.some((target) => target.kind === 'no-data-loss')
   )
     return [];
   const hasOneCopy = settings.replication === 1 || settings.instances === 1;

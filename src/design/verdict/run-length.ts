@@ -9,7 +9,6 @@ import {
   type DesignTarget,
   getDesignComponent,
   getMeanProcessingMs,
-  isFailureTarget,
 } from '../model/design.ts';
 import { getClientSettings } from '../model/kinds/client.ts';
 import { listRequestCalls } from '../model/pushes.ts';
@@ -184,7 +183,7 @@ function findOpenRequestDoubts(run: DesignRunMetrics, target: DesignTarget): rea
 /** Lists the targets that depend on how the run continues. Data that was lost stays lost. */
 const listLoadTargets = ({ design }: CompiledDesign) =>
   design.targets
-    .filter((target) => !isFailureTarget(target) && target.kind !== 'cost' && target.kind !== 'no-data-loss')
+    .filter((target) => target.kind !== 'cost' && target.kind !== 'no-data-loss')
     .map(({ kind }) => kind);
 
 /** Returns a doubt if the run ended before a failover did. */

@@ -5,7 +5,6 @@ import { sumBy } from 'es-toolkit/math';
 import { type Design, type DesignCall, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { listRequestCalls } from '../model/pushes.ts';
-import { isRegionLocation } from '../model/wording.ts';
 import { getStorageType } from '../model/write-paths.ts';
 import { describeCallCycle, findEndlessCallCycle } from '../simulation/plan.ts';
 import { estimateUsualTraffic, findLabeledOperation } from '../simulation/usual-traffic.ts';
@@ -217,50 +216,6 @@ const checkMissingTimeouts: Rule = (design) =>
       ),
     );
 
-const checkSinglePointsOfFailure: Rule = (design) =>
-  design.targets.flatMap((target) => {
-    if (target.kind !== 'survives' || target.loss === 'region') return [];
-    const needed = new Set(design.calls.filter((c) => !c.async && !c.onMiss).map((c) => c.to));
-    return design.components
-      .filter((c) => needed.has(c.name))
-      .flatMap((c) => {
-        const reason =
-          target.loss === 'zone' &&
-          c.zone !== undefined &&
-          !isRegionLocation(c.zone) &&
-          !hasPeerInOtherZone(design, c)
-            ? `runs only in zone ${c.zone}`
-            : describeMissingRedundancy(c);
-        return reason === undefined
-          ? []
-          : [
-              createWarning(
-                c.line,
-                `\`${c.name}\` ${reason}, so the design cannot survive losing ${target.loss === 'zone' ? 'a zone' : 'an instance'}.`,
-              ),
-            ];
-      });
-  });
-
-/** Checks whether another zone has a component of the same kind with a common caller. */
-const hasPeerInOtherZone = ({ components, calls }: Design, component: DesignComponent): boolean =>
-  components.some(
-    (other) =>
-      other.kind === component.kind &&
-      other.zone !== component.zone &&
-      calls.some(
-        (a) => a.to === component.name && calls.some((b) => b.to === other.name && b.from === a.from),
-      ),
-  );
-
-function describeMissingRedundancy({ kind, settings }: DesignComponent): string | undefined {
-  if (kind === 'cache' && settings.replicas !== 0) return undefined;
-  if (settings.standby === 'no-standby') return 'has no standby';
-  return settings.instances === 1 && !(Number(settings.maxInstances ?? 0) > 1)
-    ? 'has only one instance'
-    : undefined;
-}
-
 const checkIneffectiveSettings: Rule = (design) =>
   findWrittenIneffectiveSettings(design).map(({ component, finding, cause, correctedLine }) => ({
     ...createWarning(component.line, `${finding} because ${cause}.`),
@@ -286,5 +241,4 @@ const RULES: readonly Rule[] = [
   checkNestedTimeouts,
   checkRetryAmplification,
   checkMissingTimeouts,
-  checkSinglePointsOfFailure,
 ];

@@ -11,7 +11,6 @@ import { sumBy } from 'es-toolkit/math';
 import { type Design, type DesignComponent, getDesignComponent } from '../model/design.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 import { formatComponentKind, inferComponentKindFromName } from '../text/kind-names.ts';
-import { findAssumedQuota } from './assumed-quotas.ts';
 import {
   type BottleneckAnalysis,
   type ComponentFailure,
@@ -27,8 +26,6 @@ import type { MultiSeedDesignTrial } from './trial.ts';
 export interface DesignTrialSummary {
   /** Names the bottleneck, its cause and the components it affected. It has no final period. */
   readonly headline: string;
-  /** The headline without the doubt that precedes it if the verdict is undetermined. */
-  readonly finding: string;
   readonly analysis?: BottleneckAnalysis;
   /** A queue built up a backlog while every target was met. That is its job, so it is not reported as a failure. */
   readonly isBacklogAbsorbed: boolean;
@@ -66,7 +63,7 @@ export function summarizeDesignTrial({
   // A definite miss matters more than a doubt about another target.
   const doubt = verdict?.status === 'undetermined' ? results.find((one) => one.isInDoubt)?.reason : undefined;
   const headline = doubt === undefined ? finding : qualifyHeadline(finding, doubt);
-  return { headline, finding, ...(analysis && { analysis }), isBacklogAbsorbed, verdict };
+  return { headline, ...(analysis && { analysis }), isBacklogAbsorbed, verdict };
 }
 
 const ALL_MET_LABELS: readonly (string | undefined)[] = [undefined, 'SLO met', 'both SLOs met'];
@@ -92,7 +89,7 @@ function summarizeTargets(results: readonly DesignTargetResult[]): DesignVerdict
 }
 
 /** Puts a doubt in front of a headline. Headlines are also drawn in images, where Markdown has no effect. */
-export const qualifyHeadline = (headline: string, reason: string): string =>
+const qualifyHeadline = (headline: string, reason: string): string =>
   `Undetermined because ${reason.replace(/`([^`]*)`/g, '“$1”')}. As simulated, ${headline
     .replace(/^Bottleneck:/, 'the bottleneck is')
     .replace(/^No bottleneck/, 'there is no bottleneck')
@@ -114,14 +111,8 @@ function describeBottleneck(
   );
   const component = getDesignComponent(design, bottleneck.name);
   if (component.kind === 'limiter' && bottleneck.cause === 'throttled')
-    return `Rate limiting: ${describeComponent(component)} throttled ${formatFractionAsPercent(metrics.throttled / Math.max(1, metrics.requestCount))} of its ${formatRequestRate(metrics.requestCount / run.seconds)} load on purpose. ${describeAssumedLimit(component, bottleneck)}Throttled requests count against the SLOs of the clients that sent them. ${describeImpact(bottleneck, run, results)}`;
-  return `Bottleneck: ${describeComponent(component)}. ${describeCause(bottleneck, metrics, run, design)}${describeAffected(bottleneck, affected)}. ${describeAssumedLimit(component, bottleneck)}${describeImpact(bottleneck, run, results)}`;
-}
-
-/** Returns a sentence that says so if the limit that was hit is a default, and otherwise nothing. */
-function describeAssumedLimit(component: DesignComponent, { cause }: ComponentFailure): string {
-  const phrase = findAssumedQuota(component, cause);
-  return phrase === undefined ? '' : `“${phrase}” is an assumed default, so write your own on its line. `;
+    return `Rate limiting: ${describeComponent(component)} throttled ${formatFractionAsPercent(metrics.throttled / Math.max(1, metrics.requestCount))} of its ${formatRequestRate(metrics.requestCount / run.seconds)} load on purpose. Throttled requests count against the SLOs of the clients that sent them. ${describeImpact(bottleneck, run, results)}`;
+  return `Bottleneck: ${describeComponent(component)}. ${describeCause(bottleneck, metrics, run, design)}${describeAffected(bottleneck, affected)}. ${describeImpact(bottleneck, run, results)}`;
 }
 
 function describeAbsorbedBacklog(design: Design, run: DesignRunMetrics, { name }: ComponentFailure): string {

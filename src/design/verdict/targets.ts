@@ -11,14 +11,9 @@ import { sum } from 'es-toolkit/math';
 import {
   type Design,
   type DesignDoubt,
-  type DesignFault,
   type DesignTarget,
-  type FailureTarget,
-  isFailureTarget,
 } from '../model/design.ts';
-import { JUDGE_ADVICE } from '../model/wording.ts';
 import type { DesignClientMetrics, DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
-import { isCorrectnessRule } from '../text/targets.ts';
 import { canDoubtAffectTarget } from './doubts.ts';
 import { describeDataLosses, findDurabilityDoubt, listDataLosses } from './durability.ts';
 import { computeFreshnessMs } from './messaging.ts';
@@ -38,9 +33,7 @@ export interface DesignTargetResult {
   readonly observed: string;
   /** The number in `observed`. It is absent if nothing was measured. */
   readonly measured?: MeasuredValue;
-  /** The simulated loss that the design did not withstand, so that the diagram can show it. */
-  readonly failedLoss?: DesignFault;
-  /** Whether no run violated the target, regardless of doubts. Searches over designs and loads use this. */
+  /** Whether no run violated the target, regardless of doubts. */
   readonly isMetAsSimulated: boolean;
   /** Whether the verdict is undetermined for a reason other than that the seeds disagree. */
   readonly isInDoubt: boolean;
@@ -77,7 +70,7 @@ export interface TargetCheck {
 type MessageStoreMetrics = DesignComponentMetrics & Required<Pick<DesignComponentMetrics, 'messages'>>;
 
 /**
- * Evaluates every target except those about failures, which need runs of their own (see `survival.ts`).
+ * Evaluates each target over all the runs.
  *
  * @param runs At least one run of the same design and faults, each with a different seed.
  * @param monthlyDollars The estimated monthly cost, which a cost target needs.
@@ -88,7 +81,6 @@ export const evaluateDesignTargets = (
   monthlyDollars: number | undefined,
 ): readonly DesignTargetResult[] =>
   targets
-    .filter((target) => !isFailureTarget(target))
     .map((target) =>
       combineTargetChecks(
         target,
@@ -133,18 +125,14 @@ export const applyDesignDoubts = (
   doubts: readonly DesignDoubt[],
 ): readonly DesignTargetResult[] =>
   results.map((result) => {
-    const doubt = doubts.find(
-      (one) =>
-        !(result.isMetAsSimulated ? one.affectsOnlyMisses : one.affectsOnlyPasses) &&
-        canDoubtAffectTarget(design, one, result.target),
-    );
+    const doubt = doubts.find((one) => canDoubtAffectTarget(design, one, result.target));
     return doubt === undefined || result.target.kind === 'unrecognized'
       ? result
       : markUndetermined(result, doubt.reason);
   });
 
 /** @param reason A clause that completes "The SLO is undetermined because". */
-export const markUndetermined = (result: DesignTargetResult, reason: string): DesignTargetResult => ({
+const markUndetermined = (result: DesignTargetResult, reason: string): DesignTargetResult => ({
   ...result,
   verdict: 'undetermined',
   reason,
@@ -173,12 +161,6 @@ function describeDesignTarget(target: DesignTarget): string {
       return `Freshness SLO${scope} (${target.share === 0 ? 'no' : `at most ${formatFractionAsPercent(target.share)}`} stale reads)`;
     case 'cost':
       return `Budget (${formatDollars(target.dollars)} per month)`;
-    case 'survives':
-      return `Fault tolerance SLO (survives losing any one ${target.loss === 'region' ? 'Region' : target.loss})`;
-    case 'rto':
-      return `Recovery time objective (RTO < ${formatDesignDuration(target.ms)})`;
-    case 'rpo':
-      return `Recovery point objective (RPO ${target.ms === 0 ? '0' : `< ${formatDesignDuration(target.ms)}`})`;
   }
 }
 
@@ -190,7 +172,7 @@ interface RequestSample extends Pick<DesignClientMetrics, 'sent' | 'succeeded' |
   readonly startedCount: number;
 }
 
-/** The run gives no evidence against such a target, so searches for fixes and load limits pass over it. */
+/** The run gives no evidence against such a target, so the headline does not report it as missed. */
 const createUnmeasuredCheck = (doubt: string): TargetCheck => ({
   isMet: true,
   observed: 'not measured',
@@ -312,7 +294,7 @@ function checkThroughput(
 }
 
 function checkTarget(
-  target: Exclude<DesignTarget, FailureTarget>,
+  target: DesignTarget,
   run: DesignRunMetrics,
   runCount: number,
   monthlyDollars: number | undefined,
@@ -332,11 +314,7 @@ function checkTarget(
     case 'throughput':
       return checkThroughput(target, selectRequests(run, target.scope), run.seconds);
     case 'unrecognized':
-      return createUnmeasuredCheck(
-        isCorrectnessRule(target.text)
-          ? `a load test cannot check rules about correctness, so ${JUDGE_ADVICE}`
-          : 'it was not understood',
-      );
+      return createUnmeasuredCheck('it was not understood');
     case 'no-data-loss': {
       const stores = selectMessageStores(run, target.scope);
       const losses = listDataLosses(run, target.scope);

@@ -1,7 +1,6 @@
 import { estimateMonthlyCost, HOURS_PER_MONTH, type MonthlyCostEstimate } from '@quorum/sim/aws/cost';
 import type { NonEmptyArray } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
-import { isEqual } from 'es-toolkit/predicate';
 import { type Design, type DesignComponent, type DesignFault, getDesignComponent } from '../model/design.ts';
 import type { ComponentKind, ComponentSettingDefinitions, MonthlyUsageTotals } from '../model/kind.ts';
 import { componentKinds } from '../model/kinds/index.ts';
@@ -11,7 +10,6 @@ import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/met
 import { type CompiledDesign, compileDesignForEngine } from '../simulation/plan.ts';
 import { chooseSampleWeight } from '../simulation/sampling/index.ts';
 import { isolateLightTraffic, mergeLightTraffic } from '../simulation/sampling/light-traffic.ts';
-import { type CostEstimator, doubtBudgetFromDefaults } from './assumed-costs.ts';
 import {
   getMaxWarmUpSeconds,
   getSecondsForSchedule,
@@ -19,7 +17,6 @@ import {
   sumRequestRates,
 } from './changing-traffic.ts';
 import { collectDesignDoubts } from './doubts.ts';
-import { applySteadyStateAvailability } from './rare-failures.ts';
 import {
   applyRunLengthDoubts,
   getSecondsForFailover,
@@ -29,10 +26,9 @@ import {
 import { findSamplingDoubts } from './sampling.ts';
 import { rejectUnstableResults } from './stability.ts';
 import { applyDesignDoubts, type DesignTargetResult, evaluateDesignTargets } from './targets.ts';
-import { applyUnstoredWrites } from './unstored-writes.ts';
 
 /** A target counts as met only if it is met under this many consecutive seeds. */
-export const TRIAL_SEED_COUNT = 5;
+const TRIAL_SEED_COUNT = 5;
 
 /** The runs of one design under several seeds, with the result for each target. */
 export interface MultiSeedDesignTrial {
@@ -80,16 +76,14 @@ const MAX_FALLBACK_WEIGHT = 5;
 const EVENTS_PER_SLICE = 20_000;
 
 /**
- * Simulates a design under several seeds and evaluates every target except those about failures.
+ * Simulates a design under several seeds and evaluates its targets.
  *
  * @throws DesignTrialTimeoutError if `options.shouldAbort` returns true.
  */
 export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOptions): MultiSeedDesignTrial {
   const { seed, seedCount = TRIAL_SEED_COUNT, shouldAbort, awaitsRecoveryFrom } = options;
   const { faults: injected = [] } = options;
-  // A caller may pass on the faults of an earlier trial, which already include those that the design states.
-  const stated = (design.faults ?? []).filter((fault) => !injected.some((one) => isEqual(one, fault)));
-  const faults = [...stated, ...injected];
+  const faults = [...(design.faults ?? []), ...injected];
   let seconds = options.seconds ?? chooseSimulationSeconds(design, faults);
   // The warm-up is shortened so that no fault ends before measuring starts.
   const warmUpLimits = faults
@@ -147,38 +141,16 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
     firstRun,
     ...Array.from({ length: seedCount - 1 }, (_, i) => simulate(seed + i + 1)),
   ];
-  const billedRun = normalizeRunForBilling(design, runs[0]);
-  const estimateCost: CostEstimator = (pricedDesign, run, assumedKB) =>
-    extrapolateMonthlyCost(
-      pricedDesign,
-      run.components,
-      listDataTransferRates(pricedDesign, run, assumedKB),
-      seconds,
-    );
-  const cost = estimateCost(design, billedRun);
-  const evaluated = evaluateDesignTargets(design.targets, runs, cost.dollars).map((result) =>
-    doubtBudgetFromDefaults(result, design, billedRun, estimateCost),
-  );
-  const measured = rejectUnstableResults(
-    design,
-    faults,
-    runs,
-    applyUnstoredWrites(simulationPlan, firstRun, evaluated),
-  );
+  const billedRun = normalizeRunForBilling(design, firstRun);
+  const cost = extrapolateMonthlyCost(design, billedRun.components, listDataTransferRates(design, billedRun), seconds);
+  const measured = rejectUnstableResults(design, faults, runs, evaluateDesignTargets(design.targets, runs, cost.dollars));
   return {
     design,
     faults,
     runs,
     targetResults: applyDesignDoubts(
       design,
-      awaitsRecoveryFrom === undefined
-        ? applyRunLengthDoubts(
-            simulationPlan,
-            faults,
-            firstRun,
-            applySteadyStateAvailability(simulationPlan, firstRun, measured),
-          )
-        : measured,
+      applyRunLengthDoubts(simulationPlan, faults, firstRun, measured),
       collectDesignDoubts(design, runs),
     ),
     cost,

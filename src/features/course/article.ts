@@ -138,11 +138,11 @@ export async function drawFigure(
     return { image: encodeImage(picture), alt, runs: [] };
   }
   if (page?.design) {
-    const { picture, alt, reports } = await drawLessonDesign(page.design, context, theme, traffic);
+    const { picture, alt, report } = await drawLessonDesign(page.design, context, theme, traffic);
     return {
       image: encodeImage(picture),
       alt,
-      caption: formatDesignCaption(reports[0]),
+      caption: formatDesignCaption(report),
       runs: [],
       trafficFactors: TRAFFIC_FACTORS,
     };

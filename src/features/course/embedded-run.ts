@@ -119,7 +119,7 @@ export async function drawLessonDesign(
   const runConfig = multiplyTraffic(buildQuestionDesignRunConfig(design), trafficFactor);
   return {
     runConfig,
-    ...(await workers.run(designJob, { kind: 'run', runConfig, shouldFindFixes: false, theme })),
+    ...(await workers.run(designJob, { runConfig, theme })),
   };
 }
 
@@ -161,7 +161,7 @@ export async function runAndRenderLessonDesign(
 ): Promise<EmbeddedRun> {
   try {
     const { runConfig, ...result } = await drawLessonDesign(design, context);
-    const [report] = result.reports;
+    const { report } = result;
     const action = crossFeatureActions.design.open.id({ designId: await saveDesign(runConfig, context) });
     return {
       blocks: [buildDesignImageBlock(report.title, result), text(formatDesignCaption(report))],

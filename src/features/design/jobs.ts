@@ -1,8 +1,8 @@
 import type { StressResult } from '@quorum/judge/stress-report';
 import type { Verdict } from '@quorum/judge/verdict';
-import type { NonEmptyArray } from '@quorum/util';
+import type { DesignRunConfig } from '../../design/model/run-config.ts';
 import type { SequenceView } from '../../design/diagram/sequence.ts';
-import type { DesignLabRequest, DesignReport } from '../../design/verdict/evaluate.ts';
+import type { DesignReport } from '../../design/verdict/evaluate.ts';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { ImageWithAltText, RenderedImage } from '../../infra/render/index.ts';
 import { defineRenderJob, getImageByteCount, type Themed } from '../../infra/render/jobs.ts';
@@ -10,15 +10,14 @@ import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
 import type { JudgeTarget, StressRequest } from './api.ts';
 
-/** The design lab's reports, together with the rendered diagram. */
+/** The load simulator's report, together with the rendered diagram. */
 export interface DesignJobResult extends ImageWithAltText {
-  /** There is one report for each design in the request. */
-  readonly reports: NonEmptyArray<DesignReport>;
+  readonly report: DesignReport;
 }
 
-/** Simulates, evaluates and renders one or two designs. It rejects with an InvalidInputError if a design cannot run. */
+/** Simulates, evaluates and renders a design. It rejects with an InvalidInputError if the design cannot run. */
 export const designJob: WorkerJobDescriptor<
-  DesignLabRequest & { readonly theme?: ColorTheme },
+  { readonly runConfig: DesignRunConfig; readonly theme?: ColorTheme },
   DesignJobResult
 > = {
   name: 'design',

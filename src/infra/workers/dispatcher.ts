@@ -48,7 +48,6 @@ function startBudget({ cpuMs, wallClockMs }: JobRequest): JobBudget {
     cpuMs,
     wallClockMs,
     isExhausted: () => stopwatch.hasExceeded(cpuMs, wallClockMs),
-    hasUsed: (cpuLimitMs, wallClockLimitMs) => stopwatch.hasExceeded(cpuLimitMs, wallClockLimitMs),
     readText(read) {
       try {
         return runPreemptibly(read, Math.min(cpuMs, MAX_READING_MS), wallClockMs);

@@ -62,8 +62,6 @@ export interface JobBudget {
   readonly wallClockMs: number;
   /** Whether either limit has passed. It is cheap enough to call at every step. */
   readonly isExhausted: () => boolean;
-  /** Whether the job has used more than `cpuMs` of CPU time or `wallClockMs` of elapsed time. */
-  readonly hasUsed: (cpuMs: number, wallClockMs: number) => boolean;
   /**
    * Returns the result of `read`, which parses or searches untrusted text. It is stopped wherever it is when its time
    * runs out, even inside a regular expression. It may be restarted, so it must have no side effects.

@@ -3,10 +3,9 @@ import fc from 'fast-check';
 import sharp from 'sharp';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
-import { buildDesignAltText, buildDesignComparisonAltText } from '../../../src/design/diagram/alt-text.ts';
-import { buildDesignComparisonView } from '../../../src/design/diagram/comparison.ts';
+import { buildDesignAltText } from '../../../src/design/diagram/alt-text.ts';
 import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
-import { layoutDesignComparison, layoutDesignRun } from '../../../src/design/diagram/layout.ts';
+import { layoutDesignRun } from '../../../src/design/diagram/layout.ts';
 import {
   type DiagramGraph,
   type DiagramRect,
@@ -21,7 +20,6 @@ import { convertSvgToPng } from '../../../src/infra/render/render.ts';
 import { createCall, createComponent } from '../../support/design.ts';
 import {
   createFixtureView,
-  createTicketShopComparison,
   runComponents,
   runLargeShopDesign,
   runOrdersDesign,
@@ -191,9 +189,7 @@ shop: service, 6 instances, 8 ms
 seats: database, 10 connections, 20 ms, 0% reads
 p99 < 500 ms; availability 99.9%
 ${rest}`;
-    const runConfig = { text, seed: 1, faults: [] };
-    return simulateAndBuildDesignView({ kind: 'run', runConfig, shouldFindFixes: false })
-      .view as DesignRunView;
+    return simulateAndBuildDesignView({ text, seed: 1, faults: [] }).view;
   };
 
   it('marks the moment that the headline is about', () => {
@@ -255,43 +251,6 @@ message age < 1 min`);
   });
 });
 
-describe('comparison diagram', () => {
-  it('shows both architectures and plots their metrics on shared axes', async () => {
-    const view = createTicketShopComparison();
-    const sheet = layoutDesignComparison(view);
-    expect(findClippedLabels(sheet)).toEqual([]);
-    expect(findOverlappingLabels(sheet)).toEqual([]);
-    const words = sheet.texts.map((word) => word.text);
-    for (const run of view.runs) expect(words.filter((word) => word === run.caption)).toHaveLength(2);
-    for (const { series } of view.tracks)
-      expect(new Set(series.map((one) => one.comparedRunIndex))).toEqual(new Set([0, 1]));
-    expect(await renderDesignSvg(structuredClone(view))).toBe(await renderDesignSvg(view));
-    expect(buildDesignComparisonAltText(view)).toEqual(
-      expect.arrayContaining([
-        '5 connections · 2 of 2 SLOs missed ×: the bottleneck is Seats (up to 181 queued); also affected: Balancer, Booking API',
-        '50 connections · SLOs met ✓: no bottleneck',
-        'Buyers → Balancer → Booking API → Seat cache, Seats, Payments',
-      ]),
-    );
-  });
-});
-
-describe('comparison diagram of large designs', () => {
-  it('draws identical architectures only once', () => {
-    const [healthy, lost] = [getOrdersRun(), getZoneLossRun()];
-    const view = buildDesignComparisonView(
-      { caption: 'well', ...healthy },
-      { caption: 'zone a lost', ...lost },
-      healthy.annotations,
-    );
-    const sheet = layoutDesignComparison(view);
-    expect(sheet.height).toBeLessThanOrEqual(2000);
-    const words = sheet.texts.map((word) => word.text);
-    expect(words).toContain('well (same architecture as below)');
-    expect(words.filter((word) => word === 'Warehouse')).toHaveLength(1);
-  });
-});
-
 const diagrams: fc.Arbitrary<DiagramGraph> = fc
   .record({
     boxes: fc.array(
@@ -349,16 +308,4 @@ describe('placement of arbitrary diagrams', () => {
       { numRuns: chooseSweepSize({ quick: 50, full: 150 }) },
     );
   });
-});
-
-it('draws the loss that a design did not withstand instead of its healthy run', () => {
-  const text = 'users: client, 20/s; db: database, no standby; users -> db; survives losing a zone';
-  const { view } = simulateAndBuildDesignView({
-    kind: 'run',
-    runConfig: { text, seed: 1, faults: [] },
-    shouldFindFixes: false,
-  });
-  expect(view.headline).toContain('after losing zone a');
-  expect(view.faults).toHaveLength(1);
-  expect(view.tracks.map(({ title }) => title)).toContain('Throughput');
 });

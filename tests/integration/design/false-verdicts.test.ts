@@ -1,18 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { parseDesign } from '../../../src/design/text/parse.ts';
-import { withdrawMissesFromDefaults } from '../../../src/design/verdict/assumed-defaults.ts';
 import { parseAndCheckDesign, parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import { formatTargetResult } from '../../../src/design/verdict/report-text.ts';
 import { collectDesignRunWarnings } from '../../../src/design/verdict/summary.ts';
-import { runTrialForAllTargets } from '../../../src/design/verdict/survival.ts';
+import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 
 /** Every verdict here is far from its threshold, so one short run is enough. */
 function runTrial(text: string, seconds: number | 'default' = 3) {
   const options = { seed: 1, seedCount: 1, ...(seconds !== 'default' && { seconds }) };
-  return withdrawMissesFromDefaults(
-    runTrialForAllTargets(parseRunnableDesign(text).design, options),
-    options,
-  );
+  return runMultiSeedDesignTrial(parseRunnableDesign(text).design, options);
 }
 const getVerdict = (...args: Parameters<typeof runTrial>) =>
   formatTargetResult(runTrial(...args).targetResults.at(-1)!);
@@ -20,37 +15,15 @@ const getVerdict = (...args: Parameters<typeof runTrial>) =>
 type VerdictCase = readonly [lines: string, expected: RegExp];
 const MET = /^✓/;
 
-describe('writes that are never stored', () => {
+describe('optional writes', () => {
   it.each<VerdictCase>([
     ['api -> db', MET],
     ['api -> db: optional; db dies at 1 s for 1 s', /^✗.* in optional calls to db/],
     ['api -> jobs: optional, timeout 1 ms; jobs -> worker -> db', /^✗.* in optional calls to jobs/],
-    ['api -> db; audit: database; api -> audit: optional, timeout 1 ms', /^\?.* may have been writes/],
     ['api -> db; audit: database; api -> audit: best effort, timeout 1 ms', MET],
     ['api -> db; api -> redis: optional, timeout 1 ms', MET],
-    ['api -> redis; api -> jobs: 1%; jobs -> worker', /^✗.* only in the cache `redis`/],
-    ['clicks: kafka; api -> redis; api -> clicks -> worker -> db', /^\?.* only in the cache/],
-    ['api -> redis; api -> db: 10%', /^✗.* 90% of the writes .* only in the cache/],
-    ['api -> redis; api -> db: reads prices', /^✗.* only in the cache/],
-    ['api -> redis; api -> db: on a miss', MET],
-    ['api -> redis; api -> jobs -> worker -> db', MET],
-    ['api -> jobs -> worker', /^\?.* leave `jobs` without being stored/],
-    ['api -> jobs -> worker -> redis', /^✗.* only in the cache/],
-    ['api -> jobs; jobs -> worker -> db; idle: service; jobs -> idle', /^\?.* 50% of the writes/],
-    ['api -> db; api -> jobs -> worker', MET],
-    ['api -> jobs -> worker -> stripe', MET],
-    ['api -> kafka -> worker', MET],
-    ['api -> db: 50%', /^\?.* 50% of the writes .* never reach/],
   ])('%s', (lines, expected) => {
     expect(getVerdict(`u: client, write-only; u -> api; ${lines}; no data loss`)).toMatch(expected);
-  });
-
-  it('limits the finding to the SLOs that are about those writes', () => {
-    const text = 'u: client, write-only; v: client, write-only; u -> redis; v -> db';
-    expect(getVerdict(`${text}; no data loss in db`)).toMatch(MET);
-    expect(getVerdict(`${text}; no data loss in redis`)).toMatch(/^✗/);
-    expect(getVerdict(`${text.replace('write-only', 'read-only')}; no data loss`)).toMatch(MET);
-    expect(getVerdict(`${text.replace(', write-only', '')}; no data loss`)).toMatch(/^\?.*if they are reads/);
   });
 });
 
@@ -134,67 +107,6 @@ describe('sampling', () => {
       'u: client, 100,000/s; api: service, 40 instances; u -> api: timeout 70 ms, 3 retries; availability 99%';
     expect(getVerdict(text, 1)).toMatch(/^\?.* retry storm/);
     expect(getVerdict(text.replace('3 retries', '3 retries, retry budget 10%'), 1)).toMatch(MET);
-  });
-});
-
-describe('machines that do not exist', () => {
-  it.each<VerdictCase>([
-    ['postgres, 100,000 connections', /^\?.* not realistic for any machine/],
-    ['postgres, 256 vCPUs, 0.001 ms of CPU, 100,000 connections', /^\?.* any machine/],
-    ['postgres, 10 shards, 15 replicas, 1,000 connections', /^\?.* the assumed 2 vCPUs/],
-    ['postgres, 10 shards, 1,000 connections, 5 ms, 64 vCPUs, 1 ms of CPU', MET],
-    ['service, 2 instances, concurrency 100,000', /^\?.* the assumed 2 vCPUs/],
-    ['service, 200 instances', MET],
-  ])('%s', (settings, expected) => {
-    const text = `u: client, 300,000/s, write-only; x: ${settings}; u -> x; availability 99%`;
-    expect(getVerdict(text, 1)).toMatch(expected);
-  });
-});
-
-describe('defaults that the design does not state', () => {
-  const PUSH = 'u -> jobs -> w -> psp; u: 1,000/s; psp: third party, 50 ms, limit 0/s; w: 10 instances';
-  const UPLOAD = 'u -> jobs -> w; bucket: S3, objects of 10 MB; at most $20,000 per month; w -> bucket';
-
-  it.each<VerdictCase>([
-    [`${PUSH}; message age < 10 s`, /^\?.* `0.1% error rate` .* `visibility timeout 30 s`/],
-    [`${PUSH}; psp: 0.1% error rate; jobs: queue, visibility timeout 30 s; message age < 10 s`, /^✗/],
-    [`${PUSH}; message age < 1 ms`, /^✗/],
-    ['u -> psp; p90 < 100 ms', /^\?.* assumed .* on `psp`/],
-    [
-      'u: 1,000/s; u -> api -> redis; db: database, 1 connection, 7 ms; api -> db: on a miss; p90 < 1 s',
-      /^\?.* `90% hit rate`/,
-    ],
-    ['u: 1,000/s; u -> cassandra; at most $1,000 per month', /^\?.* assumed 4 KB/],
-    ['u: 1,000/s, responses of 4 KB; u -> cassandra; at most $1,000 per month', /^✗/],
-    ['u: 1,000/s; u -> cassandra; at most $100 per month', /^✗/],
-    ['u -> jobs -> w -> dynamodb; at most $480 per month', /^\?.* `20% writes`/],
-    [UPLOAD, /^\?.* `10% writes`/],
-    [`${UPLOAD}: write`, /^✗/],
-    [`${UPLOAD}: downloads`, MET],
-  ])('%s', (lines, expected) => expect(getVerdict(`u: client; ${lines}`)).toMatch(expected));
-});
-
-describe('what only the judge can check', () => {
-  it.each([
-    'no double booking',
-    'exactly once',
-    'read your writes',
-    'each seat is sold at most once',
-    'a customer is never charged twice',
-    'Consistency: strong',
-    'invariant: stock stays above zero',
-  ])('points to the judge for `%s`', (rule) => {
-    const text = `Shop\nu: client\nu -> api\n${rule}`;
-    const [diagnostic] = parseDesign(text).diagnostics.filter(({ kind }) => kind === 'unrecognized');
-    expect(diagnostic?.message).toContain('/design submit');
-    expect(diagnostic?.suggestion).toBeUndefined();
-    expect(getVerdict(text, 1)).toMatch(/^\?.*quorum design judge/);
-  });
-
-  it('points to the judge for an outbox', () => {
-    expect(() => parseRunnableDesign('u: client; u -> api -> db; db ~> jobs; jobs -> w -> db')).toThrow(
-      /outbox.*\/design submit/,
-    );
   });
 });
 

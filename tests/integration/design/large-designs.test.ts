@@ -80,13 +80,9 @@ it('runs forty components and reports the bottleneck within the diagram and alt 
   const text = formatDesign({ ...large, components })
     .replaceAll(/[:,] backoff 0 ms/g, '')
     .replace('limit 20/s', 'limit 5/s');
-  const { view, alt, reports } = simulateAndBuildDesignView({
-    kind: 'run',
-    runConfig: { text, seed: 1, faults: [], seconds: 8 },
-    shouldFindFixes: false,
-  });
-  expect(reports[0]!.headline).toMatch(/^Bottleneck: Card network\./);
-  expect(reports[0]!.diagnostics.filter(({ kind }) => kind === 'unrecognized')).toEqual([]);
-  expect('boxes' in view && view.boxes.length).toBeLessThan(21);
+  const { view, alt, report } = simulateAndBuildDesignView({ text, seed: 1, faults: [], seconds: 8 });
+  expect(report.headline).toMatch(/^Bottleneck: Card network\./);
+  expect(report.diagnostics.filter(({ kind }) => kind === 'unrecognized')).toEqual([]);
+  expect(view.boxes.length).toBeLessThan(21);
   expect(alt.length).toBeLessThanOrEqual(1024);
 });

@@ -5,7 +5,7 @@ import { DesignEngineKernel } from '../../../src/design/simulation/kernel.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
 import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import { formatTargetResult } from '../../../src/design/verdict/report-text.ts';
-import { runTrialForAllTargets } from '../../../src/design/verdict/survival.ts';
+import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 
 function parse(text: string) {
   const { design, diagnostics } = parseRunnableDesign(
@@ -15,7 +15,7 @@ function parse(text: string) {
   return design;
 }
 const runTrial = (text: string, faults: DesignFault[] = [], seconds?: number) =>
-  runTrialForAllTargets(parse(text), { seed: 1, seedCount: 1, faults, seconds });
+  runMultiSeedDesignTrial(parse(text), { seed: 1, seedCount: 1, faults, seconds });
 /** Returns the verdict of the last target. */
 const judge = (...args: Parameters<typeof runTrial>) =>
   formatTargetResult(runTrial(...args).targetResults.at(-1)!);
@@ -160,45 +160,6 @@ describe('routing by health checks', () => {
   });
 });
 
-describe('survival, RTO and RPO', () => {
-  const MULTI_AZ =
-    'lb: load balancer; a: service, 6 instances; db: database; u -> lb -> a -> db; 99.9% availability';
-  const TWO_REGIONS = buildTwoRegions('DNS, active-passive, health checks 30 s, TTL 60 s');
-  it.each<[string, string, RegExp]>([
-    ['survives losing a zone', MULTI_AZ, /^✓.* outage lasted 6[01] s after losing zone a/],
-    ['survives losing a zone', MULTI_AZ.replace('database', 'database, no standby'), /^✗.* did not recover/],
-    [
-      'survives losing a zone',
-      'a: service, 3 instances, concurrency 1, 30 ms; u -> a; p99 < 300 ms',
-      /^✗.* missed its Latency SLO/,
-    ],
-    [
-      'survives losing a zone',
-      'q: queue; w: service, 1 instance, in zone a; u -> q -> w',
-      /^✗.* backlog in q/,
-    ],
-    ['survives losing a zone', 'q: queue; w: service, 3 instances; u -> q -> w; message age < 10 s', /^✓/],
-    [
-      'survives losing an instance',
-      'q: queue; w: service; db: database, no standby; u -> q -> w -> db',
-      /^✗.* kept failing/,
-    ],
-    [
-      'survives losing an instance',
-      'a: service, 1 instance, scales to 3, ready after 30 s; u -> a',
-      /^✓.* lasted 60 s/,
-    ],
-    ['survives losing a Region', MULTI_AZ, /^✗.* only one Region/],
-    ['survives losing a Region', TWO_REGIONS, /^✓.* lasted 8\d s after losing Region us-east-1/],
-    ['survives losing a Region', TWO_REGIONS.replace('west -> b', 'west -> a'), /^✗.* did not recover/],
-    ['RTO < 2 min', MULTI_AZ, /^✓/],
-    ['RTO < 30 s', MULTI_AZ, /^✗.* lasted 6[01] s/],
-    ['RPO 0', MULTI_AZ, /^✓/],
-    ['RPO < 5 s', TWO_REGIONS, /^✓.* not replicated .*\(2 s of data\)/],
-    ['RPO < 1 s', TWO_REGIONS, /^✗/],
-  ])('%s (%#)', (target, text, expected) => expect(judge(`${text}\n${target}`, [], 10)).toMatch(expected));
-});
-
 describe('run length', () => {
   const UNDERSIZED = 'a: service, 1 instance, concurrency 1, 25 ms, scales to 2; u -> a; 99% availability';
   it('waits for autoscaling only if the load triggers it', () => {
@@ -219,17 +180,4 @@ describe('run length', () => {
     const { components } = simulateDesign(design, { seed: 1, warmUpSeconds: 65, seconds: 5, faults });
     expect(components[0]).toMatchObject({ errors: 0, billableUsage: { instances: 66_666 } });
   });
-});
-
-describe('rare failures', () => {
-  it.each([
-    ['a: service, 1 instance, MTBF 30 days, MTTR 10 min; u -> a', /^✗.* about 99.977%/],
-    ['a: service, 3 instances, MTBF 30 days; u -> a', /^✓.* about 99.998%/],
-    ['a: database, MTBF 30 days, MTTR 4 h; u -> a', /^✓.* about 99.998%/],
-    ['a: database, no standby, MTBF 30 days, MTTR 4 h; u -> a', /^✗.* about 99.45%/],
-    ['a: Cassandra, 3 nodes, MTBF 9 days, MTTR 1 day; u -> a', /^✗.* about 97.2%/],
-    ['a: service, 1 instance, MTBF 10 min; u -> a', /^✗.* at most 50%/],
-  ])('count toward availability: %s', (text, expected) =>
-    expect(judge(`${text}\n99.99% availability`, [], 220)).toMatch(expected),
-  );
 });

@@ -44,14 +44,6 @@ const CASES: Readonly<Record<string, readonly [text: string, problem: RegExp]>> 
     'u: client\na: service\nbank: third party\nu -> a -> bank',
     /^4 `a` calls `bank` without a timeout/,
   ],
-  'a single instance': [
-    'u: client\na: service, 1 instance\nu -> a\nsurvives losing an instance',
-    /^2 `a` has only one instance/,
-  ],
-  'a single zone': [
-    'u: client\na: service, in zone a\nu -> a\nsurvives losing a zone',
-    /^2 `a` runs only in zone a/,
-  ],
 };
 
 describe('static checks', () => {
@@ -63,7 +55,7 @@ describe('static checks', () => {
     expect(listProblems('u: client\na: service\nb: service\nu -> a -> b\nb -> a: 10 %')).toEqual([]);
     expect(
       listProblems(
-        'u: client\nlb: load balancer\na: service, in zone a\nb: service, in zone b\nu -> lb\nlb -> a\nlb -> b\nsurvives losing a zone',
+        'u: client\nlb: load balancer\na: service, in zone a\nb: service, in zone b\nu -> lb\nlb -> a\nlb -> b',
       ),
     ).toEqual([]);
   });

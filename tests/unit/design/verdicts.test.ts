@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
-import { runDesignLoadTest, simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
+import { simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
 
 const createConfig = (text: string, seconds = 6) => ({ text, seed: 1, faults: [], seconds });
 const run = (text: string, seconds?: number) =>
-  simulateAndEvaluateDesign(createConfig(text, seconds), { shouldFindFixes: false }).report;
+  simulateAndEvaluateDesign(createConfig(text, seconds)).report;
 const listVerdicts = (text: string) => run(text).targets.map(({ verdict }) => verdict);
 
 const SHOP = 'Shop\nfans: client, 100/s\nshop: service\nseats: database\nfans -> shop -> seats';
@@ -54,19 +54,12 @@ describe('undetermined targets', () => {
     expect(listVerdicts(`${SHOP}\nthroughput >= 100/s\nmean latency < 1 s`)).toEqual(['met', 'met']);
   });
 
-  it('shows the doubt in the verdict, headline, badge and load test, and proposes no fix', () => {
+  it('shows the doubt in the verdict, the headline and the badge', () => {
     const runConfig = createConfig(`${SHOP}\nseats: 1 connection, 12 flux capacitors\np90 < 20 ms`, 2);
-    const { view, reports } = simulateAndBuildDesignView({ kind: 'run', runConfig, shouldFindFixes: true });
-    expect(reports[0]).toMatchObject({
-      verdict: { status: 'undetermined', isMet: false },
-      testedChangeCount: 0,
-    });
-    expect(reports[0].headline).toMatch(/^Undetermined because “12 flux capacitors” on “seats”/);
+    const { view, report } = simulateAndBuildDesignView(runConfig);
+    expect(report.verdict).toMatchObject({ status: 'undetermined', isMet: false });
+    expect(report.headline).toMatch(/^Undetermined because “12 flux capacitors” on “seats”/);
     expect(view).toMatchObject({ badge: { tone: 'warning' } });
-    expect(runDesignLoadTest(runConfig).report).toMatchObject({
-      isLimitUndetermined: true,
-      headline: expect.stringMatching(/^Undetermined because/),
-    });
   });
 });
 
@@ -137,11 +130,6 @@ describe('limits and defaults', () => {
     });
   });
 
-  it('says that a limit was an assumed default', () => {
-    const { headline } = runTitled('u: client, 2000/s\np: third party\nu -> p\navailability 99%', 3);
-    expect(headline).toContain('“limit 1,000/s” is an assumed default');
-  });
-
   it('blames a timeout that is shorter than the median', () => {
     const { headline } = runTitled(
       'u: client\ns: service\np: third party, median 400 ms, p99 1.2 s\nu -> s\ns -> p: timeout 200 ms',
@@ -164,14 +152,8 @@ describe('quotas and optional calls', () => {
     simulateAndEvaluateDesign({ text: `${text}\navailability 99%`, seed: 1, faults: [], seconds: 4 }).report
       .targets[0];
 
-  it('lets a quota decide a miss only if the design states it', () => {
-    const text = 'u: client, 1500/s\nu -> p\np: third party';
-    expect(evaluate(text)).toMatchObject({
-      verdict: 'undetermined',
-      reason: expect.stringContaining('add `limit 1,000/s`'),
-    });
-    expect(evaluate(`${text}, limit 1,000/s`)?.verdict).toBe('missed');
-  });
+  it('misses a target because of a third party’s quota', () =>
+    expect(evaluate('u: client, 1500/s\nu -> p\np: third party, limit 1,000/s')?.verdict).toBe('missed'));
 
   it('does not fail a request because an optional call failed', () => {
     const text = 'u: client\napi: service\ntips: service, 50% error rate\nu -> api\napi -> tips';

@@ -1,7 +1,6 @@
 import { type DiagramBuilder, formatLinePath } from '../../../infra/render/diagram-layout.ts';
-import { measureTextWidth, truncateToWidth, wrapText } from '../../../infra/render/text-metrics.ts';
+import { measureTextWidth, wrapText } from '../../../infra/render/text-metrics.ts';
 import { DIAGRAM_MARGIN_PX } from '../../../infra/render/timeline/captions.ts';
-import { SERIES_DASH_PATTERNS } from '../../../infra/render/timeline/tracks.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
 import type { ComponentRole } from '../view/types.ts';
 import type { ArchitectureView, ComponentBoxView } from '../view.ts';
@@ -34,34 +33,18 @@ interface LegendEntry {
   draw(x: number, y: number): void;
 }
 
-/**
- * Draws a legend for the icons in use and the line styles of two runs, followed by `notes` on what was
- * simplified. Returns the bottom edge.
- */
+/** Draws a legend for the icons in use, followed by `notes` on what was simplified. Returns the bottom edge. */
 export function layoutDesignLegend(
   draft: DiagramBuilder,
   view: Pick<ArchitectureView, 'boxes' | 'arrows'>,
   notes: readonly string[],
   top: number,
   right: number,
-  runs: readonly string[] = [],
 ): number {
   const hasRole = (role: ComponentRole) => view.boxes.some((box) => box.role === role);
   const createIconDrawer = (role: ComponentRole) => (x: number, y: number) =>
     layoutStatusIcon(draft, role, x + 13, y);
-  const entries = runs.map((caption, run): LegendEntry => {
-    const dash = SERIES_DASH_PATTERNS[run];
-    return {
-      label: truncateToWidth(caption, 400, DESIGN_DIAGRAM_FONT_SIZE),
-      draw: (x, y) =>
-        draft.marks.push({
-          path: formatLinePath(x, y, x + 28, y),
-          stroke: 'text',
-          strokeWidth: 2.6,
-          ...(dash && { dash }),
-        }),
-    };
-  });
+  const entries: LegendEntry[] = [];
   if (hasRole('bottleneck')) entries.push({ label: 'Bottleneck', draw: createIconDrawer('bottleneck') });
   if (hasRole('affected')) entries.push({ label: 'Also affected', draw: createIconDrawer('affected') });
   if (view.arrows.some((arrow) => arrow.async))

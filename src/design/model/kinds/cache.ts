@@ -2,7 +2,6 @@ import { intParam, keyDistributionParam, numberParam } from '@quorum/sim';
 import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { defineComponentKind } from '../kind.ts';
 import { FixedHitRateCache, LruCacheModel } from '../mechanisms/cache-models.ts';
-import { FAILURE_SETTINGS } from './failure-settings.ts';
 import { HOT_KEY_REWRITES } from './key-settings.ts';
 import { CATALOG, defineMeanServiceTimeSetting, defineNodesSetting } from './shared.ts';
 
@@ -103,7 +102,6 @@ export default defineComponentKind({
       }),
       phrase: 'failover in #',
     },
-    ...FAILURE_SETTINGS,
   },
   rewrites: [
     ...HOT_KEY_REWRITES,
@@ -120,7 +118,6 @@ export default defineComponentKind({
     }),
     ...(settings.replicas === 0 && { failover: 'it has no replicas (add `1 replica`)' }),
   }),
-  capacitySettings: ['instances', 'entries'],
   getBilledUsage: (settings) => [
     ['cache.valkey.m7g.large', toMonthlyInstanceHours(settings.instances * (1 + settings.replicas))],
   ],

@@ -14,7 +14,6 @@ import {
   findIneffectiveCpuTime,
   WRITE_CPU_TIME_SETTING,
 } from './cpu-settings.ts';
-import { FAILURE_SETTINGS } from './failure-settings.ts';
 import {
   defineKeysSetting,
   defineReadShareSetting,
@@ -139,7 +138,6 @@ export default defineComponentKind({
       }),
       phrase: 'replication lag #',
     },
-    ...FAILURE_SETTINGS,
   },
   rewrites: [
     CONSISTENCY_REWRITE,
@@ -168,11 +166,9 @@ export default defineComponentKind({
       lag: 'every read asks a replica that has the latest write (R + W > RF)',
     }),
   }),
-  capacitySettings: ['instances', 'cores'],
   getBilledUsage: ({ instances, cores }) => [['ec2.m7g.vcpu', toMonthlyInstanceHours(instances * cores)]],
   station: (settings) => ({
     isUnreplicated: settings.replicationFactor === 1,
-    quorum: { ...countReplies(settings), readShare: settings.reads },
     instances: settings.instances,
     serviceTime: settings.processingTime,
     cpu: toCapacityCpuSpec(settings.capacity, settings.cores) ?? {

@@ -18,7 +18,6 @@ import {
   toOptionalCpuSpec,
   WRITE_CPU_TIME_SETTING,
 } from './cpu-settings.ts';
-import { FAILURE_SETTINGS } from './failure-settings.ts';
 import {
   defineKeysSetting,
   defineReadShareSetting,
@@ -147,7 +146,6 @@ export default defineComponentKind({
       }),
       phrase: '#',
     },
-    ...FAILURE_SETTINGS,
   },
   rewrites: [
     WRITE_SHARE_REWRITE,
@@ -191,7 +189,6 @@ export default defineComponentKind({
     ...(settings.shards === 1 && { hotShard: 'it has only one shard (add `8 shards`)' }),
     ...(settings.standby === 'no-standby' && { failover: 'it has no standby to fail over to' }),
   }),
-  capacitySettings: ['connections', 'replicas'],
   getBilledUsage: ({ shards, replicas, standby, cores }) => {
     const hours = toMonthlyInstanceHours(shards * (1 + replicas + (standby === 'no-standby' ? 0 : 1)));
     return [cores > 0 ? ['rds.postgresql.m6g.vcpu', hours * cores] : ['rds.postgresql.m6g.large', hours]];

@@ -116,7 +116,6 @@ export default defineComponentKind({
       ? { isNew: 'its capacity is provisioned', quota: 'its capacity is provisioned' }
       : {},
   sizeSetting: 'itemSize',
-  capacitySettings: ['writes', 'reads'],
   getBilledUsage: (settings, month) =>
     settings.capacity === 'on-demand'
       ? [

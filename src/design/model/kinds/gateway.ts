@@ -52,7 +52,6 @@ export default defineComponentKind({
   ],
   describeAssumptions: (name, settings) => describeCpuAssumptions(name, settings, DEFAULT_CORES),
   sizeSetting: 'responseSize',
-  capacitySettings: ['instances', 'limit'],
   getBilledUsage: (_, month) => [['api.http', month.requests]],
   station: (settings) => ({
     instances: settings.instances,

@@ -59,10 +59,7 @@ export function listIneffectiveSettings(component: {
   const { findIneffectiveSettings } = componentKinds[
     component.kind
   ] as unknown as ComponentKind<ComponentSettingDefinitions>;
-  return {
-    ...(component.settings.mtbf === 0 && { mttr: 'its instances never fail at random (add `MTBF 30 days`)' }),
-    ...findIneffectiveSettings?.(component.settings as never),
-  };
+  return findIneffectiveSettings?.(component.settings as never) ?? {};
 }
 
 /** Returns a sentence for each assumption that the component's kind makes about its settings. */

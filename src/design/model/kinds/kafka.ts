@@ -138,7 +138,6 @@ export default defineComponentKind({
     }),
     ...(Math.min(replication, instances) === 1 && { election: 'no other replica can become the leader' }),
   }),
-  capacitySettings: ['partitions', 'instances'],
   getBilledUsage: (settings, month) => {
     const gigabytes = (month.requests * settings.recordSize) / 1e6;
     return [

@@ -56,7 +56,6 @@ export default defineComponentKind({
     responseSize: APPLICATION_RESPONSE_SIZE_SETTING,
   },
   sizeSetting: 'responseSize',
-  capacitySettings: ['concurrency'],
   getBilledUsage: (_, month) => [
     ['lambda.requests', month.requests],
     ['lambda.x86', month['GB-seconds'] ?? 0],

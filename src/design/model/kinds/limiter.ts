@@ -97,7 +97,6 @@ export default defineComponentKind({
     return keyLimit > 0 ? {} : { keyCount: reason, keys: reason };
   },
   // The limit is a decision and not a shortage, so raising it is not offered as a fix.
-  capacitySettings: ['instances'],
   getBilledUsage: (_, month) => [['ec2.m7g.large', toMonthlyInstanceHours(month.instances)]],
   station: (settings) => ({
     instances: settings.instances,

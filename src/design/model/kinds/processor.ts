@@ -103,7 +103,6 @@ export default defineComponentKind({
   ],
   findIneffectiveSettings: ({ window }) =>
     window === 0 ? { keyCount: 'nothing is aggregated (add `window 1 min`)' } : {},
-  capacitySettings: ['instances'],
   // Each task runs on one KPU, and every application pays for one more that orchestrates it.
   getBilledUsage: ({ instances }) => [
     ['flink.kpus', toMonthlyInstanceHours(instances + 1)],

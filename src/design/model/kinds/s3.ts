@@ -56,7 +56,6 @@ export default defineComponentKind({
   },
   // These are the limits that every prefix has.
   sizeSetting: 'objectSize',
-  capacitySettings: ['prefixes'],
   getBilledUsage: (settings, month) => [
     ['s3.writes', month.writes ?? 0],
     ['s3.reads', month.reads ?? 0],

@@ -119,7 +119,6 @@ export default defineComponentKind({
           replicas: `each copy of a shard needs its own node, and it has ${formatCountWithNoun(instances, 'node')}`,
         }
       : {},
-  capacitySettings: ['instances', 'cores', 'replicas'],
   getBilledUsage: ({ instances, cores }) => [
     ['opensearch.m6g.vcpu', toMonthlyInstanceHours(instances * cores)],
   ],

@@ -13,7 +13,6 @@ import {
   findIneffectiveCpuTime,
   toOptionalCpuSpec,
 } from './cpu-settings.ts';
-import { FAILURE_SETTINGS } from './failure-settings.ts';
 import {
   APPLICATION_RESPONSE_SIZE_SETTING,
   CATALOG,
@@ -104,7 +103,6 @@ export default defineComponentKind({
       phrase: 'ready after #',
     },
     responseSize: APPLICATION_RESPONSE_SIZE_SETTING,
-    ...FAILURE_SETTINGS,
   },
   sizeSetting: 'responseSize',
   rewrites: [
@@ -147,7 +145,6 @@ export default defineComponentKind({
       }),
     };
   },
-  capacitySettings: ['instances'],
   getBilledUsage: ({ cores }, month) => [
     ['ec2.m7g.vcpu', toMonthlyInstanceHours(month.instances * (cores || VCPUS.service))],
   ],

@@ -55,7 +55,6 @@ export default defineComponentKind({
   },
   rewrites: [...HOT_KEY_REWRITES, PARTITION_KEY_REWRITE],
   sizeSetting: 'recordSize',
-  capacitySettings: ['shards'],
   getBilledUsage: (settings, month) => [
     ['kinesis.shards', toMonthlyInstanceHours(settings.shards)],
     ['kinesis.puts', month.requests * Math.ceil(settings.recordSize / 25)],

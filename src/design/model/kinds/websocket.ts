@@ -88,7 +88,6 @@ export default defineComponentKind({
       'the number of open connections is not stated (add `1M connections` to it or to its client)';
     return connections > 0 ? {} : { maxConnections: reason, handshakes: reason };
   },
-  capacitySettings: ['instances'],
   getBilledUsage: ({ cores }, month) => [
     cores > 0
       ? ['ec2.m7g.vcpu', toMonthlyInstanceHours(month.instances * cores)]

@@ -63,13 +63,6 @@ export interface QueueingStationSpec {
    * failed primary is replaced after `failover` milliseconds, if at all.
    */
   readonly primary?: { readonly shards: number; readonly failover: number };
-  /** How many of a key's copies must reply. It is used to compute the availability under rare failures. */
-  readonly quorum?: {
-    readonly copies: number;
-    readonly readReplies: number;
-    readonly writeReplies: number;
-    readonly readShare: number;
-  };
   /** Each instance of this data store holds data that no other instance has. */
   readonly isUnreplicated?: boolean;
   /** Failover promotes an asynchronous replica, so the writes that it has not received yet are lost. */

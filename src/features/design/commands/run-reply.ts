@@ -1,10 +1,10 @@
 /** Shows a run of the load simulator. Its text format is for authors, so nothing here shows a design's text. */
-import { InvalidInputError, truncateAtWord } from '@quorum/util';
+import { formatDollars, InvalidInputError, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
 import { describeDesignFault } from '../../../design/model/fault-description.ts';
 import type { DesignRunConfig } from '../../../design/model/run-config.ts';
-import { describeDesignReport, formatTargetLine } from '../../../design/verdict/report-text.ts';
+import { formatTargetResult } from '../../../design/verdict/report-text.ts';
 import { UserQueueFullError, WorkerQueueFullError } from '../../../infra/workers/errors.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { designJob } from '../jobs.ts';
@@ -21,7 +21,7 @@ export async function describeRun(
   { workers }: DesignContext,
 ): Promise<Record<'summary' | 'blocks', MessageBlock[]> | undefined> {
   const result = await workers
-    .run(designJob, { kind: 'run', runConfig, shouldFindFixes: false })
+    .run(designJob, { runConfig })
     .catch((error: unknown) => {
       // A full queue says nothing about the design, and its message asks the user to try again.
       const isBusy = error instanceof UserQueueFullError || error instanceof WorkerQueueFullError;
@@ -29,21 +29,21 @@ export async function describeRun(
       throw error;
     });
   if (!result) return undefined;
-  const [report] = result.reports;
+  const { report } = result;
   // Without a line that is no longer understood, this would be a run of a different design.
   if (report.diagnostics.some(({ kind }) => kind === 'unrecognized')) return undefined;
-  const { verdict, headline, targets, cost, load } = describeDesignReport(report);
+  const { verdict, headline, targets, cost, load } = report;
   const opening = [
-    heading(`${truncateAtWord(report.title, MAX_TITLE_LENGTH)}: ${verdict?.label ?? 'results'}`),
+    heading(`${truncateAtWord(report.title, MAX_TITLE_LENGTH)}: ${verdict?.description ?? 'results'}`),
     buildDesignImageBlock(report.title, result),
   ];
-  const outcome = [...runConfig.faults.map(describeDesignFault), headline].join('\n');
+  const outcome = [...runConfig.faults.map(describeDesignFault), `${headline}.`].join('\n');
   return {
     summary: [...opening, text(truncateAtWord(outcome, MAX_SUMMARY_TEXT_LENGTH))],
     blocks: [
       ...opening,
       text(outcome),
-      text([...targets.map(formatTargetLine), `Estimated cost: **${cost.total}** per month.`].join('\n')),
+      text([...targets.map(formatTargetResult), `Estimated cost: **${formatDollars(cost.dollars)}** per month.`].join('\n')),
       footnote(load),
     ],
   };

@@ -11,7 +11,6 @@ import {
 } from '../../../../src/chat/request-context.ts';
 import { simulateAndBuildDesignView } from '../../../../src/design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../../../../src/design/diagram/svg.ts';
-import type { DesignLabRequest } from '../../../../src/design/verdict/evaluate.ts';
 import { designJob, judgeJob, recognizeDesignJob } from '../../../../src/features/design/jobs.ts';
 import {
   chooseRunsToCompareJob,
@@ -77,19 +76,15 @@ describe('rendering in a worker', () => {
   it('runs a design, reports its findings and renders it', async () => {
     const text =
       'people: client, 20/s\nshop: service, 1 instance, concurrency 1, 100 ms\npeople -> shop\navailability 99%';
-    const request: DesignLabRequest = {
-      kind: 'run',
-      runConfig: { text, seed: 1, faults: [], seconds: 20 },
-      shouldFindFixes: true,
-    };
-    const { picture, reports, alt } = await generousPool.run(designJob, { ...request, theme: 'light' });
-    const inProcess = simulateAndBuildDesignView(request);
-    expect(reports).toEqual(inProcess.reports);
+    const runConfig = { text, seed: 1, faults: [], seconds: 20 };
+    const { picture, report, alt } = await generousPool.run(designJob, { runConfig, theme: 'light' });
+    const inProcess = simulateAndBuildDesignView(runConfig);
+    expect(report).toEqual(inProcess.report);
     expect(alt).toContain('Bottleneck: the shop service');
     const png = await convertSvgToPng(await renderDesignSvg(inProcess.view, 'light'));
     expect(Buffer.from(picture.bytes).equals(Buffer.from(png.bytes))).toBe(true);
-    const runConfig = { ...request.runConfig, text: 'what is this' };
-    await expect(generousPool.run(designJob, { ...request, runConfig })).rejects.toThrow(/Line 1/);
+    const unreadable = { ...runConfig, text: 'what is this' };
+    await expect(generousPool.run(designJob, { runConfig: unreadable })).rejects.toThrow(/Line 1/);
   });
 
   it('compares a protocol with its mutant', async () => {
