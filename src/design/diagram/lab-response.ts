@@ -24,7 +24,10 @@ export interface DesignRunFigure {
  * @throws InvalidInputError if the design cannot run.
  * @throws DesignTrialTimeoutError if `limits.shouldAbort` returns true.
  */
-export function simulateAndBuildDesignView(runConfig: DesignRunConfig, limits?: DesignRunLimits): DesignRunFigure {
+export function simulateAndBuildDesignView(
+  runConfig: DesignRunConfig,
+  limits?: DesignRunLimits,
+): DesignRunFigure {
   const run = simulateAndEvaluateDesign(runConfig, limits);
   const view = buildDesignRunView(run.design, run.trial.runs[0], toAnnotations(run));
   return { view, report: run.report, alt: buildDesignAltText(view).join('\n') };

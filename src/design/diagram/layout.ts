@@ -6,10 +6,7 @@ import {
   measureBadgeWidth,
 } from '../../infra/render/timeline/captions.ts';
 import { layoutTimelineAnnotations, measureAnnotationsHeight } from '../../infra/render/timeline/faults.ts';
-import {
-  DIAGRAM_WIDTH_PX,
-  type TimeScale,
-} from '../../infra/render/timeline/frame.ts';
+import { DIAGRAM_WIDTH_PX, type TimeScale } from '../../infra/render/timeline/frame.ts';
 import { AXIS_HEIGHT_PX, layoutTimeAxis } from '../../infra/render/timeline/layout.ts';
 import { layoutMetricCharts } from '../../infra/render/timeline/tracks.ts';
 import { layoutArchitecture } from './layout/diagram.ts';

@@ -1,13 +1,6 @@
 import type { MonthlyCostEstimate } from '@quorum/sim/aws/cost';
-import {
-  formatCountWithNoun,
-  formatRequestRate,
-  formatRoundedCount,
-  getElementOrThrow,
-  InvalidInputError,
-  truncateAtWord,
-} from '@quorum/util';
-import { type Design } from '../model/design.ts';
+import { getElementOrThrow, InvalidInputError, truncateAtWord } from '@quorum/util';
+import type { Design } from '../model/design.ts';
 import type { DesignRunConfig } from '../model/run-config.ts';
 import type { DesignDiagnostic, DesignStaticCheckIssue } from '../text/diagnostic.ts';
 import { describeDefaultedSettings } from '../text/format.ts';

@@ -43,11 +43,7 @@ const describeIdleConsumers: Check = (design, { name, kind, settings }) =>
   });
 
 const describeWeakDurability: Check = ({ targets }, { name, kind, settings }) => {
-  if (
-    kind !== 'kafka' ||
-    !targets.some((target) => target.kind === 'no-data-loss')
-  )
-    return [];
+  if (kind !== 'kafka' || !targets.some((target) => target.kind === 'no-data-loss')) return [];
   const hasOneCopy = settings.replication === 1 || settings.instances === 1;
   if (!hasOneCopy && settings.acks === 'all') return [];
   return [

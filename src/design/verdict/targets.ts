@@ -8,11 +8,7 @@ import {
   getElementOrThrow,
 } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
-import {
-  type Design,
-  type DesignDoubt,
-  type DesignTarget,
-} from '../model/design.ts';
+import type { Design, DesignDoubt, DesignTarget } from '../model/design.ts';
 import type { DesignClientMetrics, DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 import { canDoubtAffectTarget } from './doubts.ts';
 import { describeDataLosses, findDurabilityDoubt, listDataLosses } from './durability.ts';
@@ -80,13 +76,12 @@ export const evaluateDesignTargets = (
   runs: readonly DesignRunMetrics[],
   monthlyDollars: number | undefined,
 ): readonly DesignTargetResult[] =>
-  targets
-    .map((target) =>
-      combineTargetChecks(
-        target,
-        runs.map((run) => discountAbortedRun(checkTarget(target, run, runs.length, monthlyDollars), run)),
-      ),
-    );
+  targets.map((target) =>
+    combineTargetChecks(
+      target,
+      runs.map((run) => discountAbortedRun(checkTarget(target, run, runs.length, monthlyDollars), run)),
+    ),
+  );
 
 /** A run is aborted when it is overloaded. What it missed until then stays missed, but it confirms nothing. */
 const discountAbortedRun = (check: TargetCheck, { abortReason }: DesignRunMetrics): TargetCheck =>

@@ -142,8 +142,18 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
     ...Array.from({ length: seedCount - 1 }, (_, i) => simulate(seed + i + 1)),
   ];
   const billedRun = normalizeRunForBilling(design, firstRun);
-  const cost = extrapolateMonthlyCost(design, billedRun.components, listDataTransferRates(design, billedRun), seconds);
-  const measured = rejectUnstableResults(design, faults, runs, evaluateDesignTargets(design.targets, runs, cost.dollars));
+  const cost = extrapolateMonthlyCost(
+    design,
+    billedRun.components,
+    listDataTransferRates(design, billedRun),
+    seconds,
+  );
+  const measured = rejectUnstableResults(
+    design,
+    faults,
+    runs,
+    evaluateDesignTargets(design.targets, runs, cost.dollars),
+  );
   return {
     design,
     faults,

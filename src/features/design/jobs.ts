@@ -1,7 +1,7 @@
 import type { StressResult } from '@quorum/judge/stress-report';
 import type { Verdict } from '@quorum/judge/verdict';
-import type { DesignRunConfig } from '../../design/model/run-config.ts';
 import type { SequenceView } from '../../design/diagram/sequence.ts';
+import type { DesignRunConfig } from '../../design/model/run-config.ts';
 import type { DesignReport } from '../../design/verdict/evaluate.ts';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { ImageWithAltText, RenderedImage } from '../../infra/render/index.ts';

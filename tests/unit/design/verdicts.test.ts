@@ -3,8 +3,7 @@ import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-resp
 import { simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
 
 const createConfig = (text: string, seconds = 6) => ({ text, seed: 1, faults: [], seconds });
-const run = (text: string, seconds?: number) =>
-  simulateAndEvaluateDesign(createConfig(text, seconds)).report;
+const run = (text: string, seconds?: number) => simulateAndEvaluateDesign(createConfig(text, seconds)).report;
 const listVerdicts = (text: string) => run(text).targets.map(({ verdict }) => verdict);
 
 const SHOP = 'Shop\nfans: client, 100/s\nshop: service\nseats: database\nfans -> shop -> seats';

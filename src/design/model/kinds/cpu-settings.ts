@@ -5,6 +5,9 @@ import type { ComponentSetting, DerivedSetting } from '../kind.ts';
 import type { QueueingStationSpec } from '../mechanisms/station.ts';
 import { toCapacityCpuSpec } from './capacity-settings.ts';
 
+/** We assume this size for the kinds that the catalog doesn't have. */
+const DEFAULT_CORES = 2;
+
 interface CpuSettings {
   readonly cores: number;
   readonly cpuTime: number;
@@ -51,7 +54,7 @@ export const WRITE_CPU_TIME_SETTING: ComponentSetting<number> = {
 /** Returns the CPU model for a kind in which it is optional, or `undefined` if the design leaves it out. */
 export const toOptionalCpuSpec = (
   { cores, cpuTime, writeCpuTime = 0, capacity = 0 }: CpuSettings,
-  defaultCores: number,
+  defaultCores = DEFAULT_CORES,
 ): QueueingStationSpec['cpu'] =>
   capacity > 0 || cores + cpuTime + writeCpuTime === 0
     ? toCapacityCpuSpec(capacity, cores)
@@ -65,7 +68,7 @@ export const toOptionalCpuSpec = (
 export function describeCpuAssumptions(
   name: string,
   { cores, cpuTime, processingTime, capacity = 0 }: CpuSettings,
-  defaultCores: number,
+  defaultCores = DEFAULT_CORES,
 ): string[] {
   if (capacity > 0) return [];
   if (cores > 0 && cpuTime === 0)

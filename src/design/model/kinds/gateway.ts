@@ -19,9 +19,6 @@ import {
   LOAD_SHEDDING_SETTINGS,
 } from './shared.ts';
 
-/** The catalog has no gateway, so this size is our assumption. */
-const DEFAULT_CORES = 2;
-
 export default defineComponentKind({
   id: 'gateway',
   title: 'API gateway',
@@ -50,7 +47,7 @@ export default defineComponentKind({
       ? [[`concurrency ${Math.min(100_000, Math.ceil(limit / 2))}`, 'it is sized by its rate limit'] as const]
       : []),
   ],
-  describeAssumptions: (name, settings) => describeCpuAssumptions(name, settings, DEFAULT_CORES),
+  describeAssumptions: describeCpuAssumptions,
   sizeSetting: 'responseSize',
   getBilledUsage: (_, month) => [['api.http', month.requests]],
   station: (settings) => ({
@@ -58,7 +55,7 @@ export default defineComponentKind({
     concurrency: settings.concurrency,
     ...getWaitQueueLimits(settings),
     serviceTime: settings.processingTime,
-    cpu: toOptionalCpuSpec(settings, DEFAULT_CORES),
+    cpu: toOptionalCpuSpec(settings),
     errorRate: settings.errors,
     isProxy: true,
     choosesOneCall: true,

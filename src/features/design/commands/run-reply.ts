@@ -20,14 +20,12 @@ export async function describeRun(
   runConfig: DesignRunConfig,
   { workers }: DesignContext,
 ): Promise<Record<'summary' | 'blocks', MessageBlock[]> | undefined> {
-  const result = await workers
-    .run(designJob, { runConfig })
-    .catch((error: unknown) => {
-      // A full queue says nothing about the design, and its message asks the user to try again.
-      const isBusy = error instanceof UserQueueFullError || error instanceof WorkerQueueFullError;
-      if (error instanceof InvalidInputError && !isBusy) return undefined;
-      throw error;
-    });
+  const result = await workers.run(designJob, { runConfig }).catch((error: unknown) => {
+    // A full queue says nothing about the design, and its message asks the user to try again.
+    const isBusy = error instanceof UserQueueFullError || error instanceof WorkerQueueFullError;
+    if (error instanceof InvalidInputError && !isBusy) return undefined;
+    throw error;
+  });
   if (!result) return undefined;
   const { report } = result;
   // Without a line that is no longer understood, this would be a run of a different design.
@@ -43,7 +41,12 @@ export async function describeRun(
     blocks: [
       ...opening,
       text(outcome),
-      text([...targets.map(formatTargetResult), `Estimated cost: **${formatDollars(cost.dollars)}** per month.`].join('\n')),
+      text(
+        [
+          ...targets.map(formatTargetResult),
+          `Estimated cost: **${formatDollars(cost.dollars)}** per month.`,
+        ].join('\n'),
+      ),
       footnote(load),
     ],
   };
