@@ -35,8 +35,6 @@ const findComponent = (result: DesignRunMetrics, name: string) =>
     result.components.find((c) => c.name === name),
     `the component ${name}`,
   );
-const getAvailability = ({ clients }: DesignRunMetrics) =>
-  getElementOrThrow(clients, 0).succeeded / getElementOrThrow(clients, 0).sent;
 const describeService = (name: string, concurrency: number, work: string, queue = 100_000) =>
   `${name}: service, 1 instance, concurrency ${concurrency}, queue of ${queue}, ${work}`;
 const describeUnboundedService = (name: string, work: string) => describeService(name, 10_000, work);
@@ -257,44 +255,6 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
         1 - requireDefined(findComponent(result, 'a').hitRate, 'the hit ratio'),
         200 / 1400,
         3,
-      ],
-    ],
-  },
-  {
-    name: 'one instance with an MTBF of 9 s and an MTTR of 1 s',
-    rate: 5,
-    design: `${describeUnboundedService('a', 'fixed:1')}, MTBF 9 s, MTTR 1 s; people -> a`,
-    seconds: 20_000,
-    getComparisons: (result) => [['availability = MTBF / (MTBF + MTTR)', getAvailability(result), 0.9, 1]],
-  },
-  {
-    name: '1 of 3 instances, each up half of the time',
-    rate: 5,
-    design: `a: service, 3 instances, fixed:1, MTBF 2 s, MTTR 2 s; b: load balancer, health checks 0 s
-      people -> b -> a`,
-    seconds: 10_000,
-    getComparisons: (result) => [['availability = 1 − (1 − A)³', getAvailability(result), 1 - 0.5 ** 3, 2]],
-  },
-  {
-    name: 'quorum of 2 of 3 nodes, each up three quarters of the time',
-    rate: 5,
-    design: 'a: Cassandra, 3 nodes, replication factor 3, MTBF 3 s, MTTR 1 s; people -> a',
-    seconds: 10_000,
-    getComparisons: (result) => [
-      ['availability = 3A² − 2A³', getAvailability(result), 3 * 0.75 ** 2 - 2 * 0.75 ** 3, 2],
-    ],
-  },
-  {
-    name: 'saturated queue whose server breaks down',
-    rate: 12,
-    design: `q: queue, DLQ after 0; ${describeService('a', 1, 'exp:100')}, MTBF 3 s, MTTR 1 s; people -> q -> a`,
-    seconds: 10_000,
-    getComparisons: (result) => [
-      [
-        'throughput = μ × MTBF / (MTBF + MTTR)',
-        findComponent(result, 'a').completed / result.seconds,
-        7.5,
-        2,
       ],
     ],
   },

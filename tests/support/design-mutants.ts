@@ -128,7 +128,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     rule: 'keeps no more waiting than there is room for',
     ...createSingleComponentSetup(
       300,
-      createComponent('it', 'service', { instances: 2, concurrency: 1, queue: 20 }),
+      createComponent('it', 'service', { instances: 2, concurrency: 1, queue: 20, processingTime: 'exp:10' }),
     ),
     holds: (subject) => subject.waiting.max <= 40,
     mutant: { station: { queueLimit: undefined } },

@@ -29,6 +29,8 @@ export interface ComponentKind<S extends ComponentSettingDefinitions = Component
    * the reason for it, and applies only if that setting was not written.
    */
   deriveSettings?(written: Partial<ComponentSettingValues<S>>): readonly DerivedSetting[];
+  /** Returns the defaults that depend on the other settings, as phrases. They replace those of the definitions. */
+  listConditionalDefaults?(written: Partial<ComponentSettingValues<S>>): readonly string[];
   /** Returns a sentence for each assumption that this combination of settings requires. */
   describeAssumptions?(name: string, settings: ComponentSettingValues<S>): readonly string[];
   /** Returns the settings that have no effect given the other settings, each with an explanation. */

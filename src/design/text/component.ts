@@ -2,10 +2,9 @@
 
 import { formatCountWithNoun, formatTruncatedInlineCode, joinWithOr, requireDefined } from '@quorum/util';
 import type { DesignComponent, DesignDoubt, DesignSettingValue } from '../model/design.ts';
-import type { ComponentKind, ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
+import type { ComponentKind, ComponentSettingDefinitions } from '../model/kind.ts';
 import { type ComponentKindId, componentKinds, listKindAssumptions } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
-import { formatDesignSettingValue } from '../model/values.ts';
 import { formatZoneOrRegion } from '../model/wording.ts';
 import { resolveComponentType } from './component-type.ts';
 import type { DesignDiagnostic } from './diagnostic.ts';
@@ -156,10 +155,11 @@ export function parseDesignComponent(
     ...applyImpliedSettings(name, definitions, values),
     ...applyDerivedSettings(name, kind, values),
   );
+  const defaults = parseConditionalDefaults(kind, values);
   const settings = Object.fromEntries(
     Object.entries(definitions).map(([key, definition]) => [
       key,
-      values[key] ?? getDefaultSettingValue(definition),
+      values[key] ?? defaults[key] ?? getDefaultSettingValue(definition),
     ]),
   );
   assumptions.push(...listKindAssumptions({ name, kind, settings }));
@@ -347,9 +347,17 @@ function applyDerivedSettings(name: string, kind: ComponentKindId, values: Setti
   });
 }
 
-const isDefaultValue = (definition: ComponentSetting<unknown>, value: DesignSettingValue): boolean =>
-  formatDesignSettingValue(definition.param, value) ===
-  formatDesignSettingValue(definition.param, getDefaultSettingValue(definition));
+function parseConditionalDefaults(kind: ComponentKindId, values: SettingValues): SettingValues {
+  // The values were parsed with this kind's own definitions.
+  const { listConditionalDefaults, settings } = componentKinds[kind] as unknown as ComponentKind;
+  return Object.fromEntries(
+    (listConditionalDefaults?.(values) ?? []).map((phrase) => {
+      const parsed = parseSettingPhrase(settings, phrase);
+      if (!('setting' in parsed)) throw new Error(`The default \`${phrase}\` is not a ${kind} setting.`);
+      return [parsed.setting, parsed.value];
+    }),
+  );
+}
 
 function listSettings({ kind, settings }: DesignComponent) {
   const definitions: ComponentSettingDefinitions = componentKinds[kind].settings;
@@ -366,10 +374,7 @@ export function formatComponentDefinition(component: DesignComponent): string {
   return [
     formatComponentKind(kind),
     ...listSettings(component)
-      .filter(
-        ({ key, definition, value }) =>
-          !defaultedSettings.includes(key) || !isDefaultValue(definition, value),
-      )
+      .filter(({ key }) => !defaultedSettings.includes(key))
       .map(({ definition, value }) => formatSettingPhrase(definition, value)),
     ...(zone === undefined ? [] : [`in ${formatZoneOrRegion(zone)}`]),
     ...(zoneCount === undefined ? [] : [`across ${formatCountWithNoun(zoneCount, 'zone')}`]),

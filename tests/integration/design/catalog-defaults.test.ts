@@ -21,7 +21,10 @@ const PROBLEM: Specification = {
   hints: [],
 };
 
-const STEPS = { read: 'select id from rows where id = :id', write: 'insert into rows (:id)' };
+const STEPS = {
+  read: 'select id from rows where id = :id',
+  write: 'insert into rows (:id) on conflict do update',
+};
 
 /** Returns the requests per second at which the judge finds the design full. */
 function computeJudgedCapacity(text: string): number {

@@ -62,8 +62,8 @@ describe('phrases', () => {
   });
 
   it.each([
-    ['service, 4 vCPU', /processing time .* is assumed to be CPU time/],
-    ['service, 5 ms of CPU', /assumed to have 2 vCPUs/],
+    ['service, 4 vCPU, 10 ms', /processing time .* is assumed to be CPU time/],
+    ['service, 5 ms of CPU', /assumed to have 4 vCPUs/],
     ['spanner', /modeled and priced as a relational database/],
     ['postgres, 8 shards, sharded by user id', /spread evenly/],
   ])('says what it assumes about `%s`', (line, assumption) =>

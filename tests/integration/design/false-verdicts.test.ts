@@ -46,7 +46,7 @@ describe('timers that outlast the run', () => {
       /^\?.* the 10 min that `w` takes/,
     ],
     [
-      'u: client, 500/s, timeout 10 min; api: service, 10% error rate; u -> api: 3 retries, backoff 5 min; p99 < 100 ms',
+      'u: client, 500/s, timeout 10 min; api: service, 10 ms, 10% error rate; u -> api: 3 retries, backoff 5 min; p99 < 100 ms',
       /^\?.* still open/,
     ],
     ['u: client, burst:100:50:60; u -> api; availability 99%', /^\?.* the bursts of `u`/],
@@ -104,7 +104,7 @@ describe('sampling', () => {
 
   it('does not rule out a retry storm from a sample', () => {
     const text =
-      'u: client, 100,000/s; api: service, 40 instances; u -> api: timeout 70 ms, 3 retries; availability 99%';
+      'u: client, 100,000/s; api: service, 40 instances, concurrency 32, 10 ms; u -> api: timeout 70 ms, 3 retries; availability 99%';
     expect(getVerdict(text, 1)).toMatch(/^\?.* retry storm/);
     expect(getVerdict(text.replace('3 retries', '3 retries, retry budget 10%'), 1)).toMatch(MET);
   });

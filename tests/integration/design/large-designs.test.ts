@@ -4,6 +4,7 @@ import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-resp
 import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
 import { formatDesignIssue, simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
+import { createComponent } from '../../support/design.ts';
 import { runLargeShopDesign } from '../../support/designs.ts';
 
 /** These tests cover mistakes that an author can make in a design's text. */
@@ -75,7 +76,9 @@ it('runs forty components and reports the bottleneck within the diagram and alt 
   // Defaults are left out, because a written setting that has no effect makes the SLO undetermined.
   const components = large.components.map((c) => ({
     ...c,
-    defaultedSettings: Object.keys(c.settings),
+    defaultedSettings: Object.keys(c.settings).filter(
+      (key) => JSON.stringify(c.settings[key]) === JSON.stringify(createComponent('', c.kind).settings[key]),
+    ),
   }));
   const text = formatDesign({ ...large, components })
     .replaceAll(/[:,] backoff 0 ms/g, '')

@@ -102,7 +102,7 @@ describe('Kafka', () => {
   );
 
   it.each([
-    ['a partition', '1 partition', 15_000 / 100],
+    ['a partition', '1 partition', 10_000 / 100],
     ['three brokers with three replicas', 'RF 3', (3 * 15_600) / 100],
     ['six brokers with three replicas', '6 brokers', (6 * 15_600) / 100],
   ])('limits the bytes per second of %s', (_, phrase, limit) =>

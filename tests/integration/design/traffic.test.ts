@@ -149,7 +149,7 @@ describe('rates and schedules', () => {
   });
 
   const buildShop = (phrase: string) =>
-    `users: client, exactly 20/s${phrase}; gw: API gateway; api: service, 1 instance, concurrency 1; users -> gw -> api; 99% availability`;
+    `users: client, exactly 20/s${phrase}; gw: API gateway; api: service, 1 instance, concurrency 1, 10 ms; users -> gw -> api; 99% availability`;
 
   it('runs through a late spike, and gives no verdict if the run is cut short', () => {
     const text = buildShop(', 20x spike at 3 min for 10 s');

@@ -20,10 +20,7 @@ describe('the notation', () => {
     ['four nines', 'availability 99.99%'],
     ['error rate < 0.1%', 'availability 99.9%'],
     ['it: service, instances=4, concurrency = 64', 'it: service, 4 instances, concurrency 64'],
-    [
-      'it: service, 4 instances, 2k rps in total',
-      'it: service, 4 instances, concurrency 200, 500/s per instance',
-    ],
+    ['it: service, 4 instances, 2k rps in total', 'it: service, 4 instances, 500/s per instance'],
     ['it: redis, 20,000 ops/s', 'it: cache, 20,000/s per node, redis'],
     ['it: service, median 10 ms, p99 102.4 ms', 'it: service, lognormal:2.3026:1'],
     ['it: service (4 instances), 20 ms (a guess)', 'it: service, 4 instances, 20 ms, (a guess)'],

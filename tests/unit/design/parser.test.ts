@@ -34,8 +34,7 @@ shop -> mails -> mailer
 p99 < 300 ms
 availability 99.9%
 no data loss in mails
-at most $2,000 per month
-survives losing a zone`;
+at most $2,000 per month`;
 
 describe('design parser', () => {
   it('parses components, calls and targets', () => {
@@ -68,7 +67,6 @@ describe('design parser', () => {
       { kind: 'availability', share: 0.999 },
       { kind: 'no-data-loss', scope: 'mails' },
       { kind: 'cost', dollars: 2000 },
-      { kind: 'survives', loss: 'zone' },
     ]);
     expect(formatDesign(design)).toBe(TICKETS);
   });
@@ -142,8 +140,8 @@ describe('design parser', () => {
       'Shop\npeople: client, 5\nshop: service, 6 instnces, concurrency 0\nwhat now\npeople -> shop: timout 2 s\np99 below 3\np99 for shp below 3 s';
     expect(listDiagnostics(text)).toEqual([
       '2: 5 was interpreted as 5/s.',
-      '3: `6 instnces` is not a valid service setting. → shop: service, 6 instances, concurrency 32',
-      '3: `concurrency 0`: the value must be between 1 and 100,000. → shop: service, 6 instances, concurrency 32',
+      '3: `6 instnces` is not a valid service setting. → shop: service, 6 instances, concurrency 500',
+      '3: `concurrency 0`: the value must be between 1 and 100,000. → shop: service, 6 instances, concurrency 500',
       expect.stringMatching(/^4: `what now` was not recognized/),
       '5: `timout 2 s` is not a valid call setting, so it is used only as a label. → people -> shop: timeout 2 s',
       '6: `p99 below 3`: 3 needs a unit, as in 200 ms or 2 s. → p99 < 3 ms',
@@ -228,7 +226,6 @@ const line = fc.oneof(
     'p99 for shop below 1 min',
     'availability 99%',
     'no data loss',
-    'survives losing a zone',
     'at most $5k per month',
     'Targets:',
     '# a word',

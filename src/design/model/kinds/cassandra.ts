@@ -10,7 +10,6 @@ import { defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts
 import {
   defineCoresSetting,
   defineCpuTimeSetting,
-  deriveCatalogSpeed,
   findIneffectiveCpuTime,
   WRITE_CPU_TIME_SETTING,
 } from './cpu-settings.ts';
@@ -152,8 +151,8 @@ export default defineComponentKind({
       assumption: 'is modeled and priced as a Cassandra cluster that you run yourself',
     },
   ],
-  deriveSettings: ({ cpuTime, capacity }) =>
-    deriveCatalogSpeed({ cpuTime, capacity }, [`writes use ${CATALOG.cassandraWriteCpuMs} ms of CPU`]),
+  listConditionalDefaults: ({ cpuTime }) =>
+    cpuTime ? [] : [`writes use ${CATALOG.cassandraWriteCpuMs} ms of CPU`],
   describeAssumptions: (name, { instances, replicationFactor }) =>
     instances < replicationFactor
       ? [

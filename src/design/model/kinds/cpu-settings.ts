@@ -85,17 +85,17 @@ export const deriveWorkFromCpuTime = ({ cpuTime }: Partial<CpuSettings>): readon
   cpuTime ? [[`${cpuTime} ms`, 'only its CPU time is stated']] : [];
 
 /**
- * Returns the catalog's CPU figures, given as phrases, for a component whose line says nothing about its speed.
- * An author who states a time or a capacity describes a different workload, which those figures must not limit.
+ * Checks whether a line says how fast its component is. Such a line describes a different workload than the catalog
+ * does, so the catalog's CPU figures must not limit it.
  */
-export const deriveCatalogSpeed = (
-  { processingTime, cpuTime, capacity }: Partial<CpuSettings>,
-  phrases: readonly string[],
-): readonly DerivedSetting[] =>
-  processingTime || cpuTime || capacity
-    ? []
-    : phrases.map((phrase) => [phrase, 'that is the figure in the judge’s catalog']);
+export const isSpeedStated = ({ processingTime, cpuTime, capacity }: Partial<CpuSettings>): boolean =>
+  Boolean(processingTime || cpuTime || capacity);
 
 /** A stated capacity sets the CPU time, so the two cannot both apply. */
-export const findIneffectiveCpuTime = ({ capacity = 0 }: Pick<CpuSettings, 'capacity'>) =>
-  capacity > 0 ? { cpuTime: 'its capacity per instance is stated' } : {};
+export function findIneffectiveCpuTime({
+  capacity = 0,
+  writeCpuTime,
+}: Pick<CpuSettings, 'capacity' | 'writeCpuTime'>) {
+  const reason = 'its capacity per instance is stated';
+  return capacity > 0 ? { cpuTime: reason, ...(writeCpuTime !== undefined && { writeCpuTime: reason }) } : {};
+}

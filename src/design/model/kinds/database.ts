@@ -11,10 +11,10 @@ import { defineCapacitySetting } from './capacity-settings.ts';
 import {
   defineCoresSetting,
   defineCpuTimeSetting,
-  deriveCatalogSpeed,
   deriveWorkFromCpuTime,
   describeCpuAssumptions,
   findIneffectiveCpuTime,
+  isSpeedStated,
   toOptionalCpuSpec,
   WRITE_CPU_TIME_SETTING,
 } from './cpu-settings.ts';
@@ -160,14 +160,18 @@ export default defineComponentKind({
         'is modeled and priced as a relational database with one primary per shard. Consensus rounds, automatic resharding and transactions across shards are not simulated',
     },
   ],
+  listConditionalDefaults: (written) =>
+    isSpeedStated(written)
+      ? []
+      : [
+          `${DEFAULT_CORES} vCPUs`,
+          `${CATALOG.postgresReadCpuMs} ms of CPU`,
+          `writes use ${CATALOG.postgresWriteCpuMs} ms of CPU`,
+          // A write holds its row for all of its time, so this gives a hot row the catalog's capacity.
+          `writes take ${CATALOG.postgresCommitMs} ms`,
+        ],
   deriveSettings: (written) => [
     ...deriveWorkFromCpuTime(written),
-    // A write holds its row for all of its time, so the time of a commit gives a hot row the catalog's capacity.
-    ...deriveCatalogSpeed(written, [
-      `${CATALOG.postgresReadCpuMs} ms of CPU`,
-      `writes use ${CATALOG.postgresWriteCpuMs} ms of CPU`,
-      `writes take ${CATALOG.postgresCommitMs} ms`,
-    ]),
     ...(written.capacity
       ? [
           [

@@ -6,12 +6,7 @@ import { defineComponentKind } from '../kind.ts';
 import { ScatterGatherRouter } from '../mechanisms/cluster-routers.ts';
 import { PartitionedKeySpace } from '../mechanisms/key-space.ts';
 import { defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts';
-import {
-  defineCoresSetting,
-  defineCpuTimeSetting,
-  deriveCatalogSpeed,
-  WRITE_CPU_TIME_SETTING,
-} from './cpu-settings.ts';
+import { defineCoresSetting, defineCpuTimeSetting, WRITE_CPU_TIME_SETTING } from './cpu-settings.ts';
 import { defineReadShareSetting, WRITE_SHARE_REWRITE } from './key-settings.ts';
 import { CATALOG, defineMeanServiceTimeSetting, defineNodesSetting } from './shared.ts';
 
@@ -86,7 +81,11 @@ export default defineComponentKind({
     capacity: defineCapacitySetting('node'),
   },
   rewrites: [WRITE_SHARE_REWRITE],
-  deriveSettings: ({ shards = DEFAULT_SHARDS, replicas = 1, cores, processingTime, cpuTime, capacity }) => [
+  listConditionalDefaults: ({ shards = DEFAULT_SHARDS, cpuTime }) =>
+    cpuTime
+      ? []
+      : [`${getQueryCpuMsPerShard(shards)} ms of CPU`, `writes use ${CATALOG.searchWriteCpuMs} ms of CPU`],
+  deriveSettings: ({ shards = 0, replicas = 1, cores, processingTime, capacity }) => [
     ...(shards > MAX_SHARDS_ON_DEFAULT_NODES
       ? [
           [
@@ -102,10 +101,7 @@ export default defineComponentKind({
             'a query keeps a core busy unless you say otherwise',
           ] as const,
         ]
-      : deriveCatalogSpeed({ cpuTime, capacity }, [
-          `${getQueryCpuMsPerShard(shards)} ms of CPU`,
-          `writes use ${CATALOG.searchWriteCpuMs} ms of CPU`,
-        ])),
+      : []),
   ],
   describeAssumptions: (name, { shards, cpuTime, capacity }) =>
     shards > 1 && capacity === 0

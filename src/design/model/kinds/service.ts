@@ -7,10 +7,10 @@ import { defineCapacitySetting } from './capacity-settings.ts';
 import {
   defineCoresSetting,
   defineCpuTimeSetting,
-  deriveCatalogSpeed,
   deriveWorkFromCpuTime,
   describeCpuAssumptions,
   findIneffectiveCpuTime,
+  isSpeedStated,
   toOptionalCpuSpec,
 } from './cpu-settings.ts';
 import {
@@ -112,13 +112,14 @@ export default defineComponentKind({
       toPhrases: ([, maximum, target]) => [`scales to ${maximum}`, `target utilization ${target}`],
     },
   ],
+  listConditionalDefaults: (written) =>
+    isSpeedStated(written) ? [] : [`${VCPUS.service} vCPUs`, `${CATALOG.serviceRunCpuMs} ms of CPU`],
   deriveSettings: (written) => {
     const { cores = 0, capacity = 0 } = written;
     const slots = Math.min(100_000, Math.ceil(Math.max(cores * SLOTS_PER_CORE, capacity / 4)));
     const reason = `it is sized by its ${capacity > 0 ? 'capacity' : 'CPUs'} and not by its threads`;
     return [
       ...deriveWorkFromCpuTime(written),
-      ...deriveCatalogSpeed(written, [`${CATALOG.serviceRunCpuMs} ms of CPU`]),
       ...(slots > CATALOG.serviceConcurrency ? [[`concurrency ${slots}`, reason] as const] : []),
     ];
   },
