@@ -2,11 +2,13 @@
  * Creates the fixture for tests/e2e/app/upgrade.test.ts. It builds a commit, starts an activity in each feature through
  * the web API, kills the server while two requests are unanswered, and dumps the database.
  *
- * The steps below need commit 02cd3e9b or a later one.
+ * The steps below need a commit from 02cd3e9b to ac0d28f2, because they use `/design run`. With `--retired`, it instead
+ * starts the activities whose commands, buttons and questions were retired after ac0d28f2, and leaves nothing unanswered.
  *
  * @example
  * node tools/run.mjs tools/create-upgrade-fixture.ts 02cd3e9b
  * node tools/run.mjs tools/create-upgrade-fixture.ts 02cd3e9b ../quorum-old  # use a checkout that is already built
+ * node tools/run.mjs tools/create-upgrade-fixture.ts ac0d28f2 --retired
  */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -15,6 +17,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
 import { DAY_MS } from '@quorum/util';
 import Database from 'better-sqlite3';
 import { findFreePort } from '../tests/support/process.ts';
@@ -27,6 +30,7 @@ const DESIGN =
 /** Later versions reject `4 boxes x 8 cores`, which this one interprets. */
 const FREE_FORM_DESIGN =
   'Guess\nusers: client, 40/s\nweb: service, 4 boxes x 8 cores\nusers -> web\navailability 99%';
+const DRAFT_DESIGN = 'Unfinished\nreaders: client, 5/s';
 const FAILING_SOLUTION = 'export function onClient() {}\nexport function onMessage() {}';
 /** This move solves the first learner's variant of the `same-token` bug hunt. */
 const WINNING_MOVE = { fault: 'reboot.l1', atUs: 42946 };
@@ -113,6 +117,56 @@ async function startActivities(url: string, db: Database.Database) {
   };
 }
 
+/** Starts the activities that used the sandbox or the questions generated from it, and returns their users' sessions. */
+async function startRetiredActivities(url: string, db: Database.Database) {
+  const designer = await WebUser.join(url, 'Ana');
+  const learner = await WebUser.join(url, 'Ben');
+  const examinee = await WebUser.join(url, 'Cem');
+  async function perform(step: () => Promise<unknown>) {
+    await step();
+    await waitUntil(() => countRows(db, 'inbox') === 0);
+  }
+  /** The questions are drawn at random, so this repeats the steps until the query finds a retired one. */
+  async function repeatUntilRetired(query: string, ...steps: (() => Promise<unknown>)[]) {
+    const isRetired = () => String(db.prepare(query).pluck().get()).startsWith('gen/design/');
+    while (!isRetired()) for (const step of steps) await perform(step);
+  }
+  const draft = { name: 'design/scratch', version: 'first', replaces: [], text: DRAFT_DESIGN };
+  const steps = [
+    () => designer.send(`/design run ${DESIGN}`),
+    () => designer.call('settings/save-draft', draft),
+    () => designer.send('/design library payments'),
+    () => learner.send('/learn load-balancing'),
+    () => learner.press('learn:read:load-balancing:layer-4'),
+    () => learner.press('learn:read:load-balancing:round-robin'),
+    () => learner.send('/settings timezone=UTC'),
+    () =>
+      learner.inChannel('general').send('/daily post at=09:00 timezone=UTC topic=design level=4-5 runs=100'),
+    () => learner.inChannel('general').send('/daily now'),
+    () => examinee.send('/assess design'),
+    () => examinee.send('/assess start'),
+    () => examinee.press('assess:begin'),
+  ];
+  for (const step of steps) await perform(step);
+  assert.equal(
+    countRows(db, "slots where question like 'gen/design/%'"),
+    1,
+    'Today’s question is not a retired one.',
+  );
+  const startQuiz = () => learner.send('/quiz design count=3 from=runs');
+  await repeatUntilRetired('select question from cards order by 1', startQuiz, () =>
+    learner.press('quiz:skip:'),
+  );
+  await repeatUntilRetired('select questions ->> 0 from sessions order by id desc', startQuiz);
+  await repeatUntilRetired(
+    "select items ->> '$[#-1].id' from sittings",
+    // An answer right after its question would be ignored as a double tap.
+    () => sleep(2500),
+    () => examinee.press('assess:none:'),
+  );
+  return { designer: designer.session, learner: learner.session, examinee: examinee.session };
+}
+
 function dumpDatabase(db: Database.Database): string {
   const objects = db
     .prepare<[], { type: string; name: string; sql: string }>(
@@ -129,7 +183,10 @@ function dumpDatabase(db: Database.Database): string {
   return ['PRAGMA foreign_keys = OFF', 'BEGIN', ...statements, 'COMMIT', ''].join(';\n');
 }
 
-const [ref, builtCheckout] = process.argv.slice(2);
+const {
+  positionals: [ref, builtCheckout],
+  values: { retired },
+} = parseArgs({ allowPositionals: true, options: { retired: { type: 'boolean' } } });
 assert(ref, 'Name the commit that should create the database.');
 
 async function createFixture(root: string): Promise<void> {
@@ -146,12 +203,12 @@ async function createFixture(root: string): Promise<void> {
   try {
     await waitUntil(async () => (await fetch(`${url}/healthz/ready`).catch(() => undefined))?.ok === true);
     const db = new Database(file, { readonly: true });
-    const sessions = await startActivities(url, db);
+    const sessions = await (retired ? startRetiredActivities : startActivities)(url, db);
     server.kill('SIGKILL');
     await exited;
     assert.equal(
       countRows(db, 'inbox'),
-      2,
+      retired ? 0 : 2,
       'The server replied before it was killed. Run this script again.',
     );
     const fixture = join(PROJECT_ROOT, `tests/fixtures/upgrade/${ref}`);

@@ -10,7 +10,11 @@ export interface WebSession {
 export interface WebMessage {
   readonly id: string;
   readonly replies?: unknown;
-  readonly blocks: readonly (Partial<WebControl> & { readonly buttons?: readonly WebControl[] })[];
+  readonly blocks: readonly (Partial<WebControl> & {
+    readonly buttons?: readonly WebControl[];
+    readonly name?: string;
+    readonly url?: string;
+  })[];
 }
 
 /** A button, or a select menu if it has options. */
@@ -88,6 +92,16 @@ export class WebUser {
       method: 'POST',
       body: JSON.stringify({ id: randomUUID(), input }),
     });
+  }
+
+  /** Returns the text of the newest file in the channel whose name has this ending. */
+  async download(ending: string): Promise<string> {
+    const file = (await this.readMessages())
+      .flatMap(({ blocks }) => blocks)
+      .findLast(({ name }) => name?.endsWith(ending));
+    if (!file?.url) throw new Error(`No file in ${this.#channel} ends in ${ending}.`);
+    const response = await fetch(new URL(file.url, this.#url), { headers: { cookie: this.session.cookie } });
+    return response.text();
   }
 
   async #findControl(wanted: string | RegExp): Promise<WebControl & { message: string }> {

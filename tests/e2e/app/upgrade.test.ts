@@ -35,6 +35,12 @@ async function pressAndWait(user: WebUser, action: string | RegExp, fields?: Web
   await waitForReplies();
 }
 
+async function sendAndRead(user: WebUser, command: string): Promise<string> {
+  await user.send(command);
+  await waitForReplies();
+  return JSON.stringify((await user.readMessages()).at(-1));
+}
+
 async function expectButtonToShow(user: WebUser, action: string | RegExp, content: string): Promise<void> {
   expect(await readAll(user)).not.toContain(content);
   await pressAndWait(user, action);
@@ -174,12 +180,6 @@ describe('a database created by 1566209', () => {
 describe('a database created by 02cd3e9b', () => {
   useDatabaseOf('02cd3e9b');
 
-  async function sendAndRead(user: WebUser, command: string): Promise<string> {
-    await user.send(command);
-    await waitForReplies();
-    return JSON.stringify((await user.readMessages()).at(-1));
-  }
-
   it('answers the pending deliveries', async () => {
     expect(pendingKeys).toHaveLength(2);
     expect(await readAll(signIn('latecomer'))).toContain('simulate:step:');
@@ -253,5 +253,80 @@ describe('a database created by 02cd3e9b', () => {
     await pressAndWait(player, 'round:reveal:1');
     await expect.poll(() => readAll(player)).toContain('The best of the');
     expect(selectColumn('select carried from rounds')).toEqual([0]);
+  });
+});
+
+describe('a database created by ac0d28f2, which still had the sandbox', () => {
+  useDatabaseOf('ac0d28f2');
+
+  async function pressAndRead(user: WebUser, action: string): Promise<string> {
+    await pressAndWait(user, action);
+    return JSON.stringify((await user.readMessages()).at(-1));
+  }
+
+  it('shows a saved design with a run, and a draft that doesn’t run as text', async () => {
+    const designer = signIn('designer');
+    expect(await sendAndRead(designer, '/design saved')).toMatch(/Draft: scratch.*Shop/);
+    await designer.choose('design:saved', 'design/scratch');
+    await waitForReplies();
+    expect(await readAll(designer)).toMatch(/readers: client, 5\/s.*can no longer be run/);
+    expect(await sendAndRead(designer, '/design saved kv3xr5v')).toMatch(/buyers -> shop.*Shop: SLO met/);
+  });
+
+  it.each(['against', 'assumed', 'break', 'change', 'cost', 'limit', 'text', 'try'])(
+    'points from the old button design:%s to its replacement',
+    async (name) =>
+      expect(await pressAndRead(signIn('designer'), `design:${name}:`)).toContain(
+        'That button was removed. Use',
+      ),
+  );
+
+  it('exports the design and the draft, and erases them on request', async () => {
+    const designer = signIn('designer');
+    await sendAndRead(designer, '/privacy export');
+    expect(await designer.download('.json')).toMatch(/^(?=.*buyers -> shop)(?=.*readers: client)/s);
+    await sendAndRead(designer, '/privacy erase');
+    await pressAndWait(designer, 'privacy:erased');
+    expect(
+      selectColumn("select id from designs where id = 'kv3xr5v' union all select name from drafts"),
+    ).toEqual([]);
+  });
+
+  it('runs a lesson’s figure from its old button, without showing its text', async () => {
+    const reply = await pressAndRead(signIn('learner'), 'design:open:');
+    expect(reply).toContain('Round robin with uneven requests');
+    expect(reply).not.toMatch(/->|: client/);
+  });
+
+  it('finishes a quiz whose remaining questions were retired', () =>
+    expectButtonToShow(signIn('learner'), 'quiz:next:1:0', 'That question was withdrawn'));
+
+  it('keeps the card of a retired question, but never asks it', async () => {
+    const learner = signIn('learner');
+    db.exec('update cards set due = 0');
+    expect(await sendAndRead(learner, '/review')).toContain('nothing to review');
+    expect(await sendAndRead(learner, '/progress')).not.toMatch(/gen\/design|NaN|undefined/);
+    expect(selectColumn('select question from cards')).toEqual(['gen/design/url-shortener']);
+  });
+
+  it('accepts an answer to a daily question that was retired after it was posted', async () => {
+    await pressAndWait(signIn('learner').inChannel('general'), 'daily:answer:1:');
+    expect(selectColumn('select count(*) from replies')).toEqual([1]);
+  });
+
+  it('replaces the exam’s retired question without a penalty, and keeps the earlier answers', async () => {
+    const readItems = (path: string) =>
+      selectColumn('select value ->> ? from sittings, json_each(items)', path);
+    const [first, second, retired] = readItems('$.id');
+    expect(retired).toBe('gen/design/hotel-booking');
+    await expectButtonToShow(signIn('examinee'), 'assess:tap:1:3:', 'That question is no longer open');
+    expect(readItems('$.id')).toEqual([first, second, expect.not.stringContaining('gen/design/')]);
+    expect(readItems('$.answer.response.kind')).toEqual(['none', 'none', null]);
+  });
+
+  it('leads from the old design exam to the current one', async () => {
+    const examinee = signIn('examinee');
+    await pressAndWait(examinee, 'assess:rehearse:');
+    await expectButtonToShow(examinee, 'assess:design', 'assess:solve:');
   });
 });
