@@ -99,7 +99,6 @@ const certificate = await awardCertificate();
 const PLACEHOLDERS: Readonly<Record<string, string>> = {
   '/path/to/quorum': root,
   '@study-group': '<!subteam^S1>',
-  '<id>': 'ticket-sales',
   '<subcommand>': 'simulate --list',
   'ask FILE.tsv': 'ask ask.tsv',
   CODE: certificate.code,
@@ -168,7 +167,6 @@ const INPUT_FILES: Readonly<Record<string, string | Uint8Array>> = {
     {:process 0, :type :invoke, :f :txn, :value [[:r 1 nil]]}
     {:process 0, :type :ok, :f :txn, :value [[:r 1 [1 2]]]}`,
   'issuer.json': certificate.issuerDocument,
-  'my-design.txt': /```text\n(.*?)```/s.exec(readFileSync('README.md', 'utf8'))![1]!,
   'my-node': `#!${process.execPath}
     const messages = [];
     require('readline').createInterface({ input: process.stdin }).on('line', (line) => {

@@ -1,5 +1,5 @@
 /**
- * The catalog of system design problems in `content/problems/`, which mock interviews and the design lab share.
+ * The catalog of system design problems in `content/problems/`, which mock interviews and the judge share.
  *
  * Reading order:
  * 1. `problem.ts` defines a problem, and `catalog.ts` discovers them.
@@ -14,7 +14,6 @@ export { evaluateFormula, listFormulaFigures } from './formula.ts';
 export {
   MODEL_ANSWER_SECTIONS,
   type ModelAnswerSection,
-  splitSections,
 } from './model-answer.ts';
 export type { Problem } from './problem.ts';
 export {

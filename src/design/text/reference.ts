@@ -31,7 +31,7 @@ export const buildDesignNotationMarkdown = (): string => `# Design notation
 
 <!-- A snapshot test generates this page from the design parser's settings. Don't edit it by hand. -->
 
-This is the text format of the [design lab](../guide/design-lab.md). Each line is a component, a call or an SLO. Settings that you leave out get default values, which the report lists. A line or setting that is not in the notation is reported as an error, with a suggestion.
+This is the text format of the load simulator. Each line is a component, a call or an SLO. Settings that you leave out get default values, which the report lists. A line or setting that is not in the notation is reported as an error, with a suggestion.
 
 \`\`\`design
 ${EXAMPLE}
@@ -52,7 +52,6 @@ ${EXAMPLE}
 ## Diagrams
 
 - **Drawings** can be uploaded or pasted: Excalidraw, draw.io and Mermaid (\`flowchart\`, C4 and \`architecture-beta\`). Each box becomes a component with a proposed type, and each arrow a call. You confirm or correct the result before it runs. No traffic, shares or routes are guessed.
-- **Plain arrows** such as \`Client -> LB -> App -> DB\` are a design too, whose types come from the names.
 - **Files** must have one of these extensions: ${[...DESIGN_FILE_EXTENSIONS, ...DRAWING_FILE_EXTENSIONS].map((ending) => `\`${ending}\``).join(', ')}. In a longer document, the first code block that holds a design or a diagram is used.
 
 ## SLOs

@@ -99,7 +99,7 @@ export interface InterviewState {
   readonly assumptions?: string;
   /** The design that the candidate entered last, whether or not they submitted it. */
   readonly design?: string;
-  /** The id of that design in the design lab, whose cache lets the form open without a database query. */
+  /** The id under which that design is saved, whose cache lets the form open without a database query. */
   readonly designId?: string;
   /** What the last design without mistakes is made of, which decides whether a stock check fits. */
   readonly designFeatures?: readonly DesignFeature[];

@@ -36,7 +36,7 @@ const { judge } = crossFeatureActions;
 const getLessonKey = (id: string) => getTaskKey({ kind: 'lesson', id });
 
 /**
- * The tutorials teach the judge's notation, which a learner who has solved a problem already knows. They are one task,
+ * The tutorials teach the design notation, which a learner who has solved a problem already knows. They are one task,
  * which opens the first that is unsolved and comes just before the first design.
  */
 export async function trackTutorials({ acceptedDesigns }: StudyHistory): Promise<TrackedTask> {
@@ -46,7 +46,7 @@ export async function trackTutorials({ acceptedDesigns }: StudyHistory): Promise
   return {
     kind: 'tutorial',
     id: '',
-    title: 'Design tutorials: the judge’s notation',
+    title: 'Design tutorials: the notation',
     durationMinutes: MINUTES.tutorial * ids.length,
     actionId: judge.brief.id({ problemId: nextId }),
     path: `/problems/${nextId}`,

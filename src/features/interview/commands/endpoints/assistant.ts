@@ -100,7 +100,7 @@ const getDesignBrief = {
     const record = await requirePracticeInterview(context);
     const task = await findRevealedTask(record.state, requireInterviewProblem(record));
     const brief = task ? formatBlocks(buildDesignTaskBlocks(task)) : 'There is no design task at this point.';
-    return `${brief}\n\n# The judge’s notation\n\n${formatJudgeNotationHelp()}`;
+    return `${brief}\n\n# The design notation\n\n${formatJudgeNotationHelp()}`;
   },
 } satisfies AssistantAction;
 
