@@ -1,12 +1,15 @@
 import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
-import { formatJudgeNotationHelp } from '@quorum/judge/notation';
+import { createBrief, createStarter, formatJudgeNotationHelp } from '@quorum/judge/notation';
 import { getProblemCatalog } from '../content/problems/index.ts';
+import { requireJudgedTarget } from '../content/problems/judged-targets.ts';
 import { simulateAndBuildDesignView } from '../design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../design/diagram/svg.ts';
 import { DESIGN_FAULT_OPTIONS } from '../design/model/fault-description.ts';
+import { addComponents, formatImportedBox, suggestComponentTypes } from '../design/text/import/components.ts';
 import { importDrawing, NOT_A_DRAWING_MESSAGE } from '../design/text/import/drawing.ts';
 import { detectDrawingFormat } from '../design/text/import/formats.ts';
+import type { ImportProposal } from '../design/text/import/proposal.ts';
 import { describeProposal, formatProposalAsDesign } from '../design/text/import/proposal-text.ts';
 import { parseAndCheckDesign } from '../design/verdict/evaluate.ts';
 import { parseDesignFault } from '../design/verdict/fault-input.ts';
@@ -84,10 +87,19 @@ export function configureCliCommand(command: Command): void {
     .action((file, { fault }) => runAndReport(readDesignText(file), fault, design.opts()));
   design
     .command('import')
-    .description('Convert an Excalidraw, draw.io or Mermaid drawing to a design that you can correct and run')
+    .description('Import an Excalidraw, draw.io or Mermaid drawing')
     .argument('<drawing>', 'a file, or - for standard input')
+    .option(
+      '--problem <problem>',
+      "add its components to this problem's starter (default: convert it for `design run`)",
+    )
     .addOption(createIntegerOption('--page <n>', 'the page of a draw.io file', 1, 1000).default(1))
-    .action((name, { page }) => writeOutput(convertDrawing(readSource(name), page - 1), design.opts().out));
+    .action(async (name, { page, problem }) => {
+      const proposal = requireDrawing(readSource(name), page - 1);
+      const text =
+        problem === undefined ? convertDrawing(proposal) : await importIntoProblem(proposal, problem);
+      writeOutput(text, design.opts().out);
+    });
   design
     .command('help')
     .description('Explain the design notation')
@@ -139,13 +151,28 @@ async function runAndReport(
 /** Reads a design, which may be an Excalidraw or draw.io drawing. The parser reads Mermaid itself. */
 function readDesignText(name: string): string {
   const source = readSource(name);
-  return detectDrawingFormat(source) ? convertDrawing(source, 0) : source;
+  return detectDrawingFormat(source) ? convertDrawing(requireDrawing(source, 0)) : source;
 }
 
-/** Returns a drawing in the notation. The mapping goes to stderr, so that stdout can be a design or JSON. */
-function convertDrawing(source: string, pageIndex: number): string {
+function requireDrawing(source: string, pageIndex: number): ImportProposal {
   const proposal = importDrawing(source, pageIndex);
   if (!proposal) throw new UsageError(NOT_A_DRAWING_MESSAGE);
+  return proposal;
+}
+
+/** Returns a problem's starter with the drawing's components. What became of each box goes to stderr. */
+async function importIntoProblem(proposal: ImportProposal, problem: string): Promise<string> {
+  const { specification } = await requireJudgedTarget(problem, false);
+  const { text, boxes } = addComponents(
+    createStarter(createBrief(specification)),
+    suggestComponentTypes(proposal),
+  );
+  process.stderr.write(`Imported as:\n${boxes.map((box) => `  ${formatImportedBox(box)}\n`).join('')}`);
+  return text;
+}
+
+/** Returns a drawing in the authors' format. The mapping goes to stderr, so that stdout can be a design or JSON. */
+function convertDrawing(proposal: ImportProposal): string {
   const lines = [
     'Imported as:',
     ...describeProposal(proposal).map((line) => `  ${line}`),

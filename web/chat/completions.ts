@@ -21,7 +21,7 @@ export interface CompletionSuggestion {
 }
 
 export interface CommandUsage {
-  /** The command and its subcommand, as in `/design run`. */
+  /** The command and its subcommand, as in `/design submit`. */
   readonly command: string;
   readonly options: readonly {
     readonly option: CommandOptionSpec;
@@ -183,7 +183,7 @@ export function describeOption({ type, choices, min, max, required, summary }: C
   return `${parts.join(', ')}. ${summary}`;
 }
 
-/** Returns the first command that accepts a file with this name, as in `/design run`. */
+/** Returns the first command that accepts a file with this name, as in `/design submit`. */
 export function findCommandForFile(fileName: string, commands: readonly CommandSpec[]): string | undefined {
   const acceptsFile = ({ accepts }: CommandOptionSpec) =>
     accepts?.endings.some((ending) => fileName.toLowerCase().endsWith(ending));

@@ -71,7 +71,7 @@ export function parseModelAnswer(source: string, file: string): ModelAnswer {
  * @param file The path relative to the project root, for error messages.
  * @throws ContentFileError if a heading is missing or out of order.
  */
-export function splitSections<Heading extends string>(
+function splitSections<Heading extends string>(
   source: string,
   headings: readonly Heading[],
   file: string,

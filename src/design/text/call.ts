@@ -196,7 +196,7 @@ export function createDesignCall(
 }
 
 /** Returns the settings from which `createDesignCall` creates this call. A default value is `undefined`. */
-export function getCallSettingValues(
+function getCallSettingValues(
   call: DesignCall,
 ): Record<keyof typeof DESIGN_CALL_SETTINGS, DesignSettingValue | undefined> {
   const { retries, breaker } = call;

@@ -39,17 +39,14 @@ function formatTitleLine(title: string): string {
 }
 
 /** Returns what follows a call's colon, such as `reads seats, timeout 200 ms`. It may be empty. */
-export const formatCallPhrases = ({ components }: Design, call: DesignCall): string =>
+const formatCallPhrases = ({ components }: Design, call: DesignCall): string =>
   [
     ...(call.label === '' ? [] : [call.label]),
     ...formatCallSettingPhrases(call, { async: isCallImplicitlyAsync(call, components) }),
   ].join(', ');
 
 /** Joins the calls that were written on one line into a chain, such as `shoppers -> shop -> seats`. */
-export function formatCallChains(
-  design: Design,
-  calls: readonly DesignCall[],
-): { line?: number; text: string }[] {
+function formatCallChains(design: Design, calls: readonly DesignCall[]): { line?: number; text: string }[] {
   const chains: { line?: number; text: string; end: string; isOpen: boolean }[] = [];
   for (const call of calls) {
     const phrases = formatCallPhrases(design, call);

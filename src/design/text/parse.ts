@@ -2,17 +2,10 @@
 import { getElementOrThrow } from '@quorum/util';
 import { buildDesignFromStatements, type DesignParseResult } from './build.ts';
 import type { DesignDiagnostic } from './diagnostic.ts';
-import { FLOW_NOTATION_MESSAGE, findFlowNotationLine } from './flow-notation.ts';
 import { listDiagramBlocks } from './import/markdown.ts';
-import { describesComponents, readPlainArrows } from './import/plain-arrows.ts';
 import { listProposalRemarks, proposeImport } from './import/proposal.ts';
 import { listProposalStatements } from './import/proposal-text.ts';
-import {
-  PLAIN_ARROWS_ADVICE,
-  type Sketch,
-  splitIntoNumberedLines,
-  UnreadableDiagramError,
-} from './import/sketch.ts';
+import { type Sketch, splitIntoNumberedLines, UnreadableDiagramError } from './import/sketch.ts';
 import { readMermaidDiagram } from './mermaid/read.ts';
 import { type DesignStatement, parseDesignStatements } from './statements.ts';
 
@@ -26,7 +19,7 @@ const MAX_DIAGNOSTICS = 100;
 export const DESIGN_FILE_EXTENSIONS = ['.design', '.txt', '.md', '.mmd'] as const;
 
 /**
- * Parses the design notation, a Mermaid diagram (flowchart, C4 or architecture), plain arrows, or
+ * Parses the design notation, a Mermaid diagram (flowchart, C4 or architecture), or
  * the first of those in a Markdown document. It never throws because of the text.
  *
  * @returns The design, unless the text is refused, and diagnostics for everything that was assumed or not
@@ -67,8 +60,6 @@ export function extractDesignText(text: string): string {
 function parseDiagramOrNotation(text: string): DesignParseResult {
   try {
     checkDesignTextSize(text);
-    const flowLine = findFlowNotationLine(text);
-    if (flowLine !== undefined) return refuse(flowLine, FLOW_NOTATION_MESSAGE);
     const sketch = readSketch(text);
     return sketch ? buildDesignFromSketch(sketch) : buildDesignFromStatements(parseDesignStatements(text));
   } catch (error) {
@@ -104,10 +95,10 @@ function readSketch(text: string): Sketch | undefined {
   const mermaid = readMermaidDiagram(text);
   if (mermaid) return mermaid;
   rejectBoxDrawing(text);
-  return describesComponents(text) ? undefined : readPlainArrows(text);
+  return undefined;
 }
 
-/** Corners and vertical lines, which neither the notation nor plain arrows have. */
+/** Corners and vertical lines, which the notation doesn't have. */
 const DRAWING_LINE = /[│┃║┌┐└┘├┤┬┴┼╭╮╰╯╔╗╚╝┏┓┗┛▼▲↓↑⬇]|\+[-=]{2,}[+>]|\|-+>|^[\s|vV^]*[|/\\][\s|vV^/\\]*$/;
 const COMPONENT_LINE = /^[\p{L}\p{N} %./_-]+: /u;
 
@@ -124,7 +115,7 @@ function rejectBoxDrawing(text: string): void {
   if (drawn.length <= lines.filter(({ content }) => COMPONENT_LINE.test(content)).length) return;
   throw new UnreadableDiagramError(
     drawn[0]?.line ?? 1,
-    `Box drawings are not supported. Use the design notation, a Mermaid diagram or plain arrows. ${PLAIN_ARROWS_ADVICE}`,
+    'Box drawings are not supported. Use the design notation or a Mermaid diagram.',
   );
 }
 

@@ -135,7 +135,7 @@ function classifyLines(text: string): readonly DesignStatement[] {
 }
 
 /** Splits a line at semicolons. A comment extends to the end of the line, but a `# title` does not. */
-export function splitLine(text: string, isFirst: boolean): readonly string[] {
+function splitLine(text: string, isFirst: boolean): readonly string[] {
   if (COMMENT.test(text)) return isFirst && text.startsWith('#') ? text.split(';') : [text];
   const commentStart = text.search(TRAILING_COMMENT);
   return commentStart < 0

@@ -67,3 +67,12 @@ export const recognizeDesignJob: WorkerJobDescriptor<string, RecognizedDesign | 
   name: 'design-recognize',
   skipsCache: true,
 };
+
+/**
+ * Adds the components of a drawing to a design, and returns it with a line about each box. It rejects with an
+ * InvalidInputError if the drawing cannot be read.
+ */
+export const importDrawingJob: WorkerJobDescriptor<
+  { readonly drawing: string; readonly designText: string },
+  { readonly text: string; readonly lines: readonly string[] }
+> = { name: 'design-import', skipsCache: true };

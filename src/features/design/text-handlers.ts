@@ -2,15 +2,33 @@
 
 import { judgeDesign, stressDesign } from '@quorum/judge';
 import { buildArchitectureGraph, createBrief, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
+import { InvalidInputError } from '@quorum/util';
 import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
+import {
+  addComponents,
+  formatImportedBox,
+  suggestComponentTypes,
+} from '../../design/text/import/components.ts';
+import { importDrawing, NOT_A_DRAWING_MESSAGE } from '../../design/text/import/drawing.ts';
 import { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
-import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
+import {
+  defineJobHandler,
+  defineTextJobHandler,
+  type JobBudget,
+  type JobHandler,
+} from '../../infra/workers/job.ts';
 import type { StressRequest } from './api.ts';
-import { judgeJob, outlineJob, recognizeDesignJob, stressJob } from './jobs.ts';
+import { importDrawingJob, judgeJob, outlineJob, recognizeDesignJob, stressJob } from './jobs.ts';
 import { recognizeDesign } from './recognize.ts';
 
 export const designTextJobHandlers: readonly JobHandler[] = [
   defineJobHandler(recognizeDesignJob, recognizeDesign),
+  defineTextJobHandler(importDrawingJob, ({ drawing, designText }) => {
+    const proposal = importDrawing(drawing);
+    if (!proposal) throw new InvalidInputError(NOT_A_DRAWING_MESSAGE);
+    const { text, boxes } = addComponents(designText, suggestComponentTypes(proposal));
+    return { text, lines: boxes.map(formatImportedBox) };
+  }),
   defineJobHandler(judgeJob, async ({ problem, isFollowUp, text }, { readText, isExhausted }) => {
     const { specification } = await requireJudgedTarget(problem, isFollowUp);
     // The tests poll the budget, but the parser cannot, so the text first has to prove that it parses in time.

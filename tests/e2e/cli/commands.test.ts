@@ -6,6 +6,7 @@ import Database from 'better-sqlite3';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { type CliResult, CliRunner, runCliCommand } from '../../support/commands.ts';
+import { BOOKING_DRAWING } from '../../support/drawings.ts';
 import { BAD_DESIGNS, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { QUORUM_MAIN } from '../../support/process.ts';
 import { createAnswer, createCardState, createChatUser, TEST_NOON_MS } from '../../support/store.ts';
@@ -169,6 +170,14 @@ describe('design', () => {
   it('draws the counterexample of a race', async () => {
     const { text } = await judge(LOST_CHARGE_DESIGN, '--format', 'svg');
     expect(text).toMatch(/^<svg.*>db<.*>crash</s);
+  });
+
+  it('imports a drawing into a starter that the judge can read', async () => {
+    const drawing = path.join(folder, 'booking.excalidraw');
+    writeFileSync(drawing, BOOKING_DRAWING);
+    const { text } = await commands.run('design', 'import', drawing, '--problem', 'payments');
+    expect(text).toContain('postgres: postgres # Postgres');
+    expect((await judge(text)).text).toContain('Rejected by the Paths test');
   });
 
   it('reports the results of a design and exits with status 1 if a target is missed', () => {

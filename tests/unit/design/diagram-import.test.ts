@@ -189,13 +189,13 @@ describe('importing a text diagram', () => {
   });
 
   it.each([
-    ['sequenceDiagram\nA->>B: hi', 'A Mermaid `sequenceDiagram` cannot be simulated'],
+    ['sequenceDiagram\nA->>B: hi', 'A Mermaid `sequenceDiagram` cannot be imported'],
     [
       createFlowchart('Users --> API\nAPI --> [broken'),
       'Line 3: `API --> [broken` is not valid flowchart syntax',
     ],
     ['┌─────┐    ┌────┐\n│ API │───►│ DB │\n└─────┘    └────┘', 'Line 1: Box drawings are not supported'],
-    ['+-----+    +----+\n| API |--->| DB |\n+-----+    +----+', 'a Mermaid diagram or plain arrows'],
+    ['+-----+    +----+\n| API |--->| DB |\n+-----+    +----+', 'or a Mermaid diagram'],
     ['Client\n  |\n  v\nGateway -> API', 'Line 2: Box drawings are not supported'],
     ['users -> cart -> stock -> cart', 'infinite loop'],
   ])('refuses %j', (text, message) => {

@@ -25,19 +25,19 @@ const MAX_NOTES = 40;
 
 /** Lists the statements of the boxes and arrows that are not left out, each with its line in the diagram. */
 export function listProposalStatements(proposal: ImportProposal): ProposedStatement[] {
-  const { literalParts } = proposal;
+  const { isLiteral } = proposal;
   const boxes = proposal.boxes.filter(({ isLeftOut }) => !isLeftOut);
   const names = new Map(boxes.map(({ id, name }) => [id, name]));
   const calls = proposal.arrows
     .filter(({ from, to, isLeftOut }) => !isLeftOut && names.has(from) && names.has(to))
     .map(({ from, to, label, isDotted, line }) => {
       const phrases = splitSettingPhrases(label);
-      const kept = literalParts === 'none' ? phrases.filter(canFollowCall) : phrases;
+      const kept = isLiteral ? phrases : phrases.filter(canFollowCall);
       const call = `${names.get(from)} ${isDotted ? '~>' : '->'} ${names.get(to)}`;
       const text = kept.length > 0 ? `${call}: ${kept.join(', ')}` : call;
       return { line, text, comment: kept.length < phrases.length ? label : undefined };
     });
-  return [...boxes.map((box) => formatBox(box, literalParts === 'all')), ...calls, ...proposal.notation];
+  return [...boxes.map((box) => formatBox(box, isLiteral)), ...calls, ...proposal.notation];
 }
 
 function formatBox(
@@ -65,7 +65,7 @@ function canFollowCall(phrase: string): boolean {
 const formatComment = (text: string): string =>
   `# ${text.length > MAX_COMMENT_LENGTH ? `${text.slice(0, MAX_COMMENT_LENGTH - 1)}…` : text}`;
 
-/** Formats a proposal as a sandbox design. Notes, and labels that are not settings, become comments. */
+/** Formats a proposal in the authors' format. Notes, and labels that are not settings, become comments. */
 export function formatProposalAsDesign(proposal: ImportProposal): string {
   const { title = 'Imported drawing', notes } = proposal;
   return [

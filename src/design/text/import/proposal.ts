@@ -25,8 +25,8 @@ export interface ImportProposal {
   /** Lines that are already in the design notation, such as SLOs. */
   readonly notation: readonly NumberedLine[];
   readonly warnings: readonly string[];
-  /** Which text the author wrote in the notation, so that a mistake in it is reported instead of being kept as prose. */
-  readonly literalParts: 'none' | 'arrows' | 'all';
+  /** Whether the author wrote the labels in the notation, so that a mistake is reported instead of being kept as prose. */
+  readonly isLiteral: boolean;
 }
 
 export interface ProposedBox {
@@ -100,7 +100,7 @@ export function proposeImport(sketch: Sketch): ImportProposal {
     notes: [...lostGroups.map(({ title, center }) => ({ text: title, center })), ...(sketch.notes ?? [])],
     notation: sketch.notation,
     warnings: [...(arrows.length === 0 ? [NO_ARROWS_WARNING] : []), ...(sketch.warnings ?? []), ...warnings],
-    literalParts: isLiteral ? 'all' : sketch.format === 'arrows' ? 'arrows' : 'none',
+    isLiteral,
   };
 }
 
@@ -159,23 +159,16 @@ export function describeArrowDoubt({ isLoose, heads }: ProposedArrow): string | 
 }
 
 /** Lists what the author of a text diagram should check: the types, and whatever was left open. */
-export function listProposalRemarks({
-  boxes,
-  arrows,
-  warnings,
-  literalParts,
-}: ImportProposal): NumberedLine[] {
+export function listProposalRemarks({ boxes, arrows, warnings, isLiteral }: ImportProposal): NumberedLine[] {
   const line = boxes[0]?.line ?? 1;
   const getName = (id: string) => boxes.find((box) => box.id === id)?.name;
-  const types = [...Map.groupBy(literalParts === 'all' ? [] : boxes, describeBoxDoubt)].map(
-    ([doubt, alike]) => {
-      const list = alike.map(({ name, kind }) => `\`${name}\` (${formatComponentKind(kind)})`).join(', ');
-      const reason = doubt
-        ? `Check these types, because ${doubt}`
-        : 'These types come from the labels and shapes';
-      return { line: alike[0]?.line ?? line, text: `${reason}: ${list}.` };
-    },
-  );
+  const types = [...Map.groupBy(isLiteral ? [] : boxes, describeBoxDoubt)].map(([doubt, alike]) => {
+    const list = alike.map(({ name, kind }) => `\`${name}\` (${formatComponentKind(kind)})`).join(', ');
+    const reason = doubt
+      ? `Check these types, because ${doubt}`
+      : 'These types come from the labels and shapes';
+    return { line: alike[0]?.line ?? line, text: `${reason}: ${list}.` };
+  });
   const doubtfulArrows = arrows.flatMap((arrow) => {
     const doubt = describeArrowDoubt(arrow);
     const call = `\`${getName(arrow.from)} -> ${getName(arrow.to)}\``;

@@ -6,7 +6,7 @@ import { InvalidInputError } from '@quorum/util';
 import type { ComponentKindId } from '../../model/kinds/index.ts';
 
 export interface Sketch {
-  readonly format: 'flowchart' | 'c4' | 'architecture' | 'arrows' | 'canvas';
+  readonly format: 'flowchart' | 'c4' | 'architecture' | 'canvas';
   readonly title?: string;
   readonly boxes: readonly SketchBox[];
   readonly groups: readonly SketchGroup[];
@@ -98,10 +98,6 @@ export function checkDiagramSize(what: keyof typeof SIZE_LIMITS, count: number, 
       `A design can have at most 100 components, but this diagram has ${what === 'arrows' ? `more than ${SIZE_LIMITS.arrows}` : count} ${what}. Keep only the path that you want to test.`,
     );
 }
-
-/** The advice that ends most refusals. */
-export const PLAIN_ARROWS_ADVICE =
-  'Write which component calls which, one path per line, such as `Client -> Load Balancer -> API -> Postgres`.';
 
 export const splitIntoNumberedLines = (text: string): NumberedLine[] =>
   text.split(/\r\n|[\n\r\u2028\u2029]/).map((content, index) => ({ line: index + 1, text: content }));

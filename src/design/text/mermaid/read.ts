@@ -1,7 +1,6 @@
 /** Recognizes a Mermaid diagram and passes it to the reader for its type. */
 import {
   type NumberedLine,
-  PLAIN_ARROWS_ADVICE,
   type Sketch,
   splitIntoNumberedLines,
   UnreadableDiagramError,
@@ -66,19 +65,15 @@ function readBody(header: NumberedLine, body: readonly NumberedLine[]): Sketch |
   if (C4_HEADER.test(header.text) || isC4PlantUml) return readC4Diagram(body);
   if (/^architecture(?:-beta\b|$)/.test(header.text) && body.some(({ text }) => /^service\s/.test(text)))
     return readArchitectureDiagram(body);
-  const supported =
-    'The design lab reads Mermaid `flowchart`, C4 and `architecture-beta` diagrams, and plain arrows.';
+  const supported = 'Use a Mermaid `flowchart`, C4 or `architecture-beta` diagram.';
   if (OTHER_LANGUAGE.test(header.text))
     throw new UnreadableDiagramError(
       header.line,
-      `PlantUML and Graphviz diagrams are not supported. ${supported} ${PLAIN_ARROWS_ADVICE}`,
+      `PlantUML and Graphviz diagrams are not supported. ${supported}`,
     );
   const type = OTHER_HEADER.exec(header.text)?.[0].split(' ')[0];
   const lines = [header, ...body];
   if (type === undefined)
     return lines.some(({ text }) => FLOWCHART_STATEMENT.test(text)) ? readFlowchart(lines) : undefined;
-  throw new UnreadableDiagramError(
-    header.line,
-    `A Mermaid \`${type}\` cannot be simulated. ${supported} ${PLAIN_ARROWS_ADVICE}`,
-  );
+  throw new UnreadableDiagramError(header.line, `A Mermaid \`${type}\` cannot be imported. ${supported}`);
 }

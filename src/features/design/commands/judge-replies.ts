@@ -4,7 +4,13 @@ import { createBrief, createStarter, NOTATION_HELP } from '@quorum/judge/notatio
 import { formatVerdictTitle } from '@quorum/judge/report';
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
-import { cacheFormText, getFormDraft, refreshFormDraft } from '../../../bot/form-drafts.ts';
+import {
+  cacheFormText,
+  getFormDraft,
+  hashDraftText,
+  refreshFormDraft,
+  saveChatDraft,
+} from '../../../bot/form-drafts.ts';
 import { createBrowserButtons, crossFeatureActions } from '../../../bot/links.ts';
 import {
   type Button,
@@ -30,6 +36,7 @@ import {
   PROBLEM_STATUS_LABELS,
   SOLVED_WITH_HELP_EXPLANATION,
 } from '../browser.ts';
+import { importDrawingJob } from '../jobs.ts';
 import {
   describeJudgedProblem,
   listJudgedProblems,
@@ -182,6 +189,29 @@ export async function buildBriefReply(target: JudgedTarget, context: DesignConte
       { action: judgeActions.answer.id(args), label: isSolved(status) ? 'Accepted designs' : 'Show answer' },
       PROBLEMS_BUTTON,
     ),
+  );
+}
+
+/** Adds a drawing's components to the learner's draft. Nothing is judged, because a drawing has no tables or flows. */
+export async function buildImportReply(
+  target: JudgedTarget,
+  drawing: string,
+  context: DesignContext,
+): Promise<Reply> {
+  const { store, learner, workers } = context;
+  const name = getProblemDraftName(target);
+  const [draft] = await store.drafts.listVersions(learner.id, name);
+  const submission = await findLatestSubmission(target, context);
+  const designText = draft?.text ?? getInitialFormText(target, submission);
+  const imported = await workers.run(importDrawingJob, { drawing, designText });
+  await saveChatDraft(name, imported.text, hashDraftText(designText), context);
+  return privateReply(
+    heading(`${formatTitle(target)}: your drawing`),
+    text(
+      'I added its components to your draft. Check their types, and then write the tables and flows, from which the arrows follow. Clients, load balancers and third parties need no line.',
+    ),
+    code(imported.lines.join('\n')),
+    buttons(await createDraftButton(target, submission, context), NOTATION_BUTTON),
   );
 }
 

@@ -3,6 +3,7 @@
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { InvalidInputError, truncateAtWord } from '@quorum/util';
 import { buttons, footnote, type Reply, reply, text } from '../../../chat/index.ts';
+import { looksLikeDrawing } from '../../../design/text/import/formats.ts';
 import { judgeActions } from '../actions.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
 import { recognizeDesignJob } from '../jobs.ts';
@@ -15,6 +16,14 @@ export async function offerToUsePastedDesign(
   message: string,
   context: DesignContext,
 ): Promise<Reply | undefined> {
+  const listButton = { action: judgeActions.problems.id(), label: 'All problems' };
+  if (looksLikeDrawing(message))
+    return reply(
+      text(
+        'That looks like a drawing. To import it, choose a problem, and paste or upload it in place of a design.',
+      ),
+      buttons(listButton),
+    );
   // Every flow has a colon, so a plain question does not have to wait for a worker.
   if (message.length > MAX_DESIGN_LENGTH || !message.includes(':')) return undefined;
   const pasted = await context.workers.run(recognizeDesignJob, message).catch((error: unknown) => {
@@ -22,7 +31,6 @@ export async function offerToUsePastedDesign(
     throw error;
   });
   if (!pasted) return undefined;
-  const listButton = { action: judgeActions.problems.id(), label: 'All problems' };
   if (pasted.problems.length === 0)
     return reply(
       text(

@@ -1,6 +1,4 @@
 /** `/design saved`, which keeps the designs and drafts from before every design belonged to a problem readable. */
-import { truncateAtWord } from '@quorum/util';
-import { uniqBy } from 'es-toolkit/array';
 import { z } from 'zod';
 import { allowAll, defineSubcommand, UserError } from '../../../bot/command.ts';
 import {
@@ -17,16 +15,14 @@ import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { isRetiredDraftName } from '../../../lib/drafts.ts';
 import { designActions } from '../actions.ts';
 import { createDesignRunConfig } from '../design-cache.ts';
+import { listSavedDesigns, MAX_LOADED_RUNS } from '../saved-designs.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
 import { createDesignFileBlock } from './design-file.ts';
 import { describeRun } from './run-reply.ts';
 
-/** A design can have 20,000 characters, so this bounds the memory of a request. */
-const MAX_LOADED_RUNS = 500;
 /** Slack allows this many options in a select. */
 const MAX_LISTED_DESIGNS = 100;
-/** Slack's limit for the label of a select's option. */
-const MAX_OPTION_LENGTH = 75;
+const MAX_DRAFT_NAME_LENGTH = 75;
 /** The most characters that fit in a Discord message together with a run. */
 const MAX_INLINE_DESIGN_LENGTH = 1500;
 
@@ -46,22 +42,16 @@ export const savedSubcommand = defineSubcommand<DesignServices, typeof savedInpu
     design === undefined ? buildSavedListReply(context) : buildSavedDesignReply(design, context),
 });
 
-async function buildSavedListReply({ store, learner }: DesignContext): Promise<Reply> {
-  const [runs, drafts] = await Promise.all([
-    store.designs.listRuns(learner.id, MAX_LOADED_RUNS),
-    store.drafts.listNames(learner.id),
-  ]);
-  const entries = [
-    ...drafts
-      .filter(isRetiredDraftName)
-      .map((name) => ({ value: name, title: `Draft: ${name.split('/').at(-1)}` })),
-    // Each fault saved the same text under another id.
-    ...uniqBy(runs, (run) => run.text).map((run) => ({
-      value: run.id,
-      title: /[^\s#].*/.exec(run.text)?.[0] ?? 'Untitled',
-    })),
+async function buildSavedListReply(context: DesignContext): Promise<Reply> {
+  const { saved, draftNames } = await listSavedDesigns(context);
+  const options = [
+    // A draft's name is whatever a browser sent, so it may be too long for a select.
+    ...draftNames
+      .filter((name) => name.length <= MAX_DRAFT_NAME_LENGTH)
+      .map((name) => ({ value: name, label: `Draft: ${name.split('/').at(-1)}` })),
+    ...saved.map(({ id, title }) => ({ value: id, label: title, description: id })),
   ];
-  if (entries.length === 0)
+  if (options.length === 0)
     return privateReply(
       text(
         'You have no designs from an earlier version of Quorum. Use `/design submit` to see your problems.',
@@ -73,11 +63,7 @@ async function buildSavedListReply({ store, learner }: DesignContext): Promise<R
       kind: 'select',
       action: designActions.saved.id(),
       placeholder: 'Open a design',
-      options: entries.slice(0, MAX_LISTED_DESIGNS).map(({ value, title }) => ({
-        value,
-        label: truncateAtWord(title, MAX_OPTION_LENGTH),
-        description: truncateAtWord(value, MAX_OPTION_LENGTH),
-      })),
+      options: options.slice(0, MAX_LISTED_DESIGNS),
     },
     footnote(READ_ONLY_NOTE),
   );

@@ -25,6 +25,7 @@ import {
 } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { listJudgedTitles } from '../../../content/problems/judged-targets.ts';
+import { DRAWING_FILE_EXTENSIONS, looksLikeDrawing } from '../../../design/text/import/formats.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';
@@ -43,6 +44,7 @@ import {
   buildBriefReply,
   buildHintReply,
   buildHistoryReply,
+  buildImportReply,
   buildNotationReply,
   buildProblemListReply,
   buildRecallReply,
@@ -52,16 +54,16 @@ import {
   getInitialFormText,
 } from './judge-replies.ts';
 
-/** The accepted file types and size. A UTF-8 character takes at most four bytes. */
+/** A drawing can be about as large as an attachment in the web app's chat. */
 const ACCEPTED_DESIGN_FILES: FileConstraints = {
-  endings: ['.design', '.txt', '.md', '.mmd'],
-  largest: 4 * MAX_DESIGN_LENGTH,
+  endings: ['.design', '.txt', '.md', '.mmd', ...DRAWING_FILE_EXTENSIONS],
+  largest: 500_000,
 };
 
 export const designFileOption = z
   .string()
   .optional()
-  .describe('The design as a text file')
+  .describe('The design as a file')
   .meta({ chat: 'file', accepts: ACCEPTED_DESIGN_FILES });
 
 const submitInput = z.object({
@@ -128,6 +130,10 @@ export async function saveAsDraft(
   context: DesignContext,
   openedHash?: string,
 ): Promise<string> {
+  if (looksLikeDrawing(source))
+    throw new UserError(
+      'That is a drawing. Import it with `/design submit`, and add its tables and flows first.',
+    );
   const designText = extractCodeBlock(source);
   if (designText.length > MAX_DESIGN_LENGTH)
     throw new UserError(`A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`);
@@ -142,6 +148,7 @@ async function judgeAndReply(
   openedHash?: string,
 ): Promise<Reply> {
   const target = await requireUnlockedTarget(request, context);
+  if (looksLikeDrawing(source)) return buildImportReply(target, source, context);
   const designText = await saveAsDraft(target, source, context, openedHash);
   const { submission, notice } = await submitDesign(target, designText, context);
   return buildSubmissionReply(submission, context, { notice });
@@ -176,7 +183,7 @@ const buildDesignForm = (args: WriteArgs, draft: string): Form => ({
   submit: 'Submit',
   fields: [
     { kind: 'paragraph', name: 'design', label: 'Design', maxLength: MAX_DESIGN_LENGTH, value: draft },
-    { kind: 'file', name: 'file', label: 'Or upload a file', accepts: ACCEPTED_DESIGN_FILES },
+    { kind: 'file', name: 'file', label: 'Or upload a file or a drawing', accepts: ACCEPTED_DESIGN_FILES },
   ],
 });
 

@@ -8,6 +8,7 @@ import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
+import { BOOKING_DRAWING } from '../../../support/drawings.ts';
 import { BAD_DESIGNS, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
@@ -69,6 +70,27 @@ it.each(BAD_DESIGNS)('explains %s and keeps the text', async (_kind, text, messa
 it('returns a pasted design if the problem is unknown', async () => {
   expect(await submit(RIGHT_DESIGN, 'paymnts')).toContain(`Did you mean \`payments\`?`);
   expect(ana.replyText).toContain(RIGHT_DESIGN);
+});
+
+it('adds a drawing’s components to the draft, once, without submitting anything', async () => {
+  await submit(LOST_CHARGE_DESIGN);
+  for (const outcome of ['as postgres', 'postgres is already in your design']) {
+    expect(await ana.runCommand(`/design submit payments\n${BOOKING_DRAWING}`)).toContain(
+      `Client: left out\nAPI Gateway: left out\nBooking Service: service`,
+    );
+    expect(ana.replyText).toContain(`Postgres: postgres (${outcome})`);
+    expect(getDraft()).toBe(
+      `api: service # Booking Service\npostgres: postgres # Postgres\n${LOST_CHARGE_DESIGN}`,
+    );
+  }
+  const target = { problem: 'payments', isFollowUp: false };
+  expect(await site.store.designSubmissions.list((await ana.learner()).id, target)).toHaveLength(1);
+  expect(
+    await ana.runCommand('/design submit payments\n```mermaid\nflowchart LR\n  a[API] --> r[(Redis)]\n```'),
+  ).toContain('Redis: redis');
+  expect(await ana.runCommand(`/design submit payments\n${BOOKING_DRAWING.slice(0, 200)}`)).toContain(
+    'incomplete or damaged',
+  );
 });
 
 it('does not judge a design that runs out of time, and keeps it', async () => {
