@@ -1,12 +1,18 @@
 import { z } from 'zod';
 import { defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
 import { crossFeatureActions, judgedProblemArgs } from '../../bot/links.ts';
+import { TRAFFIC_FACTORS } from '../../design/model/run-config.ts';
 
 export const designActions = {
   ...crossFeatureActions.design,
   ...defineActions('design', {
     /** Opens one of the learner's earlier designs. A select supplies its id or its draft's name. */
     saved: noArgs,
+    /** Shows the run of `open` again at a multiple of its traffic. */
+    rerun: z.object({
+      designId: z.string(),
+      factor: z.coerce.number<number>().pipe(z.literal(TRAFFIC_FACTORS)),
+    }),
   }),
 };
 

@@ -131,7 +131,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     async (tool) => {
       expect((await client.listTools()).tools.map(({ name }) => name)).not.toContain(tool);
       expect(getResultText(await call(tool, { design: 'ticket-sales' }))).toMatch(
-        /That command was removed\. Use `\/design stress`/,
+        /That command was removed\. Use `\/design stress <problem>`/,
       );
     },
   );

@@ -184,6 +184,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['daily', 'messages', 'off'],
     ['daily', 'quiet', 'reminder'],
     ['design', 'open', '<sandbox>'],
+    ['design', 'rerun', '<sandbox>:2'],
     ['design', 'proof', 'burst-wait'],
     ['design', 'problems notation', ''],
     ['design', 'brief recall answer history', 'payments'],

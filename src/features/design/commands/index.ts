@@ -5,7 +5,7 @@ import type { Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../bot/command.ts';
 import { buildQuestionDesignRunConfig } from '../../../design/examples/question-runs.ts';
 import { designActions, judgeActions, stressActions } from '../actions.ts';
-import { loadDesign } from '../design-cache.ts';
+import { saveDesign } from '../design-cache.ts';
 import type { DesignServices } from '../services.ts';
 import { designEndpoints } from './endpoints.ts';
 import { judgeEndpoints } from './judge-endpoints.ts';
@@ -70,16 +70,21 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       open: {
         policy: allowAll,
         ackMode: 'reply',
-        run: async ({ args }, context) => buildRunReply(await loadDesign(args.designId, context), context),
+        run: ({ args }, context) => buildRunReply(args.designId, context),
+      },
+      rerun: {
+        policy: allowAll,
+        ackMode: 'update',
+        run: ({ args }, context) => buildRunReply(args.designId, context, args.factor),
       },
       /** Runs the design that proves the answer to a question. */
       proof: {
         policy: allowAll,
         ackMode: 'reply',
-        run({ args }, context) {
+        async run({ args }, context) {
           const design = context.learning.bank.get(args.questionId)?.design;
           if (design === undefined) throw new UserError('That question no longer has a design.');
-          return buildRunReply(buildQuestionDesignRunConfig(design), context);
+          return buildRunReply(await saveDesign(buildQuestionDesignRunConfig(design), context), context);
         },
       },
       saved: {

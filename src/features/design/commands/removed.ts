@@ -1,8 +1,7 @@
 /** What answers the subcommands and buttons that ran a design without a problem. */
 import type { Command } from '../../../bot/command.ts';
 
-const STRESS =
-  'Use `/design stress` to raise the traffic on your design for a problem, or to kill a component.';
+const STRESS = 'Use `/design stress <problem>` to raise the traffic on your design, or to kill a component.';
 const SUBMIT = 'Use `/design submit` to choose a problem and have your design judged.';
 const SAVED = 'Use `/design saved` to read your earlier designs.';
 const HELP = 'Use `/design help` to learn the notation.';

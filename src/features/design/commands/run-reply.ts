@@ -1,12 +1,14 @@
 /** Shows a run of the load simulator. Its text format is for authors, so nothing here shows a design's text. */
 import { formatDollars, InvalidInputError, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
-import { footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
+import { buttons, footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
 import { describeDesignFault } from '../../../design/model/fault-description.ts';
-import type { DesignRunConfig } from '../../../design/model/run-config.ts';
+import { type DesignRunConfig, multiplyTraffic, TRAFFIC_FACTORS } from '../../../design/model/run-config.ts';
 import { formatTargetResult } from '../../../design/verdict/report-text.ts';
 import { UserQueueFullError, WorkerQueueFullError } from '../../../infra/workers/errors.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
+import { designActions } from '../actions.ts';
+import { loadDesign } from '../design-cache.ts';
 import { designJob } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
 
@@ -19,8 +21,10 @@ const MAX_SUMMARY_TEXT_LENGTH = 320;
 export async function describeRun(
   runConfig: DesignRunConfig,
   { workers }: DesignContext,
+  trafficFactor = 1,
 ): Promise<Record<'summary' | 'blocks', MessageBlock[]> | undefined> {
-  const result = await workers.run(designJob, { runConfig }).catch((error: unknown) => {
+  const request = { runConfig: multiplyTraffic(runConfig, trafficFactor) };
+  const result = await workers.run(designJob, request).catch((error: unknown) => {
     // A full queue says nothing about the design, and its message asks the user to try again.
     const isBusy = error instanceof UserQueueFullError || error instanceof WorkerQueueFullError;
     if (error instanceof InvalidInputError && !isBusy) return undefined;
@@ -35,7 +39,11 @@ export async function describeRun(
     heading(`${truncateAtWord(report.title, MAX_TITLE_LENGTH)}: ${verdict?.description ?? 'results'}`),
     buildDesignImageBlock(report.title, result),
   ];
-  const outcome = [...runConfig.faults.map(describeDesignFault), `${headline}.`].join('\n');
+  const outcome = [
+    ...(trafficFactor === 1 ? [] : [`Traffic is ${trafficFactor} times the original.`]),
+    ...runConfig.faults.map(describeDesignFault),
+    `${headline}.`,
+  ].join('\n');
   return {
     summary: [...opening, text(truncateAtWord(outcome, MAX_SUMMARY_TEXT_LENGTH))],
     blocks: [
@@ -52,15 +60,29 @@ export async function describeRun(
   };
 }
 
-/** @throws UserError if the design has been deleted or no longer runs. */
+/**
+ * Shows a run of a saved design, with buttons that change its traffic.
+ *
+ * @throws UserError if the design has been deleted or cannot run.
+ */
 export async function buildRunReply(
-  runConfig: DesignRunConfig | undefined,
+  designId: string,
   context: DesignContext,
+  trafficFactor = 1,
 ): Promise<Reply> {
-  const run = runConfig && (await describeRun(runConfig, context));
+  const runConfig = await loadDesign(designId, context);
+  const run = runConfig && (await describeRun(runConfig, context, trafficFactor));
   if (!run)
     throw new UserError(
-      'That run is no longer available. Use `/design saved` to read your earlier designs, or `/design submit` to write a new one.',
+      runConfig && trafficFactor > 1
+        ? 'That is more traffic than I can simulate for this design. Choose a lower multiple.'
+        : 'That run is no longer available. Use `/design saved` to read your earlier designs, or `/design submit` to write a new one.',
     );
-  return run;
+  const trafficButtons = buttons(
+    ...TRAFFIC_FACTORS.filter((factor) => factor !== trafficFactor).map((factor) => ({
+      action: designActions.rerun.id({ designId, factor }),
+      label: `${factor}x traffic`,
+    })),
+  );
+  return { summary: [...run.summary, trafficButtons], blocks: [...run.blocks, trafficButtons] };
 }

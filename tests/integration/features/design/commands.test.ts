@@ -44,7 +44,9 @@ describe('what was removed', () => {
   function expectPointer(): void {
     expect(ana.reply).toMatchObject({ private: true });
     expect(ana.reply?.blocks.filter(({ kind }) => kind !== 'buttons')).toHaveLength(1);
-    expect(ana.replyText).toMatch(/^That \w+ was removed\. Use `\/design (?:stress|submit|saved|help)`/);
+    expect(ana.replyText).toMatch(
+      /^That \w+ was removed\. Use `\/design (?:stress <problem>|submit|saved|help)`/,
+    );
   }
 
   it.each(['run', 'check', 'break', 'limit', 'compare', 'library'])(
@@ -80,6 +82,14 @@ describe('a run behind a button', () => {
     const reply = await ana.sendEvent({ kind: 'press', action: `design:open:${id}` });
     expect(reply).toMatch(/Bottleneck: the shop service.*✗ Availability SLO/s);
     expect(reply).not.toMatch(/->|: service/);
+  });
+
+  it('runs again with less traffic, but not with a forged multiple', async () => {
+    const id = await saveEarlierRun(OVERLOADED_DESIGN);
+    await ana.sendEvent({ kind: 'press', action: `design:open:${id}` });
+    expect(await ana.press('0.5x traffic')).toMatch(/SLO met.*Traffic is 0\.5 times the original/s);
+    expect(await ana.press('1x traffic')).toContain('Bottleneck: the shop service');
+    expect(await ana.sendEvent({ kind: 'press', action: `design:rerun:${id}:1000` })).toContain('invalid');
   });
 
   it('points to the saved text if the design is gone or no longer runs', async () => {

@@ -18,6 +18,8 @@ it("offers to run the design that proves a question's answer", async () => {
   await ana.runCommand('/quiz count=1');
   expect(await ana.fill('Answer', { number: '400' })).toContain('Correct.');
   expect(await ana.press('Run simulation')).toMatch(/Bottleneck: the orders database/);
+  expect(ana.replyText).not.toContain('->');
+  expect(await ana.press('0.5x traffic')).toContain('Traffic is 0.5 times');
   expect(await ana.sendEvent({ kind: 'press', action: 'design:proof:gone' })).toContain(
     'no longer has a design',
   );

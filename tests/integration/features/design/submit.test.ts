@@ -83,6 +83,10 @@ it('adds a drawing’s components to the draft, once, without submitting anythin
       `api: service # Booking Service\npostgres: postgres # Postgres\n${LOST_CHARGE_DESIGN}`,
     );
   }
+  const stress = { kind: 'command', name: 'design', subcommand: 'stress' };
+  expect(
+    await ana.sendEvent({ ...stress, options: { problem: 'payments', design: BOOKING_DRAWING } }),
+  ).toContain('That is a drawing');
   const target = { problem: 'payments', isFollowUp: false };
   expect(await site.store.designSubmissions.list((await ana.learner()).id, target)).toHaveLength(1);
   expect(
