@@ -2,10 +2,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidInputError } from '@quorum/util';
 import { median } from 'es-toolkit';
-import { importDrawing, NOT_A_DRAWING_MESSAGE, readCanvas } from '../../src/design/text/import/drawing.ts';
-import { DRAWING_FILE_EXTENSIONS } from '../../src/design/text/import/formats.ts';
-import { describeProposal, formatProposalAsDesign } from '../../src/design/text/import/proposal-text.ts';
-import { splitLabelIntoLines } from '../../src/design/text/import/sketch.ts';
+import { importDrawing, NOT_A_DRAWING_MESSAGE, readCanvas } from '../../src/drawings/drawing.ts';
+import { DRAWING_FILE_EXTENSIONS } from '../../src/drawings/formats.ts';
+import { describeProposal, formatProposalAsDesign } from '../../src/drawings/proposal-text.ts';
+import { splitLabelIntoLines } from '../../src/drawings/sketch.ts';
 import { DESIGN_FILE_EXTENSIONS } from '../../src/design/text/parse.ts';
 import { parseAndCheckDesign } from '../../src/design/verdict/evaluate.ts';
 

@@ -1,6 +1,6 @@
 import { Import } from 'lucide-react';
 import { lazy, Suspense, useEffect, useState } from 'react';
-import { looksLikeDrawing } from '../../src/design/text/import/formats.ts';
+import { looksLikeDrawing } from '../../src/drawings/formats.ts';
 import type { ImportDialogProps } from './ImportDialog.tsx';
 
 const ImportDialog = lazy(() => import('./ImportDialog.tsx'));

@@ -9,7 +9,7 @@ import {
   listPageNames,
   MAX_DRAWING_BYTES,
   NOT_A_DRAWING_MESSAGE,
-} from '../../src/design/text/import/browser.ts';
+} from '../../src/drawings/browser.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';

@@ -5,7 +5,7 @@ import {
   describeImportedBox,
   type ImportProposal,
   suggestComponentTypes,
-} from '../../src/design/text/import/browser.ts';
+} from '../../src/drawings/browser.ts';
 import { type ImportedDesign, placeBoxes } from './positions.ts';
 
 interface ImportReviewProps {

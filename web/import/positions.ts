@@ -1,4 +1,4 @@
-import type { ProposedBox } from '../../src/design/text/import/browser.ts';
+import type { ProposedBox } from '../../src/drawings/browser.ts';
 import type { Whiteboard } from '../../src/lib/drafts.ts';
 import { NODE_SIZE } from '../design/layout.ts';
 

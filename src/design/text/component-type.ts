@@ -3,7 +3,7 @@
 import { computeEditDistance, formatTruncatedInlineCode } from '@quorum/util';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
-import { recognizeTerm } from './import/vocabulary.ts';
+import { recognizeTerm } from '../../drawings/vocabulary.ts';
 import {
   COMPONENT_KIND_NAMES,
   findComponentKindByAlias,

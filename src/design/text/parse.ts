@@ -2,11 +2,11 @@
 import { getElementOrThrow } from '@quorum/util';
 import { buildDesignFromStatements, type DesignParseResult } from './build.ts';
 import type { DesignDiagnostic } from './diagnostic.ts';
-import { listDiagramBlocks } from './import/markdown.ts';
-import { listProposalRemarks, proposeImport } from './import/proposal.ts';
-import { listProposalStatements } from './import/proposal-text.ts';
-import { type Sketch, splitIntoNumberedLines, UnreadableDiagramError } from './import/sketch.ts';
-import { readMermaidDiagram } from './mermaid/read.ts';
+import { listDiagramBlocks } from '../../drawings/markdown.ts';
+import { listProposalRemarks, proposeImport } from '../../drawings/proposal.ts';
+import { listProposalStatements } from '../../drawings/proposal-text.ts';
+import { type Sketch, splitIntoNumberedLines, UnreadableDiagramError } from '../../drawings/sketch.ts';
+import { readMermaidDiagram } from '../../drawings/mermaid/read.ts';
 import { type DesignStatement, parseDesignStatements } from './statements.ts';
 
 export type { DesignParseResult } from './build.ts';

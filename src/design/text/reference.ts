@@ -7,7 +7,7 @@ import type { DesignSettingValue } from '../model/design.ts';
 import type { ComponentSetting, ComponentSettingDefinitions, PhraseRewrite } from '../model/kind.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { DESIGN_CALL_SETTINGS } from './call.ts';
-import { DRAWING_FILE_EXTENSIONS } from './import/formats.ts';
+import { DRAWING_FILE_EXTENSIONS } from '../../drawings/formats.ts';
 import { formatComponentKind } from './kind-names.ts';
 import { DESIGN_FILE_EXTENSIONS } from './parse.ts';
 import { formatSettingPhrase } from './phrases.ts';

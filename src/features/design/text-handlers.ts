@@ -8,8 +8,8 @@ import {
   addComponents,
   formatImportedBox,
   suggestComponentTypes,
-} from '../../design/text/import/components.ts';
-import { importDrawing, NOT_A_DRAWING_MESSAGE } from '../../design/text/import/drawing.ts';
+} from '../../drawings/components.ts';
+import { importDrawing, NOT_A_DRAWING_MESSAGE } from '../../drawings/drawing.ts';
 import { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
 import {
   defineJobHandler,

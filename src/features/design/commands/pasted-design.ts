@@ -3,7 +3,7 @@
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { InvalidInputError, truncateAtWord } from '@quorum/util';
 import { buttons, footnote, type Reply, reply, text } from '../../../chat/index.ts';
-import { looksLikeDrawing } from '../../../design/text/import/formats.ts';
+import { looksLikeDrawing } from '../../../drawings/formats.ts';
 import { judgeActions } from '../actions.ts';
 import { createDesignRunConfig, saveDesign } from '../design-cache.ts';
 import { recognizeDesignJob } from '../jobs.ts';

@@ -25,7 +25,7 @@ import {
 } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { listJudgedTitles } from '../../../content/problems/judged-targets.ts';
-import { DRAWING_FILE_EXTENSIONS, looksLikeDrawing } from '../../../design/text/import/formats.ts';
+import { DRAWING_FILE_EXTENSIONS, looksLikeDrawing } from '../../../drawings/formats.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';

@@ -1,8 +1,8 @@
 /** Writes a proposed import in the design notation, or as a list for its author to check. */
-import { parseCallSettingPhrase } from '../call.ts';
-import { formatComponentKind } from '../kind-names.ts';
-import { looksLikeSetting } from '../labels.ts';
-import { splitSettingPhrases } from '../statements.ts';
+import { parseCallSettingPhrase } from '../design/text/call.ts';
+import { formatComponentKind } from '../design/text/kind-names.ts';
+import { looksLikeSetting } from '../design/text/labels.ts';
+import { splitSettingPhrases } from '../design/text/statements.ts';
 import { listValidSettings } from './boxes.ts';
 import {
   describeArrowDoubt,

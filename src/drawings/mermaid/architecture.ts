@@ -9,8 +9,8 @@ import {
   type SketchGroup,
   splitLabelIntoLines,
   UnreadableDiagramError,
-} from '../import/sketch.ts';
-import { recognizeTerm } from '../import/vocabulary.ts';
+} from '../sketch.ts';
+import { recognizeTerm } from '../vocabulary.ts';
 
 const DECLARATION =
   /^(group|service|junction)\s+([\w-]+)\s*(?:\(([^)]*)\)|"[^"]*")?\s*(?:\[(.*)\])?(?:\s*in\s+([\w-]+))?$/;

@@ -1,7 +1,7 @@
 /** Reads a Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html). */
 
 import { formatTruncatedInlineCode } from '@quorum/util';
-import type { ComponentKindId } from '../../model/kinds/index.ts';
+import type { ComponentKindId } from '../../design/model/kinds/index.ts';
 import {
   checkDiagramSize,
   type NumberedLine,
@@ -11,7 +11,7 @@ import {
   type SketchGroup,
   splitLabelIntoLines,
   UnreadableDiagramError,
-} from '../import/sketch.ts';
+} from '../sketch.ts';
 
 const STYLING =
   /^(?:style|classDef|class|linkStyle|click|direction|accTitle|accDescr|title|[Nn]ote)(?:\s+[^\s\-=&]|:)/;

@@ -2,8 +2,8 @@
  * The entry point for importing a drawing. A reader (`excalidraw.ts`, `drawio.ts` or `../mermaid/`) produces a sketch,
  * `proposal.ts` proposes components and calls for it, and `proposal-text.ts` writes them in the notation.
  */
-import { readMermaidDiagram } from '../mermaid/read.ts';
-import { checkDesignTextSize, extractDesignText } from '../parse.ts';
+import { readMermaidDiagram } from './mermaid/read.ts';
+import { checkDesignTextSize, extractDesignText } from '../design/text/parse.ts';
 import { type Canvas, convertCanvasToSketch } from './canvas.ts';
 import { readDrawio } from './drawio.ts';
 import { readExcalidraw } from './excalidraw.ts';

@@ -1,6 +1,6 @@
 /** Adds a drawing's boxes to the design for a problem. Arrows are not imported, because the flows imply them. */
 import type { ComponentType } from '@quorum/judge/notation';
-import type { ComponentKindId } from '../../model/kinds/index.ts';
+import type { ComponentKindId } from '../design/model/kinds/index.ts';
 import type { ImportProposal, ProposedBox } from './proposal.ts';
 
 /** The other kinds, such as clients, load balancers and third parties, are not declared in an answer. */

@@ -3,7 +3,7 @@
  * arrows. Each format has a reader that produces a sketch, and `proposal.ts` turns it into components and calls.
  */
 import { InvalidInputError } from '@quorum/util';
-import type { ComponentKindId } from '../../model/kinds/index.ts';
+import type { ComponentKindId } from '../design/model/kinds/index.ts';
 
 export interface Sketch {
   readonly format: 'flowchart' | 'c4' | 'architecture' | 'canvas';

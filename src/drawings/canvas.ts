@@ -5,7 +5,7 @@
 
 import { formatCountWithNoun, formatThousands } from '@quorum/util';
 import { minBy } from 'es-toolkit';
-import type { ComponentKindId } from '../../model/kinds/index.ts';
+import type { ComponentKindId } from '../design/model/kinds/index.ts';
 import {
   checkDiagramSize,
   type Sketch,

@@ -9,7 +9,7 @@ import {
   type SketchGroup,
   splitLabelIntoLines,
   UnreadableDiagramError,
-} from '../import/sketch.ts';
+} from '../sketch.ts';
 
 const ELEMENT = /^(Person|System|Container|Component)(Db|Queue)?(_Ext)?$/;
 const BOUNDARY = /Boundary$|^(?:Deployment_)?Node(?:_[LR])?$/;

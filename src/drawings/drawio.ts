@@ -1,7 +1,7 @@
 /** Reads a draw.io file or clipboard, which is an `mxGraphModel` in XML that may be compressed. */
 import { Inflate } from 'fflate';
 import { type Handler, Parser } from 'htmlparser2';
-import type { ComponentKindId } from '../../model/kinds/index.ts';
+import type { ComponentKindId } from '../design/model/kinds/index.ts';
 import {
   type Canvas,
   type CanvasConnector,

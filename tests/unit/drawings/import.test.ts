@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { formatDesign } from '../../../src/design/text/format.ts';
-import { importDrawing } from '../../../src/design/text/import/drawing.ts';
-import { describeProposal, formatProposalAsDesign } from '../../../src/design/text/import/proposal-text.ts';
-import { recognizeTerm } from '../../../src/design/text/import/vocabulary.ts';
+import { importDrawing } from '../../../src/drawings/drawing.ts';
+import { describeProposal, formatProposalAsDesign } from '../../../src/drawings/proposal-text.ts';
+import { recognizeTerm } from '../../../src/drawings/vocabulary.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
 import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import {

@@ -2,8 +2,8 @@
  * Turns a sketch into components and calls for its author to confirm. Each box becomes one component and each arrow
  * one call. Only the types are guessed: nothing is added, merged or reversed, and no traffic is assumed.
  */
-import type { ComponentKindId } from '../../model/kinds/index.ts';
-import { formatComponentKind } from '../kind-names.ts';
+import type { ComponentKindId } from '../design/model/kinds/index.ts';
+import { formatComponentKind } from '../design/text/kind-names.ts';
 import { classifyBox, describePlacement, findDeclaredKind, splitBoxText } from './boxes.ts';
 import {
   checkDiagramSize,

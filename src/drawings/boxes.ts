@@ -1,9 +1,9 @@
 /** Proposes a name and a kind for one box of a sketch. */
-import type { ComponentSettingDefinitions } from '../../model/kind.ts';
-import { type ComponentKindId, componentKinds } from '../../model/kinds/index.ts';
-import { findComponentKindByAlias, formatComponentKind } from '../kind-names.ts';
-import { parseSettingPhrase } from '../phrases.ts';
-import { splitSettingPhrases } from '../statements.ts';
+import type { ComponentSettingDefinitions } from '../design/model/kind.ts';
+import { type ComponentKindId, componentKinds } from '../design/model/kinds/index.ts';
+import { findComponentKindByAlias, formatComponentKind } from '../design/text/kind-names.ts';
+import { parseSettingPhrase } from '../design/text/phrases.ts';
+import { splitSettingPhrases } from '../design/text/statements.ts';
 import type { SketchBox, SketchGroup } from './sketch.ts';
 import { findProductTerm, isStorage, recognizeTerm, refineTerm, type Term } from './vocabulary.ts';
 

@@ -4,8 +4,8 @@ import {
   type Sketch,
   splitIntoNumberedLines,
   UnreadableDiagramError,
-} from '../import/sketch.ts';
-import { parseDesignStatements } from '../statements.ts';
+} from '../sketch.ts';
+import { parseDesignStatements } from '../../design/text/statements.ts';
 import { readArchitectureDiagram } from './architecture.ts';
 import { readC4Diagram } from './c4.ts';
 import { readFlowchart } from './flowchart.ts';

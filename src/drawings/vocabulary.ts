@@ -2,8 +2,8 @@
  * The words that people put in the boxes of a diagram. They extend the aliases of the notation, which must be
  * unambiguous, with looser words and with products that a kind only approximates.
  */
-import { type ComponentKindId, componentKinds } from '../../model/kinds/index.ts';
-import { findComponentKindByAlias, splitIntoSingularWords } from '../kind-names.ts';
+import { type ComponentKindId, componentKinds } from '../design/model/kinds/index.ts';
+import { findComponentKindByAlias, splitIntoSingularWords } from '../design/text/kind-names.ts';
 
 /**
  * The part that a service plays, where its kind does not say it:
