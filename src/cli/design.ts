@@ -6,14 +6,11 @@ import { requireJudgedTarget } from '../content/problems/judged-targets.ts';
 import { simulateAndBuildDesignView } from '../design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../design/diagram/svg.ts';
 import { DESIGN_FAULT_OPTIONS } from '../design/model/fault-description.ts';
-import { addComponents, formatImportedBox, suggestComponentTypes } from '../drawings/components.ts';
-import { importDrawing, NOT_A_DRAWING_MESSAGE } from '../drawings/drawing.ts';
-import { detectDrawingFormat } from '../drawings/formats.ts';
-import type { ImportProposal } from '../drawings/proposal.ts';
-import { describeProposal, formatProposalAsDesign } from '../drawings/proposal-text.ts';
 import { parseAndCheckDesign } from '../design/verdict/evaluate.ts';
 import { parseDesignFault } from '../design/verdict/fault-input.ts';
 import { formatDesignReport } from '../design/verdict/report-text.ts';
+import { addComponents, formatImportedBox } from '../drawings/components.ts';
+import { importDrawing } from '../drawings/drawing.ts';
 import { convertSvgToPng } from '../infra/render/render.ts';
 import {
   createChoiceOption,
@@ -84,22 +81,16 @@ export function configureCliCommand(command: Command): void {
       '--fault <fault:component:seconds>',
       `a fault as a question states it, such as kill:orders or traffic (${DESIGN_FAULT_OPTIONS.map((fault) => fault.value).join(', ')})`,
     )
-    .action((file, { fault }) => runAndReport(readDesignText(file), fault, design.opts()));
+    .action((file, { fault }) => runAndReport(readSource(file), fault, design.opts()));
   design
     .command('import')
-    .description('Import an Excalidraw, draw.io or Mermaid drawing')
+    .description('Print a design with the components of an Excalidraw, draw.io or Mermaid drawing')
     .argument('<drawing>', 'a file, or - for standard input')
-    .option(
-      '--problem <problem>',
-      "add its components to this problem's starter (default: convert it for `design run`)",
-    )
+    .option('--problem <problem>', "add the components to this problem's starter")
     .addOption(createIntegerOption('--page <n>', 'the page of a draw.io file', 1, 1000).default(1))
-    .action(async (name, { page, problem }) => {
-      const proposal = requireDrawing(readSource(name), page - 1);
-      const text =
-        problem === undefined ? convertDrawing(proposal) : await importIntoProblem(proposal, problem);
-      writeOutput(text, design.opts().out);
-    });
+    .action(async (file, { page, problem }) =>
+      writeOutput(await convertDrawing(readSource(file), page - 1, problem), design.opts().out),
+    );
   design
     .command('help')
     .description('Explain the design notation')
@@ -148,38 +139,21 @@ async function runAndReport(
   if (report.verdict?.isMet === false) process.exitCode = EXIT_FAILURE;
 }
 
-/** Reads a design, which may be an Excalidraw or draw.io drawing. The parser reads Mermaid itself. */
-function readDesignText(name: string): string {
-  const source = readSource(name);
-  return detectDrawingFormat(source) ? convertDrawing(requireDrawing(source, 0)) : source;
-}
-
-function requireDrawing(source: string, pageIndex: number): ImportProposal {
-  const proposal = importDrawing(source, pageIndex);
-  if (!proposal) throw new UsageError(NOT_A_DRAWING_MESSAGE);
-  return proposal;
-}
-
-/** Returns a problem's starter with the drawing's components. What became of each box goes to stderr. */
-async function importIntoProblem(proposal: ImportProposal, problem: string): Promise<string> {
-  const { specification } = await requireJudgedTarget(problem, false);
-  const { text, boxes } = addComponents(
-    createStarter(createBrief(specification)),
-    suggestComponentTypes(proposal),
-  );
+/** Returns a drawing's components as a design. What became of each box goes to stderr, so that stdout is only the design. */
+async function convertDrawing(
+  drawing: string,
+  pageIndex: number,
+  problem: string | undefined,
+): Promise<string> {
+  const starter =
+    problem === undefined
+      ? "# Add tables and flows here. Import with --problem to start from a problem's operations."
+      : createStarter(createBrief((await requireJudgedTarget(problem, false)).specification));
+  const { boxes: proposed, pageNotice } = importDrawing(drawing, pageIndex);
+  const { text, boxes } = addComponents(starter, proposed);
+  if (pageNotice) process.stderr.write(`${pageNotice} Choose another with --page.\n`);
   process.stderr.write(`Imported as:\n${boxes.map((box) => `  ${formatImportedBox(box)}\n`).join('')}`);
   return text;
-}
-
-/** Returns a drawing in the authors' format. The mapping goes to stderr, so that stdout can be a design or JSON. */
-function convertDrawing(proposal: ImportProposal): string {
-  const lines = [
-    'Imported as:',
-    ...describeProposal(proposal).map((line) => `  ${line}`),
-    'To correct this, save it with `quorum design import DRAWING --out FILE` and edit the file.',
-  ];
-  process.stderr.write(`${lines.join('\n')}\n`);
-  return formatProposalAsDesign(proposal);
 }
 
 /** @throws UsageError if the file cannot be read. */

@@ -4,7 +4,7 @@
  * above it. Read it in this order:
  *
  *   model/       What a design is (`design.ts`). `kind.ts` and `kinds/` define the component types.
- *   text/        `parse.ts` turns text into a design, and `format.ts` turns it back. `import/` reads drawings.
+ *   text/        `parse.ts` turns text into a design, and `format.ts` turns it back.
  *   simulation/  Follows requests through a design (`index.ts`) and measures the run (`metrics.ts`).
  *   verdict/     `evaluate.ts` checks the targets and finds the bottleneck. `report-text.ts` puts the result into words.
  *   judge/       Judges the answer to a problem, which has a notation of its own (`judge.ts`).

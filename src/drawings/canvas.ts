@@ -3,17 +3,16 @@
  * shape, and an arrow often only ends near its target, so this module decides by position what belongs together.
  */
 
-import { formatCountWithNoun, formatThousands } from '@quorum/util';
+import { formatThousands, InvalidInputError } from '@quorum/util';
 import { minBy } from 'es-toolkit';
-import type { ComponentKindId } from '../design/model/kinds/index.ts';
 import {
   checkDiagramSize,
   type Sketch,
   type SketchArrow,
   type SketchPoint,
   splitLabelIntoLines,
-  UnreadableDiagramError,
 } from './sketch.ts';
+import type { BoxKind } from './vocabulary.ts';
 
 export interface Canvas {
   readonly shapes: readonly CanvasShape[];
@@ -34,12 +33,12 @@ export interface CanvasShape {
   readonly rect: CanvasRect;
   /** It is only text, without an outline. */
   readonly isText: boolean;
-  readonly suggestedKind?: ComponentKindId;
+  readonly suggestedKind?: BoxKind;
   /** The ids of the elements that it is made of, such as the strokes of an icon or the rows of a table. */
   readonly partIds?: readonly string[];
 }
 
-export interface CanvasConnector extends Pick<SketchArrow, 'label' | 'isDotted'> {
+export interface CanvasConnector {
   readonly start: ConnectorEnd;
   readonly end: ConnectorEnd;
 }
@@ -57,11 +56,10 @@ const MAX_ELEMENTS = 3000;
 const MAX_CAPTION_DISTANCE = 40;
 const MAX_LABEL_LENGTH = 2000;
 
-/** @throws UnreadableDiagramError if a drawing has too many elements. */
+/** @throws InvalidInputError if a drawing has too many elements. */
 export function checkElementCount(count: number): void {
   if (count > MAX_ELEMENTS)
-    throw new UnreadableDiagramError(
-      1,
+    throw new InvalidInputError(
       `A drawing can have at most ${formatThousands(MAX_ELEMENTS)} elements. Select the part that you need, copy it and paste it here.`,
     );
 }
@@ -97,7 +95,7 @@ const findContainer = (shape: CanvasShape, candidates: readonly CanvasShape[]): 
 
 const splitLabel = (label: string): string[] => splitLabelIntoLines(label.slice(0, MAX_LABEL_LENGTH));
 
-/** @throws UnreadableDiagramError if the canvas has no boxes, or too many. */
+/** @throws InvalidInputError if the canvas has no boxes, or too many. */
 export function convertCanvasToSketch({ shapes: drawn, connectors }: Canvas): Sketch {
   const boundIds = new Set(connectors.flatMap(({ start, end }) => [start.boundId, end.boundId]));
   const isBound = ({ id, partIds = [] }: CanvasShape) => [id, ...partIds].some((one) => boundIds.has(one));
@@ -105,15 +103,14 @@ export function convertCanvasToSketch({ shapes: drawn, connectors }: Canvas): Sk
   const isLabeled = ({ label }: CanvasShape) => splitLabel(label).length > 0;
   const outlines = shapes.filter((shape) => isBound(shape) || (!shape.isText && isLabeled(shape)));
   if (outlines.length === 0)
-    throw new UnreadableDiagramError(
-      1,
+    throw new InvalidInputError(
       'This drawing has no labeled boxes. Draw a shape for each component, type its name in it, and connect the shapes with arrows.',
     );
   const containers = new Map(outlines.map((shape) => [shape, findContainer(shape, outlines)]));
   // An icon inside a box does not make the box a group.
   const groups = new Set(outlines.filter(isLabeled).flatMap((shape) => containers.get(shape) ?? []));
   const boxes = outlines.filter((shape) => !groups.has(shape));
-  checkDiagramSize('boxes', boxes.length, 1);
+  checkDiagramSize('boxes', boxes.length);
 
   const shapesById = new Map(
     outlines.flatMap((shape) => [shape.id, ...(shape.partIds ?? [])].map((id) => [id, shape] as const)),
@@ -127,53 +124,22 @@ export function convertCanvasToSketch({ shapes: drawn, connectors }: Canvas): Sk
   const candidates = connectors.filter(({ start, end }) =>
     [start, end].some((one) => one.hasHead || findBound(one)),
   );
-  const arrows = candidates.flatMap(({ start, end, label, isDotted }): SketchArrow[] => {
+  const arrows = candidates.flatMap(({ start, end }): SketchArrow[] => {
     const [from, to] = (start.hasHead && !end.hasHead ? [end, start] : [start, end]).map(attach);
-    const isLoose = !findBound(start) || !findBound(end);
-    if (!from || !to || (from === to && isLoose)) return [];
-    return [
-      {
-        from: from.id,
-        to: to.id,
-        label: splitLabel(label).join(' '),
-        heads: start.hasHead && end.hasHead ? 2 : start.hasHead || end.hasHead ? 1 : 0,
-        isDotted,
-        isLoose,
-        line: 1,
-      },
-    ];
+    return from && to && from !== to ? [{ from: from.id, to: to.id }] : [];
   });
 
   const getText = (shape: CanvasShape) => (isLabeled(shape) ? splitLabel(shape.label) : ['Unlabeled']);
-  const locate = (shape: CanvasShape) => ({ id: shape.id, center: getCenter(shape.rect), line: 1 });
-  const omittedCount = candidates.length - arrows.length;
-  const hasMarkup = [...drawn, ...connectors].some(({ label }) => /<\/?[a-z][^<>]*>/i.test(label));
+  const locate = (shape: CanvasShape) => ({ id: shape.id, center: getCenter(shape.rect) });
   return {
-    format: 'canvas',
     boxes: boxes.map((shape) => ({
       ...locate(shape),
       text: getText(shape),
       suggestedKind: shape.suggestedKind,
       group: containers.get(shape)?.id,
     })),
-    groups: [...groups].map((shape) => ({
-      ...locate(shape),
-      title: getText(shape).join(' '),
-      parent: containers.get(shape)?.id,
-    })),
+    groups: [...groups].map((shape) => ({ ...locate(shape), title: getText(shape).join(' ') })),
     arrows,
-    notation: [],
-    notes: shapes
-      .filter((shape) => shape.isText && !isBound(shape) && isLabeled(shape))
-      .map(({ label, rect }) => ({ text: splitLabel(label).join('\n'), center: getCenter(rect) })),
-    warnings: [
-      ...(omittedCount > 0
-        ? [
-            `Left out ${formatCountWithNoun(omittedCount, 'arrow')} that did not lead from one box to another.`,
-          ]
-        : []),
-      ...(hasMarkup ? ['Markup such as `<b>` was removed from the labels.'] : []),
-    ],
   };
 }
 

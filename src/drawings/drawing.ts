@@ -1,66 +1,71 @@
 /**
- * The entry point for importing a drawing. A reader (`excalidraw.ts`, `drawio.ts` or `../mermaid/`) produces a sketch,
- * `proposal.ts` proposes components and calls for it, and `proposal-text.ts` writes them in the notation.
+ * Imports an Excalidraw, draw.io or Mermaid drawing into the design for a problem. It does no I/O, so chat, the command
+ * line and the browser all run it.
+ *
+ * Reading order:
+ * 1. A reader (`excalidraw.ts` or `drawio.ts` with `canvas.ts`, or `mermaid/`) produces a sketch (`sketch.ts`).
+ * 2. `proposal.ts` proposes a type for each box, from the words in `vocabulary.ts`.
+ * 3. `components.ts` writes the confirmed boxes into the design.
+ *
+ * `formats.ts` recognizes a drawing without loading any of these.
  */
-import { readMermaidDiagram } from './mermaid/read.ts';
-import { checkDesignTextSize, extractDesignText } from '../design/text/parse.ts';
+import { InvalidInputError } from '@quorum/util';
 import { type Canvas, convertCanvasToSketch } from './canvas.ts';
 import { readDrawio } from './drawio.ts';
 import { readExcalidraw } from './excalidraw.ts';
 import { DRAWING_TOO_LARGE_MESSAGE, detectDrawingFormat, MAX_DRAWING_BYTES } from './formats.ts';
-import { type ImportProposal, proposeImport } from './proposal.ts';
-import { UnreadableDiagramError } from './sketch.ts';
+import { readMermaidDiagram } from './mermaid/read.ts';
+import { type ProposedBox, proposeBoxes } from './proposal.ts';
 
-export const NOT_A_DRAWING_MESSAGE =
-  'This is not a drawing that can be imported. Use an `.excalidraw` or `.drawio` file, shapes copied from either tool, or a Mermaid diagram.';
+export interface ImportProposal {
+  readonly boxes: readonly ProposedBox[];
+  /** Says which page was read, if the file has several. */
+  readonly pageNotice?: string;
+}
 
 /**
- * Reads the shapes of an Excalidraw or draw.io drawing, or returns `undefined` for any other text.
+ * Proposes a component for each box of a drawing.
  *
- * @throws UnreadableDiagramError if the text is an image, damaged or too large.
+ * @param pageIndex The page of a draw.io file, starting at 0.
+ * @throws InvalidInputError, which says what to do, if the text is no drawing, or is damaged, empty or too large.
  */
-export function readCanvas(text: string, pageIndex = 0): Canvas | undefined {
-  const format = detectDrawingFormat(text);
-  if (format === 'image')
-    throw new UnreadableDiagramError(
-      1,
-      'An image or other binary file has no boxes and arrows that can be read. Save the drawing as an `.excalidraw` or `.drawio` file instead.',
+export function importDrawing(text: string, pageIndex = 0): ImportProposal {
+  const canvas = readCanvas(text, pageIndex);
+  const sketch = canvas ? convertCanvasToSketch(canvas) : readMermaidDiagram(text);
+  if (!sketch)
+    throw new InvalidInputError(
+      'This is not a drawing that can be imported. Use an `.excalidraw` or `.drawio` file, shapes copied from either tool, or a Mermaid diagram.',
     );
-  if (text.length > MAX_DRAWING_BYTES) throw new UnreadableDiagramError(1, DRAWING_TOO_LARGE_MESSAGE);
-  if (format === 'excalidraw') return readExcalidraw(text.trim());
-  return format === 'drawio' ? readDrawio(text.trim(), pageIndex) : undefined;
+  if (sketch.boxes.length === 0) throw new InvalidInputError('This diagram has no boxes to import.');
+  const pageCount = canvas?.pageNames?.length ?? 1;
+  return {
+    boxes: proposeBoxes(sketch),
+    pageNotice: pageCount > 1 ? `This is page ${pageIndex + 1} of ${pageCount}.` : undefined,
+  };
 }
 
 /** Lists the pages of a draw.io file, even if the first is empty. Any other text has none. */
 export function listPageNames(text: string): readonly string[] {
   try {
-    return readCanvas(text)?.pageNames ?? [];
+    return readCanvas(text, 0)?.pageNames ?? [];
   } catch (error) {
-    if (error instanceof UnreadableDiagramError) return [];
+    if (error instanceof InvalidInputError) return [];
     throw error;
   }
 }
 
 /**
- * Proposes a design for an Excalidraw, draw.io or Mermaid drawing.
+ * Reads the shapes of an Excalidraw or draw.io drawing, or returns `undefined` for any other text.
  *
- * @param pageIndex The page of a draw.io file, starting at 0.
- * @returns The proposal, or `undefined` if the text is none of those.
- * @throws UnreadableDiagramError, which says what to do, if the text is an image, damaged, empty or too large.
+ * @throws InvalidInputError if the text is an image, damaged or too large.
  */
-export function importDrawing(text: string, pageIndex = 0): ImportProposal | undefined {
-  const canvas = readCanvas(text, pageIndex);
-  if (!canvas) {
-    const diagram = extractDesignText(text);
-    checkDesignTextSize(diagram);
-    const sketch = readMermaidDiagram(diagram);
-    return sketch && proposeImport(sketch);
-  }
-  const { pageNames = [] } = canvas;
-  const proposal = proposeImport(convertCanvasToSketch(canvas));
-  const pageWarnings =
-    pageNames.length > 1
-      ? [`This is page ${pageIndex + 1} of ${pageNames.length}. A design is one page.`]
-      : [];
-  return { ...proposal, warnings: [...pageWarnings, ...proposal.warnings] };
+function readCanvas(text: string, pageIndex: number): Canvas | undefined {
+  const format = detectDrawingFormat(text);
+  if (format === 'image')
+    throw new InvalidInputError(
+      'An image or other binary file has no boxes and arrows that can be read. Save the drawing as an `.excalidraw` or `.drawio` file instead.',
+    );
+  if (text.length > MAX_DRAWING_BYTES) throw new InvalidInputError(DRAWING_TOO_LARGE_MESSAGE);
+  if (format === 'excalidraw') return readExcalidraw(text.trim());
+  return format === 'drawio' ? readDrawio(text.trim(), pageIndex) : undefined;
 }

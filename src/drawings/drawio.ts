@@ -1,7 +1,7 @@
 /** Reads a draw.io file or clipboard, which is an `mxGraphModel` in XML that may be compressed. */
+import { InvalidInputError } from '@quorum/util';
 import { Inflate } from 'fflate';
 import { type Handler, Parser } from 'htmlparser2';
-import type { ComponentKindId } from '../design/model/kinds/index.ts';
 import {
   type Canvas,
   type CanvasConnector,
@@ -11,8 +11,8 @@ import {
   checkElementCount,
 } from './canvas.ts';
 import { MAX_DRAWING_BYTES, MAX_DRAWING_SIZE_TEXT } from './formats.ts';
-import { type SketchPoint, UnreadableDiagramError } from './sketch.ts';
-import { recognizeTerm } from './vocabulary.ts';
+import type { SketchPoint } from './sketch.ts';
+import { type BoxKind, recognizeTerm } from './vocabulary.ts';
 
 type Attributes = Readonly<Record<string, string | undefined>>;
 
@@ -39,21 +39,19 @@ const MAX_NESTING_DEPTH = 100;
 const INFLATE_STEP_BYTES = 4096;
 
 const createDamagedError = () =>
-  new UnreadableDiagramError(
-    1,
+  new InvalidInputError(
     'This draw.io drawing is incomplete or damaged. Save it again as a `.drawio` file, or copy its shapes and paste them.',
   );
 
 /**
  * @param pageIndex The page to read, starting at 0.
- * @throws UnreadableDiagramError if the text is not a complete drawing, is too large, or has no such page.
+ * @throws InvalidInputError if the text is not a complete drawing, is too large, or has no such page.
  */
 export function readDrawio(text: string, pageIndex: number): Canvas {
   // The clipboard holds the XML in URL encoding.
   const pages = parsePages(text.startsWith('%') ? decodeUrlEncoding(text) : text, pageIndex);
   const page = pages[pageIndex];
-  if (!page)
-    throw new UnreadableDiagramError(1, `This file has no page ${pageIndex + 1}. It has ${pages.length}.`);
+  if (!page) throw new InvalidInputError(`This file has no page ${pageIndex + 1}. It has ${pages.length}.`);
   const compressed = page.compressed.trim();
   const cells = compressed === '' ? page.cells : (parsePages(inflatePage(compressed), 0)[0]?.cells ?? []);
   return { ...convertCells(cells), pageNames: pages.map(({ name }) => name) };
@@ -89,8 +87,7 @@ function inflatePage(base64: string): string {
     throw createDamagedError();
   }
   if (size > MAX_DRAWING_BYTES)
-    throw new UnreadableDiagramError(
-      1,
+    throw new InvalidInputError(
       `This compressed drawing expands to more than ${MAX_DRAWING_SIZE_TEXT}, which is the limit. Remove its images, or copy only the shapes that you need and paste them.`,
     );
   return text.startsWith('<') ? text : decodeUrlEncoding(text);
@@ -250,8 +247,6 @@ function convertCells(cells: readonly Cell[]): Canvas {
       return {
         start: readEnd('source', cell.style.get('startArrow') || 'none'),
         end: readEnd('target', cell.style.get('endArrow') ?? 'classic'),
-        label: getLabel(cell),
-        isDotted: cell.style.get('dashed') === '1',
       };
     });
   return { shapes, connectors };
@@ -261,9 +256,9 @@ const isRow = ({ style }: Cell): boolean =>
   style.has('text') || style.has('line') || /^(?:tableRow|partialRectangle)$/.test(style.get('shape') ?? '');
 
 /** Reads the name of a shape or icon, such as `cylinder3` or `mxgraph.aws4.dynamodb`. */
-function suggestKind({ style }: Cell): ComponentKindId | undefined {
+function suggestKind({ style }: Cell): BoxKind | undefined {
   const name = (style.get('resIcon') ?? style.get('shape') ?? '').slice(-100).split('.').at(-1) ?? '';
-  if (/^(?:cylinder\d?|datastore)$/.test(name)) return 'database';
+  if (/^(?:cylinder\d?|datastore)$/.test(name)) return 'postgres';
   if (/actor$/i.test(name)) return 'client';
   // The other built-in shapes, such as `table` and `card`, are used for anything.
   return style.get('shape')?.startsWith('mxgraph.') ? recognizeTerm(name)?.kind : undefined;

@@ -1,7 +1,7 @@
 /** Reads an Excalidraw file or clipboard (https://docs.excalidraw.com/docs/codebase/json-schema). */
 // The full package probes for `eval`, which the web app's content security policy reports as a violation.
 
-import { tryParseJson } from '@quorum/util';
+import { InvalidInputError, tryParseJson } from '@quorum/util';
 import * as z from 'zod/mini';
 import {
   type Canvas,
@@ -10,7 +10,6 @@ import {
   type CanvasShape,
   checkElementCount,
 } from './canvas.ts';
-import { UnreadableDiagramError } from './sketch.ts';
 
 // Many tools write this format, so a missing or malformed field gets a default.
 const coordinate = z.catch(z.number().check(z.gte(-1e9), z.lte(1e9)), 0);
@@ -28,7 +27,6 @@ const elementSchema = z.object({
   isDeleted: z.catch(z.boolean(), false),
   /** The innermost group comes first. */
   groupIds: z.catch(z.array(z.string()).check(z.maxLength(20)), []),
-  strokeStyle: optionalText,
   text: optionalText,
   /** The text as it was typed, without the line breaks that make it fit its container. */
   originalText: optionalText,
@@ -49,8 +47,7 @@ const fileSchema = z.object({ elements: z.array(z.unknown()) });
 function parseElements(text: string): Element[] {
   const elements = fileSchema.safeParse(tryParseJson(text)).data?.elements;
   if (!elements)
-    throw new UnreadableDiagramError(
-      1,
+    throw new InvalidInputError(
       'This Excalidraw drawing is incomplete or damaged. Save it again as an `.excalidraw` file, or copy its shapes and paste them.',
     );
   checkElementCount(elements.length);
@@ -59,7 +56,7 @@ function parseElements(text: string): Element[] {
     .filter(({ isDeleted }) => !isDeleted);
 }
 
-/** @throws UnreadableDiagramError if the text is not a complete drawing, or is too large. */
+/** @throws InvalidInputError if the text is not a complete drawing, or is too large. */
 export function readExcalidraw(text: string): Canvas {
   const elements = parseElements(text);
   const ids = new Set(elements.map(({ id }) => id));
@@ -92,8 +89,6 @@ export function readExcalidraw(text: string): Canvas {
           point: points.at(-1),
           hasHead: arrow.endArrowhead !== null,
         },
-        label: getLabel(arrow),
-        isDotted: arrow.strokeStyle === 'dashed' || arrow.strokeStyle === 'dotted',
       };
     });
   return { shapes, connectors };

@@ -1,192 +1,192 @@
-/**
- * The words that people put in the boxes of a diagram. They extend the aliases of the notation, which must be
- * unambiguous, with looser words and with products that a kind only approximates.
- */
-import { type ComponentKindId, componentKinds } from '../design/model/kinds/index.ts';
-import { findComponentKindByAlias, splitIntoSingularWords } from '../design/text/kind-names.ts';
+/** The words that people put in the boxes of a diagram, and the type of component that each is closest to. */
+import type { ComponentType } from '@quorum/judge/notation';
 
 /**
- * The part that a service plays, where its kind does not say it:
+ * What a box stands for. A design doesn't declare its clients, its third parties, or infrastructure such as load
+ * balancers, networks and monitoring tools.
+ */
+export type BoxKind = ComponentType | 'client' | 'external' | 'infrastructure';
+
+/**
+ * The part that a box plays, where its kind does not say it:
  * - `frontend`, such as `Web App`, is a client unless something calls it.
  * - `worker` consumes messages or runs in the background.
+ * - `processor` is a framework for stream processing.
  * - `operations` is a tool for monitoring or deployment.
  */
-type BoxRole = 'frontend' | 'worker' | 'operations';
+type BoxRole = 'frontend' | 'worker' | 'processor' | 'operations';
 
 export interface Term {
-  readonly kind: ComponentKindId;
+  readonly kind: BoxKind;
   readonly role?: BoxRole;
   /** The word names a category, such as `database`, so a product of the same family is more specific. */
   readonly isGeneric?: boolean;
   /** The word counts only at the end of a name: `End User` is a client, but `User Profiles` is not. */
   readonly isHeadOnly?: boolean;
-  /** The product differs from the kind in ways that matter, such as its limits or its price. */
-  readonly isApproximate?: boolean;
 }
 
 const GENERIC = { isGeneric: true };
 const HEAD_ONLY = { isGeneric: true, isHeadOnly: true };
-const APPROXIMATE = { isApproximate: true };
 
 const TERM_LISTS: readonly (readonly [Term, string])[] = [
   [
     { kind: 'client', ...HEAD_ONLY },
-    'user, people, person, actor, customer, visitor, admin, administrator, operator, developer, engineer, analyst, viewer, reader, creator, uploader, owner, tenant, applicant, author, rider, driver, passenger, courier, buyer, seller, shopper, merchant, player, guest, member, student, teacher, patient, doctor, employee, staff, sender, recipient, advertiser, trader, streamer, broadcaster, alice, bob, you, internet, public internet, traffic, request, attacker, recruiter, researcher, scientist, investor, borrower, traveler, attendee, organizer, moderator',
+    'client, people, traffic, user, browser, mobile, customer, visitor, device, sensor, person, actor, admin, administrator, operator, developer, engineer, analyst, viewer, reader, creator, uploader, owner, tenant, applicant, author, rider, driver, passenger, courier, buyer, seller, shopper, merchant, player, guest, member, student, teacher, patient, doctor, employee, staff, sender, recipient, advertiser, trader, streamer, broadcaster, alice, bob, you, internet, public internet, request, attacker, recruiter, researcher, scientist, investor, borrower, traveler, attendee, organizer, moderator, phone, smartphone, iphone, tablet, laptop, desktop, pc, tv, camera, vehicle, ios, android, cli, curl, postman, caller, extension, machine, mobile app, mobile application, ios app, android app, desktop app, native app, client app, client application, user app, customer app, driver app, rider app, flutter app, react native, react native app, video player, external consumer, api consumer, partner system, load generator, web browser, safari, kiosk, wearable, smartwatch, pos terminal, atm, set top box, electron app, mobile web, load tester, k6, jmeter, locust',
   ],
   [
-    { kind: 'client', ...HEAD_ONLY },
-    'client, browser, mobile, phone, smartphone, iphone, tablet, laptop, desktop, pc, tv, device, sensor, camera, vehicle, ios, android, cli, curl, postman, caller, extension, machine, mobile app, mobile application, ios app, android app, desktop app, native app, client app, client application, user app, customer app, driver app, rider app, flutter app, react native, react native app, video player, external consumer, api consumer, partner system, load generator, web browser, safari, kiosk, wearable, smartwatch, pos terminal, atm, set top box, electron app, mobile web, load tester, k6, jmeter, locust',
+    { kind: 'infrastructure', ...GENERIC },
+    'balancer, load balancer, lb, proxy, load balancing, lbs, reverse proxy, slb, vip',
   ],
   [
-    { kind: 'service', role: 'frontend', ...HEAD_ONLY },
-    'app, application, web, web app, web application, website, site, frontend, front end, ui, uis, gui, spa, pwa, dashboard, portal, console, panel, interface, page, react, vue, vue js, angular, svelte, flutter, next js, streamlit, storefront, producer, publisher, single page app, single page application, nuxt, blazor, vite, gradio, webapp, micro frontend',
-  ],
-  [{ kind: 'dns' }, 'route53, geo dns, anycast, global lb, azure dns, core dns, ns1'],
-  [
-    { kind: 'cdn', ...GENERIC },
-    'cdn, cdn edge, content delivery network, edge location, edge network, edge cache, edge server, edge node, edge pop, pop, origin shield, point of presence, edge caching, bunny cdn',
+    { kind: 'infrastructure' },
+    'alb, nlb, elb, nginx, haproxy, traefik, envoy, caddy, f5, front door, application gateway, app gateway, ingress controller, pgbouncer, proxysql, pgpool, rds proxy, maxscale, keepalived, metallb, openresty, twemproxy, mcrouter, vtgate',
   ],
   [
-    { kind: 'balancer', ...GENERIC },
-    'load balancer, balancer, load balancing, lb, lbs, proxy, reverse proxy, slb, vip',
+    { kind: 'infrastructure', ...GENERIC },
+    'gateway, api gateway, apigw, ingress, push gateway, gateway http api, gateway rest api, gw, router, api management',
+  ],
+  [{ kind: 'infrastructure', ...HEAD_ONLY }, 'edge, routing'],
+  [
+    { kind: 'infrastructure' },
+    'dns, route53, geodns, geo dns, global load balancer, gslb, traffic manager, cloud dns, dns server, dns resolver, name server, domain name system, global accelerator, anycast, global lb, azure dns, core dns, ns1',
   ],
   [
-    { kind: 'balancer' },
-    'traefik, envoy, caddy, f5, front door, application gateway, app gateway, ingress controller, pgbouncer, proxysql, pgpool, rds proxy, maxscale, keepalived, metallb, openresty, twemproxy, mcrouter, vtgate',
-  ],
-  [
-    { kind: 'gateway', ...GENERIC },
-    'gateway, api gateway, gateway http api, gateway rest api, gw, apigw, router, ingress, api management, push gateway',
-  ],
-  [{ kind: 'gateway', ...HEAD_ONLY }, 'edge, routing'],
-  [
-    { kind: 'gateway' },
-    'kong, zuul, apigee, apim, tyk, ocelot, yarp, apisix, appsync, krakend, gravitee, spring cloud gateway, apollo router, cloud endpoints',
-  ],
-  [{ kind: 'gateway', ...APPROXIMATE }, 'waf, firewall, istio, service mesh'],
-  [
-    { kind: 'service', ...GENERIC },
-    'dmz, subnet, vpc, vnet, vlan, vpn, vpn gateway, vpn tunnel, vpc link, vpc endpoint, vpc peering, private link, private endpoint, nat, nat gateway, internet gateway, igw, transit gateway, direct connect, express route, security group, nacl, internal network, private network, public network, management network, corporate network, ids/ips, ddos protection, DDoS protection, aws shield, cloud armor',
-  ],
-  [
-    { kind: 'service', ...HEAD_ONLY },
-    'circuit breaker, bulkhead, retry logic, retry policy, tls termination, ssl termination, ssl offload, cors, gzip, response compression, request transform, response transform, request transformation, response transformation, protocol translation, request validation, input validation, response aggregation, api composition, serialization',
-  ],
-  [
-    { kind: 'limiter', ...GENERIC },
+    { kind: 'infrastructure', ...GENERIC },
     'limiter, rate limiter, rate limiter middleware, rate limit middleware, rate limiting middleware',
   ],
   [
+    { kind: 'infrastructure' },
+    'throttler, token bucket, leaky bucket, rate limit, rate limiting, rate limiter service, rate limit service, rate limiting service, quota service',
+  ],
+  [
+    { kind: 'infrastructure' },
+    'kong, zuul, apigee, apim, tyk, ocelot, yarp, apisix, appsync, krakend, gravitee, spring cloud gateway, apollo router, cloud endpoints, waf, firewall, istio, service mesh',
+  ],
+  [
+    { kind: 'infrastructure', ...GENERIC },
+    'dmz, subnet, vpc, vnet, vlan, vpn, vpn gateway, vpn tunnel, vpc link, vpc endpoint, vpc peering, private link, private endpoint, nat gateway, internet gateway, igw, transit gateway, direct connect, express route, security group, nacl, internal network, private network, public network, management network, corporate network, ids/ips, ddos protection, DDoS protection, aws shield, cloud armor',
+  ],
+  [
+    { kind: 'infrastructure', ...HEAD_ONLY },
+    'circuit breaker, bulkhead, retry logic, retry policy, tls termination, ssl termination, ssl offload, cors, gzip, response compression, request transform, response transform, request transformation, response transformation, protocol translation, request validation, input validation, response aggregation, api composition, serialization',
+  ],
+  [
+    { kind: 'infrastructure', role: 'operations' },
+    'prometheus, grafana, alert manager, kibana, elk, loki, jaeger, zipkin, datadog, new relic, splunk, sentry, cloudwatch, cloudtrail, x ray, opentelemetry, otel, otel collector, opentelemetry collector, mirror maker, cluster linking, federation upstream, clickhouse keeper, pagerduty, application insights, zookeeper, etcd, consul, eureka, kraft, kraft controller, sentinel, service discovery, service registry, schema registry, config server, control plane, key vault, secrets manager, kms, jenkins, github actions, argo cd, terraform, docker compose, docker registry, docker hub, ecr, gitlab ci, helm, thanos, dynatrace, honeycomb, nagios, zabbix, opsgenie, azure monitor, log analytics, stackdriver, siem, guardduty, nacos, parameter store, ansible, cloudformation, circleci, bastion, bastion host, jump server, jump host',
+  ],
+  [
+    { kind: 'cdn', ...GENERIC },
+    'cdn, content delivery network, edge cache, cdn edge, edge location, edge network, edge server, edge node, edge pop, pop, origin shield, point of presence, edge caching, bunny cdn',
+  ],
+  [{ kind: 'cdn' }, 'cloudfront, akamai, fastly, cloudflare'],
+  [
+    { kind: 'service', role: 'frontend', ...HEAD_ONLY },
+    'app, web, application, webapp, web application, website, site, front end, ui, uis, gui, spa, pwa, dashboard, portal, console, panel, interface, page, react, vue, vue js, angular, svelte, flutter, next js, streamlit, storefront, producer, publisher, single page app, single page application, nuxt, blazor, vite, gradio, micro frontend',
+  ],
+  [
     { kind: 'service', ...GENERIC },
-    'service, svc, microservice, server, api, backend, back end, bff, engine, middleware, module, controller, handler, manager, orchestrator, coordinator, monolith, logic, endpoint, auth, authentication, app server, web server, app node, app instance, app tier, web tier, application instance, application layer, application tier, app layer, sse server',
-  ],
-  [
-    { kind: 'service', ...HEAD_ONLY },
-    'search, model, agent, origin, ecs, eks, ec2, fargate, cloud run, fastapi, flask, django, rails, express, node js, spring boot, tomcat, keycloak, gke, aks, app service, app engine, app runner, beanstalk, container app, nest js, laravel, gunicorn, uvicorn, asp net, use case',
-  ],
-  [
-    { kind: 'service' },
-    'ollama, vllm, triton, sagemaker, torchserve, tensorflow serving, kserve, trino, presto, athena',
+    'bff, service, server, api, app server, back end, microservice, svc, monolith, auth, function, orchestrator, sse server, engine, middleware, module, controller, handler, manager, coordinator, logic, endpoint, authentication, web server, app node, app instance, app tier, web tier, application instance, application layer, application tier, app layer',
   ],
   [
     { kind: 'service', role: 'worker', ...GENERIC },
-    'worker, consumer, consumer group, subscriber, listener, processor, job, cron, scheduler, crawler, indexer, transcoder, pipeline, etl, batch, cdc, poller, relay, connector, cronjob, daemon, projector, outbox publisher, outbox dispatcher',
+    'worker, consumer, consumer group, processor, scheduler, job, subscriber, listener, cron, crawler, indexer, transcoder, pipeline, etl, batch, cdc, poller, relay, connector, cronjob, daemon, projector, outbox publisher, outbox dispatcher',
   ],
   [
-    { kind: 'service', role: 'worker' },
-    'celery, sidekiq, debezium, kafka connect, ffmpeg, logstash, resque, hangfire, media convert',
+    { kind: 'service' },
+    'worker pool, pod, lambda, lambda function, faas, serverless, cloud function, workflow, step functions workflow, step functions, state machine, temporal, airflow, websocket, websocket gateway, websocket server, ws, socket.io, sse, connection gateway, wss, websocket service, websocket handler, ws server, ws gateway, ws gw, socket server, server-sent events, connection server, realtime gateway, signalr, ollama, vllm, triton, sagemaker, torchserve, tensorflow serving, kserve, trino, presto, athena, function app, cloudflare worker',
   ],
   [
-    { kind: 'service', role: 'worker', ...APPROXIMATE },
-    'hadoop, map reduce, emr, glue, dbt, databricks, dataproc, data factory, airbyte, fivetran, nifi',
-  ],
-  [
-    { kind: 'processor' },
-    'stream processor, stream processing, streaming job, flink, spark, storm, samza, kafka streams, ksql, dataflow, stream analytics',
-  ],
-  [{ kind: 'lambda', ...GENERIC }, 'function'],
-  [{ kind: 'lambda' }, 'function app, cloudflare worker'],
-  [{ kind: 'cache', ...GENERIC }, 'cache, caching, session store, in memory store, lru'],
-  [{ kind: 'cache', ...HEAD_ONLY }, 'l1, l2, l3, in process, in memory, local memory'],
-  [
-    { kind: 'cache' },
-    'memcache, hazelcast, dragonfly, keydb, memorystore, evcache, caffeine, ehcache, guava, ignite, infinispan, gemfire, memorydb, upstash, redis sentinel cluster',
-  ],
-  [
-    { kind: 'database', ...GENERIC },
-    'database, db, dbs, store, data store, rdbms, sql, persistence, data layer, oltp, operation log, transaction log, write ahead log, audit log, read model, write model, materialized view, outbox table, outbox event, outbox message, system of record',
-  ],
-  [
-    { kind: 'database', ...HEAD_ONLY },
-    'table, shard, replica, slave, primary, master, standby, ledger, metadata, data, repository, outbox, projection, dataset',
-  ],
-  [
-    { kind: 'database' },
-    'pg, psql, sql server, mssql, cloud sql, azure sql, supabase, pgvector, postgis, alloydb, planetscale, neon, percona, galera, patroni, db2, h2',
-  ],
-  [
-    { kind: 'database', ...APPROXIMATE },
-    'mongodb, mongo, document db, couchdb, couchbase, sqlite, spanner, cockroachdb, cockroach, tidb, yugabyte, vitess, neo4j, neptune, graph db, graph database, clickhouse, druid, pinot, bigquery, redshift, snowflake, warehouse, hive, olap, influxdb, timescaledb, tsdb, time series db, time series database, rocksdb, leveldb, duckdb, synapse, teradata, vertica, greenplum, starrocks, doris, timestream, questdb, victoria metrics, opentsdb, janusgraph, dgraph, arangodb, tigergraph, foundationdb, tikv, singlestore, event store db, rethinkdb, ravendb, dwh',
-  ],
-  [
-    { kind: 'dynamodb', ...APPROXIMATE },
-    'cosmos, cosmos db, firestore, aerospike, nosql, nosql db, nosql database, kv store, key value store, kv, table storage, firebase realtime database, cloud datastore',
-  ],
-  [{ kind: 'search', ...HEAD_ONLY }, 'index, es'],
-  [
-    { kind: 'search', ...APPROXIMATE },
-    'algolia, quickwit, meilisearch, typesense, pinecone, milvus, qdrant, weaviate, chroma, chromadb, faiss, vector db, vector database, vector store, vector index, cognitive search, ai search, cloudsearch, kendra, sphinx, manticore, lancedb',
-  ],
-  [
-    { kind: 's3', ...GENERIC },
-    'storage, bucket, blob, object store, object storage, blob store, blob storage, file store, media store, lake, data lake, cdn origin, model registry, model store, artifact store, image store, video store, photo store, chunk store, lakehouse',
-  ],
-  [
-    { kind: 's3' },
-    'iceberg, delta lake, hudi, cloud storage, azure blob, adls, supabase storage, firebase storage',
-  ],
-  [{ kind: 's3', ...HEAD_ONLY }, 'file, asset, archive, backup, manifest'],
-  [
-    { kind: 's3', ...APPROXIMATE },
-    'gcs, minio, r2, oss, ceph, hdfs, gfs, nfs, efs, glacier, file system, disk, volume, seaweedfs, glusterfs, fsx, ebs, nas, backblaze, cloudinary, ipfs',
-  ],
-  [
-    { kind: 'queue', ...GENERIC },
-    'queue, message queue, mq, broker, message broker, messaging system, url frontier',
-  ],
-  [
-    { kind: 'queue' },
-    'rabbit, activemq, rocketmq, bullmq, service bus, cloud tasks, amqp, amazon mq, ibm mq, artemis, zeromq, nsq, beanstalkd, queue storage',
-  ],
-  [{ kind: 'topic', ...GENERIC }, 'topic, bus, event bus, message bus, pub sub, exchange'],
-  [
-    { kind: 'topic', ...APPROXIMATE },
-    'nats, mqtt, mqtt broker, event grid, iot core, redis pub sub, iot hub, emqx, mosquitto',
-  ],
-  [{ kind: 'kafka', ...GENERIC }, 'event stream, event log, commit log, event streaming'],
-  [{ kind: 'kafka', ...HEAD_ONLY }, 'stream'],
-  [{ kind: 'kafka', ...APPROXIMATE }, 'event hub, redis stream, jetstream, dynamodb stream'],
-  [{ kind: 'stream' }, 'firehose'],
-  [{ kind: 'queue' }, 'dlq, dlx, dead letter, dead letter queue, dead letter topic'],
-  [
-    { kind: 'external', ...GENERIC },
-    'provider, third party, 3rd party, 3rd party api, 3rd party service, stock exchange, third party api, third party service, external api, external service, external system, payment gateway, payment processor, sms gateway, email gateway, psp, card network',
-  ],
-  [{ kind: 'external', ...HEAD_ONLY }, 'bank, partner, vendor, email, sms, llm, llm api'],
-  [
-    { kind: 'external' },
-    'stripe, paypal, adyen, razorpay, visa, twilio, sendgrid, mailgun, mailchimp, ses, smtp, gmail, fcm, apn, apns, firebase, slack, github, google map, openai, anthropic, claude, gemini, bedrock, auth0, okta, cognito, clerk, salesforce, shopify, whatsapp, WhatsApp, WhatsApp api, telegram, smtp relay, plaid, mapbox, braintree, klarna, alipay, wechat pay, mercado pago, mastercard, postmark, vonage, onesignal, discord, hubspot, zendesk, jira, docusign, entra id, azure ad, google oauth, recaptcha, mistral, cohere, groq, deepseek, hugging face',
-  ],
-  [
-    { kind: 'service', role: 'operations' },
-    'prometheus, grafana, alertmanager, alert manager, kibana, elk, loki, jaeger, zipkin, datadog, new relic, splunk, sentry, cloudwatch, cloudtrail, x ray, opentelemetry, otel, otel collector, opentelemetry collector, mirror maker, cluster linking, federation upstream, clickhouse keeper, pagerduty, application insights, zookeeper, etcd, consul, eureka, kraft, kraft controller, sentinel, service discovery, service registry, schema registry, config server, control plane, key vault, secrets manager, kms, jenkins, github actions, argo cd, terraform, docker compose, docker registry, docker hub, ecr, gitlab ci, helm, thanos, dynatrace, honeycomb, nagios, zabbix, opsgenie, azure monitor, log analytics, stackdriver, siem, guardduty, nacos, parameter store, ansible, cloudformation, circleci, bastion, bastion host, jump server, jump host',
+    { kind: 'service', ...HEAD_ONLY },
+    'ecs, fargate, ec2, search, model, agent, origin, eks, cloud run, fastapi, flask, django, rails, express, node js, spring boot, tomcat, keycloak, gke, aks, app service, app engine, app runner, beanstalk, container app, nest js, laravel, gunicorn, uvicorn, asp net, use case',
   ],
   [
     { kind: 'service', role: 'operations', ...HEAD_ONLY },
-    'monitoring, monitor, observability, telemetry, metric, tracing, trace, logging, logger, log, alerting, ci, ci cd, vault, health check, autoscaler, tempo',
+    'log, monitoring, monitor, observability, telemetry, metric, tracing, trace, logging, logger, alerting, ci, ci cd, vault, health check, autoscaler, tempo',
   ],
+  [
+    { kind: 'service', role: 'processor' },
+    'kafka streams, stream processor, flink, apache flink, flink job, spark streaming, structured streaming, kafka streams app, ksqldb, samza, apache storm, apache beam, dataflow, kinesis data analytics, stream processing, stream aggregator, streaming job, spark, storm, ksql, stream analytics',
+  ],
+  [
+    { kind: 'service', role: 'worker' },
+    'celery, sidekiq, debezium, kafka connect, ffmpeg, logstash, resque, hangfire, media convert, hadoop, map reduce, emr, glue, dbt, databricks, dataproc, data factory, airbyte, fivetran, nifi',
+  ],
+  [{ kind: 'redis', ...GENERIC }, 'cache, caching, session store, in memory store, lru'],
+  [
+    { kind: 'redis' },
+    'redis, memcached, valkey, elasticache, dax, varnish, memcache, hazelcast, dragonfly, keydb, memorystore, evcache, caffeine, ehcache, guava, ignite, infinispan, gemfire, memorydb, upstash, redis sentinel cluster',
+  ],
+  [{ kind: 'redis', ...HEAD_ONLY }, 'l1, l2, l3, in process, in memory, local memory'],
+  [
+    { kind: 'postgres', ...GENERIC },
+    'database, db, sql, store, dbs, data store, rdbms, persistence, data layer, oltp, operation log, transaction log, write ahead log, audit log, read model, write model, materialized view, outbox table, outbox event, outbox message, system of record',
+  ],
+  [
+    { kind: 'postgres' },
+    'relational database, postgres, postgresql, mysql, rds, aurora, mariadb, oracle, mongodb, mongo, document db, spanner, cockroachdb, tidb, yugabytedb, vitess, citus, pg, psql, sql server, mssql, cloud sql, azure sql, supabase, pgvector, postgis, alloydb, planetscale, neon, percona, galera, patroni, db2, h2, couchdb, couchbase, sqlite, cockroach, yugabyte, neo4j, neptune, graph db, graph database, clickhouse, druid, pinot, bigquery, redshift, snowflake, warehouse, hive, olap, influxdb, timescaledb, tsdb, time series db, time series database, rocksdb, leveldb, duckdb, synapse, teradata, vertica, greenplum, starrocks, doris, timestream, questdb, victoria metrics, opentsdb, janusgraph, dgraph, arangodb, tigergraph, foundationdb, tikv, singlestore, event store db, rethinkdb, ravendb, dwh',
+  ],
+  [
+    { kind: 'postgres', ...HEAD_ONLY },
+    'table, shard, replica, slave, primary, master, standby, ledger, metadata, data, repository, outbox, projection, dataset',
+  ],
+  [
+    { kind: 'dynamodb' },
+    'dynamodb, dynamodb table, dynamo, nosql, key value store, cosmos, cosmos db, firestore, aerospike, nosql db, nosql database, kv store, kv, table storage, firebase realtime database, cloud datastore',
+  ],
+  [
+    { kind: 'cassandra' },
+    'cassandra, wide-column store, cassandra cluster, scylladb, scylla, keyspaces, riak, wide column, wide column database, wide column db, apache cassandra, amazon keyspaces, datastax, astra db, column family store, hbase, bigtable',
+  ],
+  [
+    { kind: 'opensearch' },
+    'search cluster, elasticsearch, opensearch, solr, search index, search engine, inverted index, elastic, solrcloud, apache solr, amazon opensearch, opensearch service, lucene, full text search, vespa, algolia, quickwit, meilisearch, typesense, pinecone, milvus, qdrant, weaviate, chroma, chromadb, faiss, vector db, vector database, vector store, vector index, cognitive search, ai search, cloudsearch, kendra, sphinx, manticore, lancedb',
+  ],
+  [{ kind: 'opensearch', ...HEAD_ONLY }, 'index, es'],
+  [
+    { kind: 's3' },
+    's3, s3 bucket, iceberg, delta lake, hudi, cloud storage, azure blob, adls, supabase storage, firebase storage, gcs, minio, r2, oss, ceph, hdfs, gfs, nfs, efs, glacier, file system, disk, volume, seaweedfs, glusterfs, fsx, ebs, nas, backblaze, cloudinary, ipfs',
+  ],
+  [
+    { kind: 's3', ...GENERIC },
+    'blob, blob store, object store, object storage, bucket, storage, blob storage, file store, media store, lake, data lake, cdn origin, model registry, model store, artifact store, image store, video store, photo store, chunk store, lakehouse',
+  ],
+  [{ kind: 's3', ...HEAD_ONLY }, 'file, asset, archive, backup, manifest'],
+  [
+    { kind: 'queue', ...GENERIC },
+    'queue, message queue, mq, topic, pub sub, event bus, message bus, bus, broker, message broker, messaging system, url frontier, exchange',
+  ],
+  [
+    { kind: 'queue' },
+    'sqs queue, sqs, rabbitmq, task queue, pub/sub topic, sns, sns topic, publish subscribe, eventbridge, event grid, fanout exchange, nats, rabbit, activemq, rocketmq, bullmq, service bus, cloud tasks, amqp, amazon mq, ibm mq, artemis, zeromq, nsq, beanstalkd, queue storage, mqtt, mqtt broker, iot core, redis pub sub, iot hub, emqx, mosquitto, dlq, dlx, dead letter, dead letter queue, dead letter topic',
+  ],
+  [{ kind: 'stream', ...HEAD_ONLY }, 'stream'],
+  [
+    { kind: 'stream' },
+    'kinesis stream, kinesis, event hub, kafka, kafka cluster, apache kafka, kafka topic, kafka broker, kafka queue, msk, confluent, redpanda, pulsar, redis stream, jetstream, dynamodb stream, firehose',
+  ],
+  [{ kind: 'stream', ...GENERIC }, 'event stream, event log, commit log, event streaming'],
+  [
+    { kind: 'external' },
+    'external, payment provider, stripe, email provider, paypal, adyen, razorpay, visa, twilio, sendgrid, mailgun, mailchimp, ses, smtp, gmail, fcm, apns, firebase, slack, github, google map, openai, anthropic, claude, gemini, bedrock, auth0, okta, cognito, clerk, salesforce, shopify, whatsapp, WhatsApp, WhatsApp api, telegram, smtp relay, plaid, mapbox, braintree, klarna, alipay, wechat pay, mercado pago, mastercard, postmark, vonage, onesignal, discord, hubspot, zendesk, jira, docusign, entra id, azure ad, google oauth, recaptcha, mistral, cohere, groq, deepseek, hugging face',
+  ],
+  [
+    { kind: 'external', ...GENERIC },
+    'third party, external api, external service, third party api, third party service, 3rd party, 3rd party api, psp, provider, 3rd party service, stock exchange, external system, payment gateway, payment processor, sms gateway, email gateway, card network',
+  ],
+  [{ kind: 'external', ...HEAD_ONLY }, 'partner, bank, vendor, email, sms, llm, llm api'],
 ];
 
+/** Splits text such as `OrdersDB (Postgres)` into lowercase words without their plural endings. */
+const splitIntoSingularWords = (text: string): string[] =>
+  text
+    .replace(/(\p{Ll}|\d)(\p{Lu})/gu, '$1 $2')
+    .replace(/[^\p{L}\p{N}]+/gu, ' ')
+    .trim()
+    .toLowerCase()
+    .replace(/(\p{L}{2,}[^s\s])s\b/gu, '$1')
+    .split(' ');
+
+/** The keys have no spaces, so that `MySQL`, `my-sql` and `mysql` are the same term. */
 const TERMS: ReadonlyMap<string, Term> = new Map(
   TERM_LISTS.flatMap(([term, list]) =>
     list.split(', ').map((phrase) => [splitIntoSingularWords(phrase).join(''), term] as const),
@@ -229,8 +229,7 @@ function findTermEndingAt(words: readonly string[], end: number): TermMatch | un
     // A number that is attached to a word, as in `db2`, may be part of a product's name or count copies.
     const isNumbered = /^\p{L}{2,}\d+$/u.test(words[end - 1] ?? '');
     for (const candidate of isNumbered ? [phrase, phrase.replace(/\d+$/, '')] : [phrase]) {
-      const kind = findComponentKindByAlias(candidate);
-      const term = TERMS.get(candidate) ?? (kind && { kind });
+      const term = TERMS.get(candidate);
       if (term) return { term, start };
     }
   }
@@ -280,20 +279,29 @@ function recognizeProduct(words: readonly string[]): Term | undefined {
 export const findProductTerm = (text: string): Term | undefined =>
   recognizeProduct(splitIntoSingularWords(text));
 
+const STORED_CONTENT: Readonly<Partial<Record<BoxKind, 'data' | 'messages'>>> = {
+  postgres: 'data',
+  dynamodb: 'data',
+  cassandra: 'data',
+  opensearch: 'data',
+  s3: 'data',
+  queue: 'messages',
+  stream: 'messages',
+};
+
 export const isStorage = (term: Term | undefined): boolean =>
-  term !== undefined && (term.kind === 'cache' || componentKinds[term.kind].stores !== undefined);
+  term !== undefined && (term.kind === 'redis' || STORED_CONTENT[term.kind] !== undefined);
 
 /** Lets a product settle a category: a `Message Store` on Cassandra is Cassandra, but a service that uses it is not. */
 export function refineTerm(term: Term, product: Term | undefined): Term {
   if (product === undefined || !term.isGeneric) return term;
-  const [category, specific] = [componentKinds[term.kind].stores, componentKinds[product.kind].stores];
+  const [category, specific] = [STORED_CONTENT[term.kind], STORED_CONTENT[product.kind]];
   const isSameFamily =
     (category !== undefined && category === specific) ||
-    (category === 'data' && product.kind === 'cache') ||
+    (category === 'data' && product.kind === 'redis') ||
     (category === 'data' && term.isHeadOnly && specific === 'messages') ||
-    (term.kind === 'gateway' && term.isHeadOnly && ['cdn', 'balancer'].includes(product.kind)) ||
-    (term.kind === 'kafka' && product.kind === 'processor') ||
-    (term.role === 'worker' && ['processor', 'lambda'].includes(product.kind));
+    (term.kind === 'infrastructure' && term.isHeadOnly && product.kind === 'cdn') ||
+    (term.kind === 'stream' && product.role === 'processor');
   return isSameFamily ? product : term;
 }
 
@@ -302,7 +310,7 @@ export function refineTerm(term: Term, product: Term | undefined): Term {
  *
  * @example
  * recognizeTerm('User Service')?.kind; // service
- * recognizeTerm('PostgreSQL - Users')?.kind; // database
+ * recognizeTerm('PostgreSQL - Users')?.kind; // postgres
  */
 export function recognizeTerm(name: string): Term | undefined {
   const english = TRANSLATIONS.reduce((text, [foreign, word]) => text.replace(foreign, ` ${word} `), name);

@@ -52,6 +52,7 @@ describe('layers', () => {
     ['features', 'lab'],
     ['bot'],
     ['design'],
+    ['drawings'],
     ['grader'],
     ['history-files'],
     ['content'],
@@ -81,7 +82,7 @@ describe('layers', () => {
     expect(
       findImports(
         (importer, imported) =>
-          /^src\/(design|grader|history-files|content)\//.test(importer) &&
+          /^src\/(design|drawings|grader|history-files|content)\//.test(importer) &&
           /^src\/(chat|infra\/(db|cluster))\//.test(imported),
       ),
     ).toEqual([]);
@@ -124,7 +125,7 @@ describe('packages', () => {
 
 describe('the design layer', () => {
   /** Each folder is one stage on the way from text to diagram, and uses only the folders before it. */
-  const STAGES = ['model', 'text', 'simulation', 'verdict', 'diagram', 'edit', 'examples'];
+  const STAGES = ['model', 'text', 'simulation', 'verdict', 'diagram', 'examples'];
   const getStage = (file: string) => STAGES.findIndex((name) => file.startsWith(`src/design/${name}/`));
 
   it('imports point one way', () => {

@@ -16,8 +16,8 @@ const MATCHER_HELP = 'what reads the text (default: the first of these that is c
 const program = new Command('npm run -s eval --');
 program
   .command('designs')
-  .description('Import each drawing in a folder, and count those that keep all their boxes and arrows')
-  .argument('<folder>', 'a folder of Excalidraw, draw.io and Mermaid files, and optionally corrections.tsv')
+  .description('Import each drawing in a folder, and list what becomes of its boxes')
+  .argument('<folder>', 'a folder of Excalidraw, draw.io and Mermaid files')
   .action((folder) => evaluateDesigns(resolve(process.env.INIT_CWD ?? '.', folder)));
 program
   .command('judge')

@@ -2,19 +2,17 @@
 import './import.css';
 import { uniqBy } from 'es-toolkit';
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { importDrawing, listPageNames } from '../../src/drawings/drawing.ts';
 import {
   DRAWING_FILE_EXTENSIONS,
   DRAWING_TOO_LARGE_MESSAGE,
-  importDrawing,
-  listPageNames,
   MAX_DRAWING_BYTES,
-  NOT_A_DRAWING_MESSAGE,
-} from '../../src/drawings/browser.ts';
+} from '../../src/drawings/formats.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
-import { JudgeImportReview } from './JudgeImportReview.tsx';
+import { ImportReview } from './ImportReview.tsx';
 import type { ImportedDesign } from './positions.ts';
 
 export interface ImportDialogProps {
@@ -30,8 +28,7 @@ export interface ImportDialogProps {
 
 function readDrawing(source: string, pageIndex: number) {
   try {
-    const drawing = importDrawing(source, pageIndex);
-    return drawing ? { drawing } : { error: NOT_A_DRAWING_MESSAGE };
+    return { drawing: importDrawing(source, pageIndex) };
   } catch (error) {
     return { error };
   }
@@ -93,7 +90,7 @@ export default function ImportDialog({ text, received, onChange, whiteboard, onC
         )}
         {error !== undefined && <ErrorMessage error={error} />}
         {drawing ? (
-          <JudgeImportReview
+          <ImportReview
             key={pageIndex}
             drawing={drawing}
             text={text}

@@ -1,4 +1,4 @@
-import type { ProposedBox } from '../../src/drawings/browser.ts';
+import type { ImportedBox } from '../../src/drawings/components.ts';
 import type { Whiteboard } from '../../src/lib/drafts.ts';
 import { NODE_SIZE } from '../design/layout.ts';
 
@@ -15,7 +15,7 @@ const GAP = 40;
 const MAX_SCALE = 2.5;
 
 /** Keeps the arrangement of a drawing, scaled so that the canvas's nodes, which all have one size, fit between each other. */
-export function placeBoxes(boxes: readonly Pick<ProposedBox, 'name' | 'center'>[]): Whiteboard['positions'] {
+export function placeBoxes(boxes: readonly Pick<ImportedBox, 'name' | 'center'>[]): Whiteboard['positions'] {
   const placed = boxes.flatMap(({ name, center }) => (center ? [{ name, ...center }] : []));
   const neededScales = placed.flatMap((a, i) =>
     placed

@@ -3,7 +3,6 @@
 import { computeEditDistance, formatTruncatedInlineCode } from '@quorum/util';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
-import { recognizeTerm } from '../../drawings/vocabulary.ts';
 import {
   COMPONENT_KIND_NAMES,
   findComponentKindByAlias,
@@ -98,12 +97,10 @@ function dropSupersededType(phrases: readonly string[]): readonly string[] {
   return isSuperseded ? others : phrases;
 }
 
-/** The `App` in `LB -> App` is not a client, and a product without an alias is not a default service. */
+/** The `App` in `LB -> App` is not a client. */
 function inferKindOfUntypedComponent(name: string, isCalled: boolean): ComponentKindId | undefined {
   const kind = inferComponentKindFromName(name);
-  if (!isCalled || (kind !== undefined && kind !== 'client')) return kind;
-  const term = recognizeTerm(name);
-  return kind === 'client' || term?.isGeneric !== true ? term?.kind : undefined;
+  return isCalled && kind === 'client' ? undefined : kind;
 }
 
 const listLetters = (word: string): string => [...new Set(word)].sort().join('');

@@ -7,9 +7,7 @@ import type { DesignSettingValue } from '../model/design.ts';
 import type { ComponentSetting, ComponentSettingDefinitions, PhraseRewrite } from '../model/kind.ts';
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 import { DESIGN_CALL_SETTINGS } from './call.ts';
-import { DRAWING_FILE_EXTENSIONS } from '../../drawings/formats.ts';
 import { formatComponentKind } from './kind-names.ts';
-import { DESIGN_FILE_EXTENSIONS } from './parse.ts';
 import { formatSettingPhrase } from './phrases.ts';
 import { EXAMPLE_STATED_FAULTS } from './stated-faults.ts';
 import { listTargetWordings } from './targets.ts';
@@ -48,11 +46,6 @@ ${EXAMPLE}
 - **Gateways and load balancers** make the calls marked \`first\` on every request and then choose one of their other calls. Calls to an auth service, a rate limiter, or a cache or database beside services are assumed to be \`first\`.
 - **Pushes** are arrows into a client. They deliver a message and start no new request. The same goes for an arrow from the backend back to the WebSocket gateway that users send through.
 - **Comments** start with \`#\` or \`//\`, on a line of their own or after a statement. A \`;\` separates statements on one line.
-
-## Diagrams
-
-- **Drawings** can be uploaded or pasted: Excalidraw, draw.io and Mermaid (\`flowchart\`, C4 and \`architecture-beta\`). Each box becomes a component with a proposed type, and each arrow a call. You confirm or correct the result before it runs. No traffic, shares or routes are guessed.
-- **Files** must have one of these extensions: ${[...DESIGN_FILE_EXTENSIONS, ...DRAWING_FILE_EXTENSIONS].map((ending) => `\`${ending}\``).join(', ')}. In a longer document, the first code block that holds a design or a diagram is used.
 
 ## SLOs
 

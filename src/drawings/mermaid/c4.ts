@@ -1,31 +1,28 @@
 /** Reads a C4 diagram (https://mermaid.js.org/syntax/c4.html). */
 
-import { formatTruncatedInlineCode } from '@quorum/util';
 import {
-  type NumberedLine,
   type Sketch,
   type SketchArrow,
   type SketchBox,
   type SketchGroup,
   splitLabelIntoLines,
-  UnreadableDiagramError,
 } from '../sketch.ts';
+import { createSyntaxError, type NumberedLine } from './lines.ts';
 
 const ELEMENT = /^(Person|System|Container|Component)(Db|Queue)?(_Ext)?$/;
 const BOUNDARY = /Boundary$|^(?:Deployment_)?Node(?:_[LR])?$/;
 const RELATIONSHIP = /^(?:Bi)?Rel(?:_\w+|Index)?$/;
-const STYLING = /^(?:Update|Add|Lay_|LAYOUT|SHOW|HIDE|acc|skinparam|direction|[!@'{])/;
+const STYLING = /^(?:Update|Add|Lay_|LAYOUT|SHOW|HIDE|acc|title\b|skinparam|direction|[!@'{])/;
 
 /**
  * @param lines The lines after the diagram's type, without comments.
- * @throws UnreadableDiagramError if a statement is not valid C4 syntax.
+ * @throws InvalidInputError if a statement is not valid C4 syntax.
  */
 export function readC4Diagram(lines: readonly NumberedLine[]): Sketch {
   const boxes: SketchBox[] = [];
   const groups: SketchGroup[] = [];
   const openGroups: string[] = [];
   const arrows: SketchArrow[] = [];
-  let title: string | undefined;
   for (const { line, text } of joinWrappedStatements(lines)) {
     const [, keyword = '', list = ''] = /^(\w+)\s*\((.*)\)/.exec(text) ?? [];
     const values = splitArguments(list).slice(keyword === 'RelIndex' ? 1 : 0);
@@ -38,27 +35,24 @@ export function readC4Diagram(lines: readonly NumberedLine[]): Sketch {
         id,
         text: [...splitLabelIntoLines(label), ...(hasTechnology ? splitLabelIntoLines(detail) : [])],
         stereotype: level === 'Person' ? 'person' : external === undefined ? undefined : 'external',
-        suggestedKind: storage === undefined ? undefined : storage === 'Db' ? 'database' : 'queue',
+        suggestedKind: storage === undefined ? undefined : storage === 'Db' ? 'postgres' : 'queue',
         group: openGroups.at(-1),
-        line,
       });
     } else if (BOUNDARY.test(keyword)) {
-      groups.push({ id, title: splitLabelIntoLines(label)[0] ?? id, parent: openGroups.at(-1), line });
+      groups.push({ id, title: splitLabelIntoLines(label)[0] ?? id });
       openGroups.push(id);
     } else if (RELATIONSHIP.test(keyword)) {
       const [from, to] = keyword.startsWith('Rel_Back') ? [label, id] : [id, label];
-      const heads = keyword.startsWith('Bi') ? 2 : 1;
-      const isDotted = /^(?:async(?:hronous)?|queue|events?|kafka|amqp)\b/i.test(values[3] ?? '');
-      arrows.push({ from, to, label: splitLabelIntoLines(detail).join(' '), heads, isDotted, line });
+      arrows.push({ from, to });
     } else if (text === '}') openGroups.pop();
-    else if (/^title\b/.test(text)) title = splitLabelIntoLines(text.replace(/^title:?/, '')).join(' ');
     else if (!STYLING.test(text))
-      throw new UnreadableDiagramError(
-        line,
-        `${formatTruncatedInlineCode(text)} is not valid C4 syntax. Write elements as in \`Container(api, "Order API")\` and calls as in \`Rel(api, db, "reads")\`.`,
+      throw createSyntaxError(
+        { line, text },
+        'C4',
+        'Write elements as in `Container(api, "Order API")` and calls as in `Rel(api, db, "reads")`.',
       );
   }
-  return { format: 'c4', title, boxes, groups, arrows, notation: [] };
+  return { boxes, groups, arrows };
 }
 
 function joinWrappedStatements(lines: readonly NumberedLine[]): NumberedLine[] {

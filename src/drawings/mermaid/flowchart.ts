@@ -1,17 +1,15 @@
 /** Reads a Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html). */
 
-import { formatTruncatedInlineCode } from '@quorum/util';
-import type { ComponentKindId } from '../../design/model/kinds/index.ts';
 import {
   checkDiagramSize,
-  type NumberedLine,
   type Sketch,
   type SketchArrow,
   type SketchBox,
   type SketchGroup,
   splitLabelIntoLines,
-  UnreadableDiagramError,
 } from '../sketch.ts';
+import type { BoxKind } from '../vocabulary.ts';
+import { createSyntaxError, type NumberedLine } from './lines.ts';
 
 const STYLING =
   /^(?:style|classDef|class|linkStyle|click|direction|accTitle|accDescr|title|[Nn]ote)(?:\s+[^\s\-=&]|:)/;
@@ -19,7 +17,7 @@ const SUBGRAPH = /^subgraph\b\s*(?:([^\s["]+)\s*\[(.*)\]|(.*?))(?::::[\w-]+)?$/s
 
 /**
  * @param lines The lines after the `flowchart` keyword, without comments.
- * @throws UnreadableDiagramError if a statement is not valid flowchart syntax.
+ * @throws InvalidInputError if a statement is not valid flowchart syntax.
  */
 export function readFlowchart(lines: readonly NumberedLine[]): Sketch {
   const boxes = new Map<string, SketchBox>();
@@ -36,8 +34,6 @@ export function readFlowchart(lines: readonly NumberedLine[]): Sketch {
       groups.push({
         id,
         title: splitLabelIntoLines(bracketed ?? bare)[0] ?? id,
-        parent: openGroups.at(-1),
-        line,
       });
       openGroups.push(id);
       continue;
@@ -48,41 +44,38 @@ export function readFlowchart(lines: readonly NumberedLine[]): Sketch {
     }
     const chain = new ChainScanner(text).scan();
     if (chain === undefined)
-      throw new UnreadableDiagramError(
-        line,
-        `${formatTruncatedInlineCode(text.replace(/\s+/g, ' '))} is not valid flowchart syntax. Write boxes and arrows as in \`api[Order Service] -->|reads| db[(Postgres)]\`.`,
+      throw createSyntaxError(
+        { line, text },
+        'flowchart',
+        'Write boxes and arrows as in `api[Order Service] -->|reads| db[(Postgres)]`.',
       );
     for (const node of chain.nodes.flat()) {
       const known = boxes.get(node.id);
       boxes.set(node.id, {
         text: [],
-        line,
         ...known,
         ...node,
         group: known?.group ?? openGroups.at(-1),
       });
     }
-    for (const [index, { id, isInvisible, isReversed, ...link }] of chain.links.entries()) {
+    for (const [index, { id, isInvisible, isReversed }] of chain.links.entries()) {
       if (id !== undefined) linkIds.add(id);
       if (isInvisible) continue;
       checkDiagramSize(
         'arrows',
         arrows.length + (chain.nodes[index]?.length ?? 0) * (chain.nodes[index + 1]?.length ?? 0),
-        line,
       );
       for (const left of chain.nodes[index] ?? [])
         for (const right of chain.nodes[index + 1] ?? [])
           arrows.push({
-            ...link,
             from: (isReversed ? right : left).id,
             to: (isReversed ? left : right).id,
-            line,
           });
     }
   }
   // An arrow can name a group before the group is declared, which makes it look like a box at first.
   for (const { id } of groups) if (boxes.get(id)?.text.length === 0) boxes.delete(id);
-  return { format: 'flowchart', boxes: [...boxes.values()], groups, arrows, notation: [] };
+  return { boxes: [...boxes.values()], groups, arrows };
 }
 
 /** The most lines that one label can span. It keeps an unclosed quote from swallowing the whole diagram. */
@@ -126,7 +119,7 @@ const maskLabels = (text: string): string =>
 
 type FlowchartNode = Pick<SketchBox, 'id'> & Partial<Pick<SketchBox, 'text' | 'suggestedKind'>>;
 
-interface FlowchartLink extends Pick<SketchArrow, 'label' | 'heads' | 'isDotted'> {
+interface FlowchartLink {
   readonly id?: string;
   /** The link is `~~~`, which only affects the layout. */
   readonly isInvisible: boolean;
@@ -143,8 +136,8 @@ const PLAIN_LINK =
   /\s*([<xo]?(?:-{2,}[>xo]|-{3,}|={2,}[>xo]|={3,}|-?\.+-+[>xo]?|~{3,})|<-{2,}(?=\s*\w+\s*(?:$|[[(]))|->)/y;
 const LINK_LABEL = /\s*\|("[^"]*"|[^|]*)\|/y;
 const LABELED_LINK = /\s*([<xo]?(?:--|==|-\.))\s*("[^"]*"|.+?)\s*(-{2,}[>xo-]|={2,}[>xo=]|\.+-+[>xo]?)/sy;
-const SHAPE_KINDS: readonly (readonly [RegExp, ComponentKindId])[] = [
-  [/^(?:cyl|cylinder|database|db|disk|lin-cyl)$/, 'database'],
+const SHAPE_KINDS: readonly (readonly [RegExp, BoxKind])[] = [
+  [/^(?:cyl|cylinder|database|db|disk|lin-cyl)$/, 'postgres'],
   [/^(?:das|h-cyl|horizontal-cylinder)$/, 'queue'],
 ];
 
@@ -193,7 +186,7 @@ class ChainScanner {
       const label = this.#scanLabel(opening);
       if (label === undefined) return undefined;
       const text = splitLabelIntoLines(label.replace(/^[/\\]|[/\\]$/g, ''));
-      node = { id, text, suggestedKind: opening === '[(' ? 'database' : undefined };
+      node = { id, text, suggestedKind: opening === '[(' ? 'postgres' : undefined };
     }
     const attributes = this.#take(NODE_ATTRIBUTES)?.[1];
     if (attributes !== undefined) {
@@ -231,16 +224,13 @@ class ChainScanner {
   #scanLink(): FlowchartLink | undefined {
     const id = this.#take(LINK_ID)?.[1];
     const plain = this.#take(PLAIN_LINK)?.[1];
-    const [, start = '', inlineLabel, end = ''] = (plain === undefined && this.#take(LABELED_LINK)) || [];
+    const [, start = '', , end = ''] = (plain === undefined && this.#take(LABELED_LINK)) || [];
     const stroke = plain ?? start + end;
     if (stroke === '') return undefined;
-    const label = this.#take(LINK_LABEL)?.[1] ?? inlineLabel ?? '';
+    this.#take(LINK_LABEL);
     const [pointsLeft, pointsRight] = [/^[<xo]/.test(stroke), /[>xo]$/.test(stroke)];
     return {
       id,
-      label: splitLabelIntoLines(label).join(' '),
-      heads: pointsLeft && pointsRight ? 2 : pointsLeft || pointsRight ? 1 : 0,
-      isDotted: stroke.includes('.'),
       isInvisible: stroke.startsWith('~'),
       isReversed: pointsLeft && !pointsRight,
     };

@@ -2,15 +2,10 @@
 
 import { judgeDesign, stressDesign } from '@quorum/judge';
 import { buildArchitectureGraph, createBrief, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
-import { InvalidInputError } from '@quorum/util';
 import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
-import {
-  addComponents,
-  formatImportedBox,
-  suggestComponentTypes,
-} from '../../drawings/components.ts';
-import { importDrawing, NOT_A_DRAWING_MESSAGE } from '../../drawings/drawing.ts';
 import { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
+import { addComponents, formatImportedBox } from '../../drawings/components.ts';
+import { importDrawing } from '../../drawings/drawing.ts';
 import {
   defineJobHandler,
   defineTextJobHandler,
@@ -24,10 +19,9 @@ import { recognizeDesign } from './recognize.ts';
 export const designTextJobHandlers: readonly JobHandler[] = [
   defineJobHandler(recognizeDesignJob, recognizeDesign),
   defineTextJobHandler(importDrawingJob, ({ drawing, designText }) => {
-    const proposal = importDrawing(drawing);
-    if (!proposal) throw new InvalidInputError(NOT_A_DRAWING_MESSAGE);
-    const { text, boxes } = addComponents(designText, suggestComponentTypes(proposal));
-    return { text, lines: boxes.map(formatImportedBox) };
+    const { boxes: proposed, pageNotice } = importDrawing(drawing);
+    const { text, boxes } = addComponents(designText, proposed);
+    return { text, lines: [...(pageNotice ? [pageNotice] : []), ...boxes.map(formatImportedBox)] };
   }),
   defineJobHandler(judgeJob, async ({ problem, isFollowUp, text }, { readText, isExhausted }) => {
     const { specification } = await requireJudgedTarget(problem, isFollowUp);

@@ -178,6 +178,9 @@ describe('design', () => {
     const { text } = await commands.run('design', 'import', drawing, '--problem', 'payments');
     expect(text).toContain('postgres: postgres # Postgres');
     expect((await judge(text)).text).toContain('Rejected by the Paths test');
+    expect((await commands.run('design', 'import', drawing)).text).toMatch(
+      /^api: service # Booking Service\npostgres: postgres # Postgres\n# .*--problem/,
+    );
   });
 
   it('reports the results of a design and exits with status 1 if a target is missed', () => {

@@ -1,10 +1,8 @@
+import { parseFlowDesign } from '@quorum/judge/notation';
 import { describe, expect, it } from 'vitest';
-import { formatDesign } from '../../../src/design/text/format.ts';
+import { addComponents, formatImportedBox } from '../../../src/drawings/components.ts';
 import { importDrawing } from '../../../src/drawings/drawing.ts';
-import { describeProposal, formatProposalAsDesign } from '../../../src/drawings/proposal-text.ts';
 import { recognizeTerm } from '../../../src/drawings/vocabulary.ts';
-import { parseDesign } from '../../../src/design/text/parse.ts';
-import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import {
   BOOKING_DRAWING,
   compressDrawioPage,
@@ -17,11 +15,15 @@ import {
 
 const createFlowchart = (body: string) => `flowchart LR\n${body}`;
 
-/** Returns the imported design without its title, after checking that the parser understands all of it. */
+/** Says what becomes of each box, after checking that the judge reads exactly the components that were added. */
 function importLines(source: string, pageIndex?: number): string[] {
-  const text = formatProposalAsDesign(importDrawing(source, pageIndex)!);
-  expect(parseDesign(text).diagnostics.filter(({ kind }) => kind === 'unrecognized')).toEqual([]);
-  return text.split('\n').slice(1);
+  const { text, boxes } = addComponents('', importDrawing(source, pageIndex).boxes);
+  const { design, errors } = parseFlowDesign(text);
+  expect(errors).toEqual([]);
+  expect(design.components.map(({ name, type }) => ({ name, type }))).toEqual(
+    boxes.filter(({ isAdded }) => isAdded).map(({ name, type }) => ({ name, type })),
+  );
+  return boxes.map(formatImportedBox);
 }
 
 describe('importing an Excalidraw drawing', () => {
@@ -36,21 +38,24 @@ describe('importing an Excalidraw drawing', () => {
     ...fields,
   });
 
-  it('keeps the boxes and their positions, and offers a loose arrow for confirmation', () => {
-    const proposal = importDrawing(BOOKING_DRAWING)!;
-    expect(describeProposal(proposal)).toEqual([
-      '`Client`: client',
-      '`API Gateway`: API gateway',
-      '`Booking Service`: service',
-      '`Postgres`: database',
-      '`Client -> API Gateway`',
-      '`API Gateway -> Booking Service`',
-      '`Booking Service -> Postgres` (a loose end was attached to the nearest box)',
+  it('keeps the boxes and their positions', () => {
+    expect(importLines(BOOKING_DRAWING)).toEqual([
+      'Client: left out',
+      'API Gateway: left out',
+      'Booking Service: service (as api)',
+      'Postgres: postgres (as postgres)',
     ]);
-    expect(proposal.boxes.map(({ center }) => center?.x)).toEqual([80, 320, 560, 800]);
+    expect(importDrawing(BOOKING_DRAWING).boxes.map(({ center }) => center?.x)).toEqual([80, 320, 560, 800]);
   });
 
-  it('finds the labels of shapes, icons and frames, and keeps other text as comments', () => {
+  it('adds only the components that a design lacks, and leaves the rest of it alone', () => {
+    const design = 'postgres: postgres, 8 vCPUs\non buy:\n  return ok';
+    expect(addComponents(design, importDrawing(BOOKING_DRAWING).boxes).text).toBe(
+      `api: service # Booking Service\n${design}`,
+    );
+  });
+
+  it('finds the labels of shapes and icons, and takes neither a frame nor other text for a box', () => {
     const drawing = createExcalidrawFile([
       { id: 'frame', type: 'rectangle', x: 280, y: -60, width: 500, height: 200 },
       createText('Backend', 290, -50),
@@ -67,22 +72,21 @@ describe('importing an Excalidraw drawing', () => {
       createText('lookup, timeout 20 ms', 500, 0, { containerId: 'Redis to shape' }),
     ]);
     expect(importLines(drawing)).toEqual([
-      'Users: client',
-      'Shop API: service, 3 instances, in group Backend # in Go',
-      'Redis: cache, in group Backend',
-      'Users -> Shop API # 10k QPS at peak',
-      'Shop API -> Redis: lookup, timeout 20 ms',
-      '# Add a CDN later',
+      'Users: left out',
+      'Shop API: service (as api)',
+      'Redis: redis (as redis)',
     ]);
   });
 
-  it('keeps markup and notation in a label from having any effect, and says that arrows are missing', () => {
+  it('keeps markup and notation in a label from having any effect', () => {
     const drawing = createExcalidrawFile([
-      ...createExcalidrawBox('<img src=x onerror=alert(1)>Shop', 0),
-      ...createExcalidrawBox('a -> b; `c`', 300),
+      ...createExcalidrawBox('<img src=x onerror=alert(1)>Shop DB', 0),
+      ...createExcalidrawBox('a: queue; on `buy`\u2028cache', 300),
     ]);
-    expect(importLines(drawing)).toEqual(['Shop: service', 'a b c: service']);
-    expect(importDrawing(drawing)?.warnings.join(' ')).toMatch(/no arrows.*Markup/);
+    expect(importLines(drawing)).toEqual([
+      'Shop DB: postgres (as shop_db)',
+      'a: queue; on buy cache: queue (as a_queue_on_buy_cache)',
+    ]);
   });
 });
 
@@ -101,13 +105,7 @@ describe('importing a draw.io drawing', () => {
     <mxCell id="b" edge="1" style="dashed=1" parent="1" source="s">
       <mxGeometry as="geometry"><mxPoint x="490" y="50" as="targetPoint"/></mxGeometry>
     </mxCell>`);
-  const LINES = [
-    'Ana: client',
-    'Link Service: service, in group Cloud',
-    'Links: database, in group Cloud',
-    'Ana -> Link Service: shorten',
-    'Link Service ~> Links',
-  ];
+  const LINES = ['Ana: left out', 'Link Service: service (as api)', 'Links: postgres (as links)'];
 
   it.each([
     ['a file', createDrawioFile(MODEL)],
@@ -118,7 +116,7 @@ describe('importing a draw.io drawing', () => {
   it('reads one page, and says that there are others', () => {
     const file = createDrawioFile(createDrawioModel(''), compressDrawioPage(MODEL));
     expect(importLines(file, 1)).toEqual(LINES);
-    expect(importDrawing(file, 1)?.warnings[0]).toContain('page 2 of 2');
+    expect(importDrawing(file, 1).pageNotice).toContain('page 2 of 2');
     expect(() => importDrawing(file, 2)).toThrow('no page 3');
   });
 
@@ -143,76 +141,79 @@ describe('importing a draw.io drawing', () => {
 });
 
 describe('importing a text diagram', () => {
-  it('adds, merges and reverses nothing, and assumes no traffic', () => {
-    expect(
-      importLines(createFlowchart('LB --> A[App 1] & B[App 2]\nA --> Redis & Postgres\nPostgres --> A')),
-    ).toEqual([
-      'LB: load balancer',
-      'App 1: service',
-      'App 2: service',
-      'Redis: cache',
-      'Postgres: database',
-      'LB -> App 1',
-      'LB -> App 2',
-      'App 1 -> Redis',
-      'App 1 -> Postgres',
-      'Postgres -> App 1',
+  it('gives every box a name of its own, starting with those that flows run in by default', () => {
+    const chart =
+      'LB --> A[App 1] & B[App 2]\nA --> C[Cache] & D[Cache] & W[Email Worker] & G[Grafana] & X[数据库]';
+    expect(importLines(createFlowchart(chart))).toEqual([
+      'LB: left out',
+      'App 1: service (as api)',
+      'App 2: service (as app_2, which needs a flow that runs in it)',
+      'Cache: redis (as cache)',
+      'Cache 2: redis (as cache_2)',
+      'Email Worker: service (as worker)',
+      'Grafana: left out',
+      '数据库: postgres (as postgres)',
     ]);
   });
 
   it('makes a group a component if an arrow ends at it', () => {
-    const chart = createFlowchart('subgraph Services\nOrders\nBilling\nend\nUsers --> Services');
-    expect(importLines(chart)).toContain('Users -> Services');
-    expect(importDrawing(chart)?.warnings[0]).toContain('whole group `Services`');
+    const chart = createFlowchart('subgraph Kafka\nOrders\nBilling\nend\nAPI --> Kafka');
+    expect(importLines(chart)).toContain('Kafka: stream (as kafka)');
   });
 
   it.each([
     [
       'C4',
-      'C4Container\nPerson(u, "Buyer")\nContainer(a, "Shop", "Go")\nSystem_Ext(p, "Pay")\nRel(u, a, "")\nRel(a, p, "")',
+      'C4Container\ntitle Shop\nPerson(u, "Buyer")\nContainer(a, "Web App", "Go")\nContainerDb(d, "Orders", "DynamoDB")\nRel(u, a, "")\nRel(a, d, "")',
     ],
     [
       'architecture',
-      'architecture-beta\nservice u(internet)[Buyer]\nservice a(server)[Shop]\nservice p[Pay Provider]\nu:R --> L:a\na:R --> L:p',
+      'architecture-beta\nservice u(internet)[Buyer]\nservice a(server)[Web App]\nservice d(logos:aws-dynamodb)[Orders]\njunction j\nu:R -- L:j\nj:R --> L:a\na:R --> L:d',
     ],
-    ['plain arrows', 'Buyer → Shop → Stripe'],
-  ])('still parses a saved design that is a diagram: %s', (_format, text) => {
-    const { design } = parseRunnableDesign(text);
-    expect(design.components.map(({ kind }) => kind)).toEqual(['client', 'service', 'external']);
-    expect(design.calls).toHaveLength(2);
-  });
-
-  it('leaves the arrows of a design in the notation as they are', () => {
-    const text =
-      'Shop\nusers: client\napi: service\ndb: database\nredis: cache\nusers -> api -> db\napi -> redis';
-    expect(formatDesign(parseDesign(text).design!)).toBe(text);
+    [
+      'a flowchart in a document',
+      '# Shop\n```sh\nnpm start\n```\n```mermaid\n---\ntitle: Shop\n---\ngraph LR\nBuyer --> A[Web App] --> D[(Orders<br>DynamoDB)]\n```\nMore text',
+    ],
+  ])('reads %s', (_format, text) => {
+    expect(importLines(text)).toEqual([
+      'Buyer: left out',
+      'Web App: service (as api)',
+      'Orders: dynamodb (as orders)',
+    ]);
   });
 
   it.each([
-    ['sequenceDiagram\nA->>B: hi', 'A Mermaid `sequenceDiagram` cannot be imported'],
+    ['a sequence diagram', 'sequenceDiagram\nA->>B: hi', 'A Mermaid `sequenceDiagram` cannot be imported'],
     [
-      createFlowchart('Users --> API\nAPI --> [broken'),
-      'Line 3: `API --> [broken` is not valid flowchart syntax',
+      'a syntax error',
+      `Text\n\`\`\`mermaid\n${createFlowchart('Users --> API\nAPI --> [broken')}\`\`\``,
+      'Line 5: `API --> [broken` is not valid flowchart syntax',
     ],
-    ['┌─────┐    ┌────┐\n│ API │───►│ DB │\n└─────┘    └────┘', 'Line 1: Box drawings are not supported'],
-    ['+-----+    +----+\n| API |--->| DB |\n+-----+    +----+', 'or a Mermaid diagram'],
-    ['Client\n  |\n  v\nGateway -> API', 'Line 2: Box drawings are not supported'],
-    ['users -> cart -> stock -> cart', 'infinite loop'],
-  ])('refuses %j', (text, message) => {
-    expect(() => parseRunnableDesign(text)).toThrow(message);
+    ['a box drawing', '+-----+    +----+\n| API |--->| DB |\n+-----+    +----+', 'This is not a drawing'],
+    ['a design', 'db: postgres\non buy:\n  return ok', 'This is not a drawing'],
+    ['an empty diagram', createFlowchart(''), 'no boxes'],
+    ['a long diagram', createFlowchart('a --> b\n'.repeat(3000)), 'at most 20,000 characters'],
+    ['a long line', createFlowchart('a'.repeat(3000)), 'at most 2,000 characters'],
+    [
+      'too many arrows',
+      createFlowchart(`${'a & '.repeat(30)}a --> ${'b & '.repeat(30)}b`),
+      'at most 600 arrows',
+    ],
+  ])('refuses %s', (_name, text, message) => {
+    expect(() => importDrawing(text)).toThrow(message);
   });
 
   it.each(
     Object.entries({
       'User Service': 'service',
-      'User DB': 'database',
+      'User DB': 'postgres',
       'Cache Warmer': 'service',
       'Kafka Consumer': 'service',
-      'Redis Session Store': 'cache',
-      'Database Server 2': 'database',
+      'Redis Session Store': 'redis',
+      'Database Server 2': 'postgres',
       'Payment Gateway': 'external',
       'Stripe API': 'external',
-      'PostgreSQL - Users': 'database',
+      'PostgreSQL - Users': 'postgres',
       'User Profiles': undefined,
     }),
   )('takes %s for %s', (name, kind) => {

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { formatDesign } from '../../../src/design/text/format.ts';
-import { parseDesign } from '../../../src/design/text/parse.ts';
+import { importDrawing } from '../../../src/drawings/drawing.ts';
 
-/** Each entry has a chart in a common style and the design that it should parse to. */
-const CHARTS: Readonly<Record<string, readonly [chart: string, design: string]>> = {
+/** Each entry has a chart in a common style and the type of each of its boxes. */
+const CHARTS: Readonly<Record<string, readonly [chart: string, boxes: string]>> = {
   'words give the kind, and the shape only where they say nothing': [
     `graph LR
     U((Users)) --> LB{Load Balancer}
@@ -11,17 +10,12 @@ const CHARTS: Readonly<Record<string, readonly [chart: string, design: string]>>
     API --> R[(Redis)]
     API --> Q[(Order events)]
     API --> S[(Things)]`,
-    `Users: client
-Load Balancer: load balancer
+    `Users: left out
+Load Balancer: left out
 Order Service: service
-Redis: cache
-Order events: database
-Things: database
-Users -> Load Balancer
-Load Balancer -> Order Service
-Order Service -> Redis
-Order Service -> Order events
-Order Service -> Things`,
+Redis: redis
+Order events: postgres
+Things: postgres`,
   ],
   'chains, lists, classes, labels in every place, and what only changes the looks': [
     `%%{init: {'theme': 'dark'}}%%
@@ -35,20 +29,13 @@ flowchart TB;
   A ~~~ G
   style A fill:#fff
   linkStyle 0 stroke:red`,
-    `Web app: client
+    `Web app: left out
 Shop API: service
 Stock API: service
-orders-db: database
-Cache: cache
-Kafka: kafka
-Mail worker: service
-Web app -> Shop API
-Web app -> Stock API
-Shop API -> orders-db
-Stock API -> orders-db
-Shop API -> Cache: asks, timeout 200 ms
-Shop API -> Kafka: publishes
-Kafka -> Mail worker: reads`,
+orders-db: postgres
+Cache: redis
+Kafka: stream
+Mail worker: service`,
   ],
   'groups and zones, an arrow to a group, lines in a box': [
     `flowchart TB
@@ -63,30 +50,24 @@ Kafka -> Mail worker: reads`,
     m[Mail workers x5]
   end
   api1-->Data`,
-    `API: service, 6 instances, 8 ms, in zone a
-Postgres: database, in group Data
-Users: client
-Mail workers: service, 5 instances, in group Mailer
-Users -> API
-API -> Mail workers
-API -> Postgres`,
+    `API: service
+Postgres: postgres
+Users: left out
+Mail workers: service`,
   ],
 };
 
-const toDesignLines = (text: string) => formatDesign(parseDesign(text).design!).split('\n').slice(1);
+const listBoxes = (text: string) =>
+  importDrawing(text).boxes.map(({ label, type }) => `${label}: ${type ?? 'left out'}`);
 
 describe('importing a Mermaid flowchart', () => {
-  it.each(Object.entries(CHARTS))('%s', (_name, [chart, design]) => {
-    expect(toDesignLines(chart).sort()).toEqual(design.split('\n').sort());
-    expect(toDesignLines(`\`\`\`mermaid\n${chart}\n\`\`\``)).toEqual(toDesignLines(chart));
+  it.each(Object.entries(CHARTS))('%s', (_name, [chart, boxes]) => {
+    expect(listBoxes(chart)).toEqual(boxes.split('\n'));
+    expect(listBoxes(`\`\`\`mermaid\n${chart}\n\`\`\``)).toEqual(listBoxes(chart));
   });
 
-  it('reports what it assumed, with the line in the diagram', () => {
-    const { diagnostics } = parseDesign('flowchart LR\nUsers --> Api\nApi --- Blobby');
-    expect(diagnostics.map(({ line, kind, message }) => `${line} ${kind}: ${message}`)).toEqual([
-      '2 assumed: These types come from the labels and shapes: `Users` (client), `Api` (service).',
-      '3 assumed: Check these types, because the label suggests no type: `Blobby` (service).',
-      '3 assumed: `Api -> Blobby`: it has no head, so check its direction.',
-    ]);
+  it('takes a web app for a client only if no arrow leads to it', () => {
+    expect(listBoxes('flowchart LR\nAPI <-- Website')).toEqual(['API: service', 'Website: left out']);
+    expect(listBoxes('flowchart LR\nAPI <-- Website\nCDN --> Website')).toContain('Website: service');
   });
 });

@@ -1,11 +1,7 @@
 import { COMPONENT_TYPES } from '@quorum/judge/notation';
 import { useState } from 'react';
-import {
-  addComponents,
-  describeImportedBox,
-  type ImportProposal,
-  suggestComponentTypes,
-} from '../../src/drawings/browser.ts';
+import { addComponents, describeImportedBox } from '../../src/drawings/components.ts';
+import type { ImportProposal } from '../../src/drawings/drawing.ts';
 import { type ImportedDesign, placeBoxes } from './positions.ts';
 
 interface ImportReviewProps {
@@ -16,15 +12,15 @@ interface ImportReviewProps {
   onBack(): void;
 }
 
-/** Lists every box with a menu of the judge's types. Arrows are not imported, because the flows imply them. */
-export function JudgeImportReview({ drawing, text, onConfirm, onBack }: ImportReviewProps) {
-  const [choices, setChoices] = useState(() => suggestComponentTypes(drawing));
+/** Lists every box with a menu of types. Arrows are not imported, because the flows imply them. */
+export function ImportReview({ drawing, text, onConfirm, onBack }: ImportReviewProps) {
+  const [choices, setChoices] = useState(drawing.boxes);
   const { text: importedText, boxes: rows } = addComponents(text, choices);
   const added = rows.filter(({ isAdded }) => isAdded);
   const confirm = () =>
     onConfirm({
       text: importedText,
-      positions: placeBoxes(added.map(({ box: { center }, name }) => ({ name, center }))),
+      positions: placeBoxes(added),
     });
   return (
     <>
@@ -35,14 +31,12 @@ export function JudgeImportReview({ drawing, text, onConfirm, onBack }: ImportRe
       <ul>
         {rows.map((row, i) => (
           <li key={i}>
-            <span className="name">{row.box.name}</span>
+            <span className="name">{row.label}</span>
             <select
-              aria-label={`Type of ${row.box.name}`}
+              aria-label={`Type of ${row.label}`}
               value={row.type ?? ''}
               onChange={({ target: { value } }) =>
-                setChoices(
-                  choices.with(i, { box: row.box, type: COMPONENT_TYPES.find((type) => type === value) }),
-                )
+                setChoices(choices.with(i, { ...row, type: COMPONENT_TYPES.find((type) => type === value) }))
               }
             >
               {COMPONENT_TYPES.map((type) => (
