@@ -8,7 +8,7 @@ export type DesignApi = SavedDesignsApi & JudgeApi;
 
 /** Reads what learners saved in the free-form workspace of earlier versions. Nothing runs or changes it. */
 export type SavedDesignsApi = {
-  /** Anyone who has a design's id may read it. There is no `design` if the id is unknown or its author erased it. */
+  /** Anyone who has the id of a design that a learner ran may read it. For any other id, there is no `design`. */
   'design/open': {
     input: { id: string };
     /** `faults` describes the faults that were saved with the design. */

@@ -12,7 +12,7 @@ export const designEndpoints = defineEndpoints<SavedDesignsApi, DesignServices>(
     input: z.object({ id: z.string().max(200) }),
     policy: allowAll,
     async run({ id }, { store }) {
-      const saved = await store.designs.get(id);
+      const saved = await store.designs.getRun(id);
       return { design: saved && { text: saved.text, faults: saved.faults.map(describeDesignFault) } };
     },
   },

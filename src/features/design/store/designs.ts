@@ -76,6 +76,17 @@ export function createDesignRepository(database: Database) {
       const json = await database.read((db) => getJson(db, id.toLowerCase()));
       return json === undefined ? undefined : parseStoredRunConfig(json);
     },
+    /** Like `get`, for a design that some learner ran. The others, such as a figure's source, are not for reading. */
+    async getRun(id: string): Promise<DesignRunConfig | undefined> {
+      const [row] = await database.read((db) =>
+        db
+          .select(columns)
+          .from(designs)
+          .where(and(eq(designs.id, id.toLowerCase()), gt(designs.at, NEVER_RAN)))
+          .limit(1),
+      );
+      return row && parseStoredRunConfig(row.json);
+    },
     /** Returns the designs that the learner has run and when each last ran, most recent first. */
     async listRuns(
       learnerId: number,

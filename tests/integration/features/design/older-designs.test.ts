@@ -52,6 +52,11 @@ it.each(CASES)('shows only the text of a saved design that no longer runs (%#)',
   expect(await callEndpoint('design/open', { id })).toMatchObject({ output: { design: { text } } });
 });
 
+it('does not show the text of a design that no learner ran, such as a figure’s source', async () => {
+  const id = await site.store.designs.save({ text: FREE_FORM, seed: 1, faults: [] }, 1);
+  expect(await callEndpoint('design/open', { id })).toEqual({ output: {} });
+});
+
 it.each(CASES)('keeps an interview draft and reports its errors (%#)', async (text) => {
   await skipToStage(ana, 'design');
   const interviewId = (await loadOwnInterview(ana)).id;
