@@ -3,16 +3,10 @@ import { dirname, relative, resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/**
- * Starts the slow end-to-end tests first, so that short files fill the gaps at the end. The design mutants subclass the
- * design engine, which halves its speed for the rest of the process, so they run last.
- */
+/** Starts the slow end-to-end tests first, so that short files fill the gaps at the end. */
 class SlowFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification) => {
-      if (moduleId.endsWith('/design/mutants.test.ts')) return 2;
-      return moduleId.includes('/tests/e2e/') ? 0 : 1;
-    };
+    const rank = ({ moduleId }: TestSpecification) => (moduleId.includes('/tests/e2e/') ? 0 : 1);
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
   }
 }

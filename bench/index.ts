@@ -12,7 +12,6 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   ask: async () => (await import('./lesson-search.ts')).benchmarkLessonSearch(),
   copies: async () => (await import('./copies.ts')).benchmarkCopyDetection(),
   'design-postgres': async () => (await import('./design-postgres.ts')).benchmarkDesignAgainstPostgres(),
-  'design-sampling': async () => (await import('./design-sampling.ts')).benchmarkDesignSampling(),
   embeddings: async () => (await import('./embeddings.ts')).benchmarkEmbeddingModel(),
   'grade-java': async () => (await import('./grade-java.ts')).benchmarkJavaGrading(),
   'grade-speed': async () => (await import('./grade-speed.ts')).benchmarkGradingSpeed(),
@@ -59,7 +58,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
 };
 
 /** These take 20 minutes or more, build an earlier commit or repeat a part of another, so they run only when they are named. */
-const SLOW_BENCHMARKS = /^(?:memory|load|grade-speed|design-sampling|web-views)/;
+const SLOW_BENCHMARKS = /^(?:memory|load|grade-speed|web-views)/;
 
 const program = new Command('npm run bench --')
   .description('Runs benchmarks and prints a table and JSON. The exit status is 1 if a target is missed.')

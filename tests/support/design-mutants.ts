@@ -3,10 +3,11 @@ import { estimateLruHitRatio } from '../../bench/queueing-formulas.ts';
 import type { DesignCall, DesignComponent, DesignFault } from '../../src/design/model/design.ts';
 import type { ComponentKindId } from '../../src/design/model/kinds/index.ts';
 import { LruCacheModel } from '../../src/design/model/mechanisms/cache-models.ts';
+import { OUTCOME_OK } from '../../src/design/model/mechanisms/outcomes.ts';
 import { ReplicationLagModel } from '../../src/design/model/mechanisms/replication-lag.ts';
 import type { QueueingStationSpec } from '../../src/design/model/mechanisms/station.ts';
+import type { EngineMutation } from '../../src/design/simulation/engine.ts';
 import { DesignSimulation } from '../../src/design/simulation/index.ts';
-import { DesignEngineKernel } from '../../src/design/simulation/kernel.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../../src/design/simulation/metrics.ts';
 import { compileDesignForEngine } from '../../src/design/simulation/plan.ts';
 import { createCall, createComponent, createDesign } from './design.ts';
@@ -25,7 +26,7 @@ export interface ComponentRuleCase {
   holds(subject: DesignComponentMetrics, all: DesignRunMetrics): boolean;
   readonly mutant: {
     readonly station?: Partial<QueueingStationSpec>;
-    readonly engine?: typeof DesignEngineKernel;
+    readonly engine?: EngineMutation;
   };
 }
 
@@ -42,20 +43,18 @@ export const findComponentResult = (all: DesignRunMetrics, name: string) =>
 
 const KEYS = { keys: parseKeyDistribution('zipf:1'), keyCount: 5000, ttl: 0 };
 
-/** A mutant engine that delivers a record once, whether or not its consumer succeeded. */
-class NoRedeliveryKernel extends DesignEngineKernel {
-  protected override onMessageSettled(m: number): void {
-    super.onMessageSettled(m, 0);
-  }
-}
+/** Delivers a record once, whether or not its consumer succeeded. */
+const skipRedelivery: EngineMutation = (original) => ({
+  onMessageDelivered: (message) => original.onMessageDelivered(message, OUTCOME_OK),
+});
 
-/** A mutant engine whose topics deliver only to their first subscriber. */
-class SingleSubscriptionKernel extends DesignEngineKernel {
-  protected override onMessageAccepted(component: number, visit: number): void {
-    this.accepted[component]!++;
-    this.enqueue(this.callOffsets[component]!, visit, 0);
-  }
-}
+/** Makes topics deliver only to their first subscriber. */
+const publishToFirstSubscription: EngineMutation = (original, { store }) => ({
+  onMessageAccepted(component, visit) {
+    store.counters.accepted[component]!++;
+    original.onMessagePublished(store.listSubscriptions(component)[0]!, visit, 0);
+  },
+});
 
 export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
   {
@@ -171,8 +170,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     holds: ({ replicas }) => Math.abs(replicas!.stale / replicas!.reads - (1 - Math.exp(-1))) < 0.04,
     mutant: {
       station: {
-        createReplicationModel: (random) =>
-          new ReplicationLagModel(0, parseKeyDistribution('hot:1'), random, 1),
+        createReplicationModel: (random) => new ReplicationLagModel(0, parseKeyDistribution('hot:1'), random),
       },
     },
   },
@@ -218,7 +216,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     ],
     calls: [createCall('people', 'it'), createCall('it', 'workers')],
     holds: (subject, all) => findComponentResult(all, 'workers').completed > subject.completed * 0.95,
-    mutant: { engine: NoRedeliveryKernel },
+    mutant: { engine: skipRedelivery },
   },
   {
     kind: 'topic',
@@ -232,7 +230,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     calls: [createCall('people', 'it'), createCall('it', 'a'), createCall('it', 'b')],
     holds: (subject, all) =>
       ['a', 'b'].every((name) => findComponentResult(all, name).completed > subject.completed * 0.99),
-    mutant: { engine: SingleSubscriptionKernel },
+    mutant: { engine: publishToFirstSubscription },
   },
   {
     kind: 'kafka',
@@ -268,7 +266,7 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     ],
     calls: [createCall('people', 'it'), createCall('it', 'workers')],
     holds: (subject, all) => findComponentResult(all, 'workers').completed > subject.completed * 0.9,
-    mutant: { engine: NoRedeliveryKernel },
+    mutant: { engine: skipRedelivery },
   },
   {
     kind: 'queue',

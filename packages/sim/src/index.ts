@@ -49,7 +49,7 @@ export {
   rejectWipedDisks,
 } from './exemptions.ts';
 export { parseFaults } from './faults.ts';
-export { createAliasSampler, type KeyDistribution, parseKeyDistribution } from './keys.ts';
+export { type KeyDistribution, parseKeyDistribution } from './keys.ts';
 export {
   toLegacyRunConfig,
   upgradeFaultOption,

@@ -78,7 +78,7 @@ function createKeyDistribution(
  * Implements the alias method (Walker 1977, with the construction of Vose 1991). Each column is shared by its
  * own key and one other.
  */
-export function createAliasSampler(shares: Float64Array): (random: () => number) => number {
+function createAliasSampler(shares: Float64Array): (random: () => number) => number {
   const keyCount = shares.length;
   const ownProbability = shares.map((p) => p * keyCount);
   const aliasKey = new Int32Array(keyCount);

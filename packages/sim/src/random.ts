@@ -183,8 +183,6 @@ export interface ArrivalProcess {
   readonly peakRate?: number;
   /** The time from the start of one burst to the start of the next. It is absent if the rate is constant. */
   readonly periodMs?: number;
-  /** Returns the rate per second at a time in µs. It is absent if the rate is constant. */
-  getRateAt?(timeUs: number): number;
   /**
    * Returns a function that yields the µs until the next arrival on each call, or undefined when no arrivals
    * remain.
@@ -271,7 +269,6 @@ export function parseArrivals(
         rate: (rate * (3 + factor)) / 4,
         peakRate: rate * factor,
         periodMs: period / 1000,
-        getRateAt: (timeUs) => (isBursting(timeUs) ? rate * factor : rate),
         start(random) {
           let now = 0;
           return () => {

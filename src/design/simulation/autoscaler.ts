@@ -1,7 +1,10 @@
-// biome-ignore-all lint/style/noNonNullAssertion: The kernel's typed arrays are sized from the plan.
+// biome-ignore-all lint/style/noNonNullAssertion: The engine's typed arrays are sized from the plan.
 
-import { INSTANCE_DOWN, INSTANCE_DRAINING, INSTANCE_UP } from './instances.ts';
-import type { DesignEngineKernel } from './kernel.ts';
+import type { SimulationClock } from './event-loop.ts';
+import type { InstanceFleet } from './fleet.ts';
+import { INSTANCE_DOWN, INSTANCE_DRAINING, INSTANCE_UP, type InstanceTable } from './instances.ts';
+import type { CompiledDesign } from './plan.ts';
+import type { WorkScheduler } from './work-scheduler.ts';
 
 /**
  * Autoscaling follows the Kubernetes Horizontal Pod Autoscaler. Every 15 seconds it computes the instance
@@ -10,28 +13,36 @@ import type { DesignEngineKernel } from './kernel.ts';
  */
 export const AUTOSCALING = { intervalUs: 15e6, tolerance: 0.1, stabilizationSamples: 20 };
 
-/** What an autoscaler asks of the fleet. Both operations take one pass over the component's instances. */
-interface ScalableFleet {
-  addInstances(component: number, count: number): void;
-  removeInstances(component: number, count: number): void;
+interface AutoscalerDependencies {
+  readonly clock: Pick<SimulationClock, 'now' | 'schedule'>;
+  readonly instances: InstanceTable;
+  /** The component's cores, if they are modeled. */
+  readonly cores: WorkScheduler['cores'];
+  readonly fleet: Pick<InstanceFleet, 'addInstances' | 'removeInstances'>;
 }
 
 /** Scales one component with its load and replaces its failed instances. */
 export class Autoscaler {
   readonly component: number;
-  readonly #kernel: DesignEngineKernel;
-  readonly #fleet: ScalableFleet;
+  readonly #plan: CompiledDesign;
+  readonly #clock: AutoscalerDependencies['clock'];
+  readonly #instances: AutoscalerDependencies['instances'];
+  readonly #cores: AutoscalerDependencies['cores'];
+  readonly #fleet: AutoscalerDependencies['fleet'];
   readonly #recommendedCounts: number[] = [];
   #startingCount = 0;
   #previousBusySlotTimeUs = 0;
   #lastReadyAtUs = 0;
   #isShortOfInstances = false;
 
-  constructor(kernel: DesignEngineKernel, fleet: ScalableFleet, component: number) {
+  constructor(plan: CompiledDesign, component: number, dependencies: AutoscalerDependencies) {
     this.component = component;
-    this.#kernel = kernel;
-    this.#fleet = fleet;
-    kernel.schedule(AUTOSCALING.intervalUs, () => this.#evaluate());
+    this.#plan = plan;
+    this.#clock = dependencies.clock;
+    this.#instances = dependencies.instances;
+    this.#cores = dependencies.cores;
+    this.#fleet = dependencies.fleet;
+    this.#clock.schedule(AUTOSCALING.intervalUs, () => this.#evaluate());
   }
 
   /** When the instances that the current load needs will be ready, or 0 if none are on their way. */
@@ -40,25 +51,33 @@ export class Autoscaler {
   }
 
   #evaluate(): void {
-    const kernel = this.#kernel;
     const { component } = this;
-    const { instances: minInstances = 1, autoscaling } = kernel.plan.stations[component]!;
+    const { instances: minInstances = 1, autoscaling } = this.#plan.stations[component]!;
     let upCount = 0;
     // Where CPU is modeled, it is the scaling signal. Otherwise, the signal is the share of slots in use.
-    const cores = kernel.workSchedulers[component]?.cores;
+    const cores = this.#cores;
     let busyArea = 0;
-    for (let i = kernel.instanceOffsets[component]!; i < kernel.instanceOffsets[component + 1]!; i++) {
-      kernel.accumulateLoad(i);
+    for (
+      let i = this.#plan.instanceOffsets[component]!;
+      i < this.#plan.instanceOffsets[component + 1]!;
+      i++
+    ) {
+      this.#instances.accumulateLoad(i);
       busyArea +=
-        cores?.getBusyUs(i - kernel.instanceOffsets[component]!, kernel.now) ?? kernel.busySlotTimeUs[i]!;
-      if (kernel.status[i] === INSTANCE_UP) upCount++;
-      else if (kernel.status[i] === INSTANCE_DRAINING && kernel.busySlots[i] === 0 && kernel.waiting[i] === 0)
-        kernel.status[i] = INSTANCE_DOWN;
+        cores?.getBusyUs(i - this.#plan.instanceOffsets[component]!, this.#clock.now) ??
+        this.#instances.busySlotTimeUs[i]!;
+      if (this.#instances.status[i] === INSTANCE_UP) upCount++;
+      else if (
+        this.#instances.status[i] === INSTANCE_DRAINING &&
+        this.#instances.busySlots[i] === 0 &&
+        this.#instances.waiting[i] === 0
+      )
+        this.#instances.status[i] = INSTANCE_DOWN;
     }
     const busyInstances =
       (busyArea - this.#previousBusySlotTimeUs) /
       AUTOSCALING.intervalUs /
-      (cores ? 1 : kernel.concurrency[component]!);
+      (cores ? 1 : this.#instances.concurrency[component]!);
     this.#previousBusySlotTimeUs = busyArea;
     const ratio = upCount > 0 ? busyInstances / upCount / autoscaling!.targetUtilization : 1;
     const needed = Math.abs(ratio - 1) <= AUTOSCALING.tolerance ? upCount : Math.ceil(upCount * ratio);
@@ -71,13 +90,13 @@ export class Autoscaler {
     const missing = recommended - upCount - this.#startingCount;
     if (missing > 0) {
       this.#startingCount += missing;
-      this.#lastReadyAtUs = kernel.now + autoscaling!.startupTime * 1000;
-      kernel.schedule(this.#lastReadyAtUs, () => {
+      this.#lastReadyAtUs = this.#clock.now + autoscaling!.startupTime * 1000;
+      this.#clock.schedule(this.#lastReadyAtUs, () => {
         this.#startingCount -= missing;
         this.#fleet.addInstances(component, missing);
       });
     } else if (recommendations.length === AUTOSCALING.stabilizationSamples)
       this.#fleet.removeInstances(component, upCount - Math.max(...recommendations));
-    kernel.schedule(kernel.now + AUTOSCALING.intervalUs, () => this.#evaluate());
+    this.#clock.schedule(this.#clock.now + AUTOSCALING.intervalUs, () => this.#evaluate());
   }
 }

@@ -2,7 +2,6 @@
 
 import { type BackoffPolicy, computeBackoffMs, createRandomStream } from '@quorum/sim';
 import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
-import type { DesignCall } from '../model/design.ts';
 import {
   OUTCOME_CACHE_MISS,
   OUTCOME_ERROR,
@@ -18,18 +17,20 @@ import {
   VISIT_IN_TRANSIT,
   VISIT_WORKING,
 } from '../model/mechanisms/visits.ts';
-import { estimateRegionRoundTripMs } from '../model/regions.ts';
+import { ANY_INSTANCE } from './balancer.ts';
+import type { SimulationClock } from './event-loop.ts';
 import {
   CALL_TIMEOUT_EVENT,
   HEDGE_DUE_EVENT,
   RESPONSE_ARRIVAL_EVENT,
   RETRY_DUE_EVENT,
 } from './event-queue.ts';
-import { CallResilienceGuards } from './guards.ts';
+import type { CallResilienceGuards } from './guards.ts';
 import type { CompiledDesign } from './plan.ts';
-import { EngineConcurrencyLayer } from './stations.ts';
+import { RegionLatencies } from './region-latencies.ts';
+import type { Stations } from './stations.ts';
 import { TimeoutRingBuffers } from './timeout-rings.ts';
-import { WriteLedger } from './write-ledger.ts';
+import type { WriteLedger } from './write-ledger.ts';
 
 /** Counts the outcomes of calls, indexed by their position in the plan. */
 export class DesignCallCounters {
@@ -59,13 +60,41 @@ export class DesignCallCounters {
  */
 const SUPERSEDED = -2;
 
+/** What is reported about a call. `caller` is the visit that made it. */
+export interface CallListener {
+  /** A response has arrived. On a cache miss, `key` and `cache` identify what was missing. */
+  onCallAnswered(caller: number, callIndex: number, isMiss: boolean, key: number, cache: number): void;
+  /** The call has all the responses that it needs. */
+  onCallSucceeded(caller: number): void;
+  /** The call has failed and will not be retried. */
+  onCallFailed(caller: number, callIndex: number, outcome: number): void;
+}
+
+interface CallAttemptDependencies {
+  readonly clock: Pick<SimulationClock, 'now' | 'push'>;
+  readonly visits: ComponentVisitTable;
+  readonly stations: Pick<Stations, 'enter'>;
+  /** The guards of each call that has any. */
+  readonly guards: readonly (CallResilienceGuards | undefined)[];
+  readonly writes: Pick<WriteLedger, 'isStoring' | 'recordStored'>;
+  readonly listener: CallListener;
+}
+
 /**
- * The engine layer that follows a call from sending to response, including timeouts, retries, hedged requests
- * and guards.
+ * Follows one call from sending to response, through its timeouts, retries, hedged requests and guards. Each
+ * attempt is a visit to the callee. Arrays are indexed by call unless they say otherwise.
  */
-export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
+export class CallAttempts {
   readonly counts: DesignCallCounters;
-  readonly writes: WriteLedger;
+  /** For each component, the requests that it finished after their caller had stopped waiting. */
+  readonly completedAfterTimeout: Float64Array;
+  readonly #plan: CompiledDesign;
+  readonly #clock: CallAttemptDependencies['clock'];
+  readonly #visits: CallAttemptDependencies['visits'];
+  readonly #stations: CallAttemptDependencies['stations'];
+  readonly #guards: CallAttemptDependencies['guards'];
+  readonly #writes: CallAttemptDependencies['writes'];
+  readonly #listener: CallAttemptDependencies['listener'];
   readonly #regionLatencies: RegionLatencies | undefined;
   readonly #callee: Int32Array;
   readonly #balancing: LoadBalancingPolicy[];
@@ -79,16 +108,21 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
   readonly #idempotent: Uint8Array;
   readonly #timeouts: TimeoutRingBuffers;
   readonly #hedges: TimeoutRingBuffers;
-  readonly #guards: (CallResilienceGuards | undefined)[];
   readonly #rngs: (() => number)[];
 
-  constructor(plan: CompiledDesign, seed: number) {
-    super(plan, seed);
+  constructor(plan: CompiledDesign, seed: number, dependencies: CallAttemptDependencies) {
     const { calls } = plan;
+    this.#plan = plan;
+    this.#clock = dependencies.clock;
+    this.#visits = dependencies.visits;
+    this.#stations = dependencies.stations;
+    this.#guards = dependencies.guards;
+    this.#writes = dependencies.writes;
+    this.#listener = dependencies.listener;
     this.counts = new DesignCallCounters(() => new Float64Array(calls.length));
-    this.writes = new WriteLedger(plan, this.visits);
+    this.completedAfterTimeout = new Float64Array(plan.stations.length);
     this.#regionLatencies = RegionLatencies.isNeededFor(plan)
-      ? new RegionLatencies(plan, this.visits)
+      ? new RegionLatencies(plan, this.#visits)
       : undefined;
     this.#callee = Int32Array.from(calls, (c) => c.calleeIndex);
     this.#balancing = calls.map((c) => (c.fanOut > 0 ? 'round-robin' : c.balancing));
@@ -114,55 +148,34 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     }));
     this.#idempotent = Uint8Array.from(calls, (c) => Number(c.call.idempotent));
     this.#timeouts = new TimeoutRingBuffers(
-      this.visits,
+      this.#visits,
       calls.map((c) => (c.timeoutMs < Number.POSITIVE_INFINITY ? c.timeoutMs * 1000 : -1)),
     );
     this.#hedges = new TimeoutRingBuffers(
-      this.visits,
+      this.#visits,
       calls.map((c) => (c.call.hedgeDelayMs === undefined ? -1 : c.call.hedgeDelayMs * 1000)),
-    );
-    this.#guards = calls.map((c) =>
-      CallResilienceGuards.isNeededFor(c.call)
-        ? this.createGuards(
-            c.call,
-            plan.instanceOffsets[c.callerIndex + 1]! - plan.instanceOffsets[c.callerIndex]!,
-          )
-        : undefined,
     );
     this.#rngs = calls.map((c) =>
       createRandomStream(seed, `${c.call.from} → ${c.call.to}: ${c.indexInDesign}, waits`),
     );
   }
 
-  protected createGuards(call: DesignCall, instances: number): CallResilienceGuards {
-    return new CallResilienceGuards(call, instances);
-  }
-
-  /** Handles a response. On a cache miss, `key` and `cache` identify what was missing. */
-  protected abstract onCallAnswered(
-    caller: number,
-    callIndex: number,
-    isMiss: boolean,
-    key: number,
-    cache: number,
-  ): void;
-  /** Handles a call that has failed and will not be retried. */
-  protected abstract onCallFailed(caller: number, callIndex: number, outcome: number): void;
-  /** Records that the caller has one less call to wait for. */
-  protected abstract onCallSettled(caller: number): void;
-
-  /** Makes a call. However often it is repeated, it settles or fails exactly once. */
-  protected send(caller: number, callIndex: number): void {
+  /**
+   * Makes a call. However often it is repeated, it succeeds or fails exactly once.
+   *
+   * @param pulledBy The instance that asked for the first attempt, or `ANY_INSTANCE`.
+   */
+  send(caller: number, callIndex: number, pulledBy: number): void {
     const fanOut = this.#fanOut[callIndex]!;
-    if (fanOut === 0) this.#sendRound(caller, callIndex, 0);
-    else this.#scatter(caller, callIndex, fanOut);
+    if (fanOut === 0) this.#sendRound(caller, callIndex, 0, pulledBy);
+    else this.#scatter(caller, callIndex, fanOut, pulledBy);
   }
 
   /** Sends all repetitions of a call at once. Round-robin balancing gives each instance its turn. */
-  #scatter(caller: number, callIndex: number, fanOut: number): void {
-    const { visits } = this;
+  #scatter(caller: number, callIndex: number, fanOut: number, pulledBy: number): void {
+    const visits = this.#visits;
     const generation = visits.generation[caller];
-    const needed = Math.min(fanOut, this.plan.calls[callIndex]!.call.requiredResponses ?? fanOut);
+    const needed = Math.min(fanOut, this.#plan.calls[callIndex]!.call.requiredResponses ?? fanOut);
     visits.scatterGatherCall[caller] = callIndex;
     visits.neededResponses[caller] = needed;
     visits.tolerableFailures[caller] = fanOut - needed;
@@ -174,12 +187,12 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
       visits.scatterGatherCall[caller] === callIndex;
       round++
     )
-      this.#sendRound(caller, callIndex, round);
+      this.#sendRound(caller, callIndex, round, round === 0 ? pulledBy : ANY_INSTANCE);
   }
 
   /** Checks whether the caller still needs this attempt's response. */
   #isAwaited(attempt: number): boolean {
-    const { visits } = this;
+    const visits = this.#visits;
     const caller = visits.caller[attempt]!;
     if (caller < 0 || visits.generation[caller] !== visits.callerGeneration[attempt]) return false;
     const callIndex = visits.call[attempt]!;
@@ -188,36 +201,36 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
 
   /** Continues a call after one of its repetitions has succeeded. */
   #completeRound(caller: number, callIndex: number, round: number): void {
-    const { visits } = this;
+    const visits = this.#visits;
     if (this.#fanOut[callIndex]! > 0) {
       if (--visits.neededResponses[caller]! > 0) return;
       visits.scatterGatherCall[caller] = -1;
     } else if (round + 1 < this.#times[callIndex]!) {
-      this.#sendRound(caller, callIndex, round + 1);
+      this.#sendRound(caller, callIndex, round + 1, ANY_INSTANCE);
       return;
     }
-    this.onCallSettled(caller);
+    this.#listener.onCallSucceeded(caller);
   }
 
   /** Fails a call after one of its repetitions has failed for good, unless enough others can still succeed. */
   #failRound(caller: number, callIndex: number, outcome: number): void {
     if (this.#fanOut[callIndex]! > 0) {
-      if (this.visits.tolerableFailures[caller]!-- > 0) return;
-      this.visits.scatterGatherCall[caller] = -1;
+      if (this.#visits.tolerableFailures[caller]!-- > 0) return;
+      this.#visits.scatterGatherCall[caller] = -1;
     }
-    this.onCallFailed(caller, callIndex, outcome);
+    this.#listener.onCallFailed(caller, callIndex, outcome);
   }
 
   /** `round` counts the repetitions of a call that is made several times per request. */
-  #sendRound(caller: number, callIndex: number, round: number): void {
+  #sendRound(caller: number, callIndex: number, round: number, pulledBy: number): void {
     const attempt = this.#prepare(caller, callIndex, 0, round);
     this.#guards[callIndex]?.earnRetryTokens();
-    this.#dispatch(attempt, callIndex, this.counts.firstAttempts);
+    this.#dispatch(attempt, callIndex, this.counts.firstAttempts, pulledBy);
   }
 
   #prepare(caller: number, callIndex: number, priorAttempts: number, round: number): number {
-    const { visits } = this;
-    const attempt = visits.allocate(this.#callee[callIndex]!, this.now);
+    const visits = this.#visits;
+    const attempt = visits.allocate(this.#callee[callIndex]!, this.#clock.now);
     visits.caller[attempt] = caller;
     visits.callerGeneration[attempt] = visits.generation[caller]!;
     visits.call[attempt] = callIndex;
@@ -230,14 +243,15 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     return attempt;
   }
 
-  #dispatch(attempt: number, callIndex: number, counter: Float64Array): void {
-    const { now, visits } = this;
+  #dispatch(attempt: number, callIndex: number, counter: Float64Array, pulledBy: number): void {
+    const visits = this.#visits;
+    const { now } = this.#clock;
     const guards = this.#guards[callIndex];
     if (guards !== undefined) {
       const caller = visits.caller[attempt]!;
       const callerInstance = Math.max(
         0,
-        visits.instance[caller]! - this.instanceOffsets[visits.component[caller]!]!,
+        visits.instance[caller]! - this.#plan.instanceOffsets[visits.component[caller]!]!,
       );
       if (!guards.tryBegin(callerInstance, now)) {
         this.counts.rejected[callIndex]!++;
@@ -252,33 +266,39 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
     counter[callIndex]!++;
     const timeoutUs = this.#timeouts.timeoutUs[callIndex]!;
     if (timeoutUs >= 0 && this.#timeouts.add(callIndex, attempt))
-      this.events.push(now + timeoutUs, CALL_TIMEOUT_EVENT, callIndex);
+      this.#clock.push(now + timeoutUs, CALL_TIMEOUT_EVENT, callIndex);
     const hedgeDelayUs = this.#hedges.timeoutUs[callIndex]!;
     if (hedgeDelayUs >= 0 && counter !== this.counts.hedges && this.#hedges.add(callIndex, attempt))
-      this.events.push(now + hedgeDelayUs, HEDGE_DUE_EVENT, callIndex);
-    this.enter(attempt, this.#balancing[callIndex]!);
+      this.#clock.push(now + hedgeDelayUs, HEDGE_DUE_EVENT, callIndex);
+    this.#stations.enter(attempt, this.#balancing[callIndex]!, pulledBy);
   }
 
   /** Sends a visit's response, which carries the whole round trip if it succeeded in another Region. */
-  protected onVisitEnded(attempt: number, outcome: number): void {
-    const { visits } = this;
+  respond(attempt: number, outcome: number): void {
+    const visits = this.#visits;
     if (outcome <= OUTCOME_CACHE_MISS) {
-      if (this.writes.isStoring[visits.call[attempt]!] === 1) this.writes.recordStored(attempt, this.now);
+      if (this.#writes.isStoring[visits.call[attempt]!] === 1)
+        this.#writes.recordStored(attempt, this.#clock.now);
       const roundTripUs = this.#regionLatencies?.getRoundTripUs(attempt) ?? 0;
       if (roundTripUs > 0) {
         visits.state[attempt] = VISIT_IN_TRANSIT;
         visits.firstFailure[attempt] = outcome;
         // Calls that the visit no longer waits for must not be able to end it a second time.
         visits.pendingCalls[attempt] = 2 ** 30;
-        this.events.push(this.now + roundTripUs, RESPONSE_ARRIVAL_EVENT, attempt);
+        this.#clock.push(this.#clock.now + roundTripUs, RESPONSE_ARRIVAL_EVENT, attempt);
         return;
       }
     }
-    this.receiveResponse(attempt, outcome);
+    this.#receiveResponse(attempt, outcome);
   }
 
-  protected receiveResponse(attempt: number, outcome: number): void {
-    const { visits } = this;
+  /** Handles the arrival of a response that `respond` sent from another Region. */
+  receiveRemoteResponse(attempt: number): void {
+    this.#receiveResponse(attempt, this.#visits.firstFailure[attempt]!);
+  }
+
+  #receiveResponse(attempt: number, outcome: number): void {
+    const visits = this.#visits;
     const caller = visits.caller[attempt]!;
     const callIndex = visits.call[attempt]!;
     if (!this.#isAwaited(attempt)) {
@@ -315,7 +335,7 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
       return;
     }
     this.counts.succeeded[callIndex]!++;
-    this.onCallAnswered(caller, callIndex, outcome === OUTCOME_CACHE_MISS, key, cache);
+    this.#listener.onCallAnswered(caller, callIndex, outcome === OUTCOME_CACHE_MISS, key, cache);
     this.#completeRound(caller, callIndex, round);
   }
 
@@ -336,32 +356,33 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
       return false;
     }
     const attempt = this.#prepare(caller, callIndex, priorAttempts + 1, round);
-    this.visits.state[attempt] = VISIT_IN_BACKOFF;
-    this.visits.resourceId[attempt] = resourceId;
+    this.#visits.state[attempt] = VISIT_IN_BACKOFF;
+    this.#visits.resourceId[attempt] = resourceId;
     const backoffUs =
       computeBackoffMs(this.#backoff[callIndex]!, priorAttempts + 1, 0, this.#rngs[callIndex]!) * 1000;
-    this.events.push(this.now + backoffUs, RETRY_DUE_EVENT, attempt);
+    this.#clock.push(this.#clock.now + backoffUs, RETRY_DUE_EVENT, attempt);
     return true;
   }
 
-  protected sendRetry(attempt: number): void {
-    const { visits } = this;
+  /** Sends a retry whose backoff has ended, unless the caller has given up since. */
+  sendRetry(attempt: number): void {
+    const visits = this.#visits;
     const callIndex = visits.call[attempt]!;
     if (!this.#isAwaited(attempt)) visits.release(attempt);
     else {
-      visits.startedAtUs[attempt] = this.now;
-      this.#dispatch(attempt, callIndex, this.counts.retries);
+      visits.startedAtUs[attempt] = this.#clock.now;
+      this.#dispatch(attempt, callIndex, this.counts.retries, ANY_INSTANCE);
     }
   }
 
   /** Times out the overdue attempts of a call. */
-  protected expireCalls(callIndex: number): void {
+  expireCalls(callIndex: number): void {
     for (
-      let attempt = this.#timeouts.popExpired(callIndex, this.now);
+      let attempt = this.#timeouts.popExpired(callIndex, this.#clock.now);
       attempt >= 0;
-      attempt = this.#timeouts.popExpired(callIndex, this.now)
+      attempt = this.#timeouts.popExpired(callIndex, this.#clock.now)
     ) {
-      const { visits } = this;
+      const visits = this.#visits;
       const caller = visits.caller[attempt]!;
       if (!this.#isAwaited(attempt)) continue;
       if (visits.hedgeSibling[attempt]! >= 0) this.#abandon(visits.hedgeSibling[attempt]!);
@@ -381,17 +402,17 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
         visits.caller[attempt] = SUPERSEDED;
     }
     const nextDueUs = this.#timeouts.getNextDeadline(callIndex);
-    if (nextDueUs < Number.POSITIVE_INFINITY) this.events.push(nextDueUs, CALL_TIMEOUT_EVENT, callIndex);
+    if (nextDueUs < Number.POSITIVE_INFINITY) this.#clock.push(nextDueUs, CALL_TIMEOUT_EVENT, callIndex);
   }
 
   /** Sends a hedged request for each attempt that has waited for the hedge delay. */
-  protected sendHedges(callIndex: number): void {
+  sendHedges(callIndex: number): void {
     for (
-      let attempt = this.#hedges.popExpired(callIndex, this.now);
+      let attempt = this.#hedges.popExpired(callIndex, this.#clock.now);
       attempt >= 0;
-      attempt = this.#hedges.popExpired(callIndex, this.now)
+      attempt = this.#hedges.popExpired(callIndex, this.#clock.now)
     ) {
-      const { visits } = this;
+      const visits = this.#visits;
       const caller = visits.caller[attempt]!;
       if (!this.#isAwaited(attempt)) continue;
       const hedgedAttempt = this.#prepare(
@@ -403,15 +424,15 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
       visits.resourceId[hedgedAttempt] = visits.resourceId[attempt]!;
       visits.hedgeSibling[attempt] = hedgedAttempt;
       visits.hedgeSibling[hedgedAttempt] = attempt;
-      this.#dispatch(hedgedAttempt, callIndex, this.counts.hedges);
+      this.#dispatch(hedgedAttempt, callIndex, this.counts.hedges, ANY_INSTANCE);
     }
     const nextDueUs = this.#hedges.getNextDeadline(callIndex);
-    if (nextDueUs < Number.POSITIVE_INFINITY) this.events.push(nextDueUs, HEDGE_DUE_EVENT, callIndex);
+    if (nextDueUs < Number.POSITIVE_INFINITY) this.#clock.push(nextDueUs, HEDGE_DUE_EVENT, callIndex);
   }
 
   /** Stops waiting for an attempt. The callee still processes it. */
   #abandon(attempt: number): void {
-    const { visits } = this;
+    const visits = this.#visits;
     this.#endPermit(attempt, false);
     visits.caller[attempt] = -1;
     if (visits.hedgeSibling[attempt]! >= 0) visits.hedgeSibling[visits.hedgeSibling[attempt]!] = -1;
@@ -419,49 +440,16 @@ export abstract class EngineCallAttemptLayer extends EngineConcurrencyLayer {
   }
 
   #endPermit(attempt: number, hasFailed: boolean): void {
-    const { visits } = this;
+    const visits = this.#visits;
     const guards = this.#guards[visits.call[attempt]!];
     if (guards === undefined || visits.guardedInstance[attempt]! < 0) return;
-    guards.end(visits.guardedInstance[attempt]!, hasFailed, visits.startedAtUs[attempt]!, this.now);
+    guards.end(visits.guardedInstance[attempt]!, hasFailed, visits.startedAtUs[attempt]!, this.#clock.now);
     visits.guardedInstance[attempt] = -1;
   }
 
   /** If the instance was lost during the work, the row cannot be reused until its pending event fires. */
   #release(attempt: number): void {
-    if (this.visits.state[attempt] === VISIT_WORKING) this.visits.markLost(attempt);
-    else this.visits.release(attempt);
-  }
-}
-
-/** Looks up the network time of calls between Regions. */
-class RegionLatencies {
-  readonly #plan: CompiledDesign;
-  readonly #visits: ComponentVisitTable;
-  /** The round-trip times between components. */
-  readonly #roundTripsUs: readonly Float64Array[];
-
-  static isNeededFor({ regions }: CompiledDesign): boolean {
-    return new Set(regions.filter((region) => region !== undefined)).size > 1;
-  }
-
-  constructor(plan: CompiledDesign, visits: ComponentVisitTable) {
-    this.#plan = plan;
-    this.#visits = visits;
-    // Consumers fetch messages ahead of time, so distance does not limit their throughput.
-    this.#roundTripsUs = plan.regions.map((from, c) =>
-      Float64Array.from(plan.regions, (to) =>
-        plan.stations[c]!.messageStorage ? 0 : estimateRegionRoundTripMs(from, to) * 1000,
-      ),
-    );
-  }
-
-  /** A request that passed through a global component, such as DNS, still comes from its sender's Region. */
-  getRoundTripUs(attempt: number): number {
-    const { caller, callerGeneration, component, generation } = this.#visits;
-    for (let v = attempt; caller[v]! >= 0 && generation[caller[v]!] === callerGeneration[v]; v = caller[v]!) {
-      const sender = component[caller[v]!]!;
-      if (this.#plan.regions[sender] !== undefined) return this.#roundTripsUs[sender]![component[attempt]!]!;
-    }
-    return 0;
+    if (this.#visits.state[attempt] === VISIT_WORKING) this.#visits.markLost(attempt);
+    else this.#visits.release(attempt);
   }
 }

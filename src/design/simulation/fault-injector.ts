@@ -1,13 +1,20 @@
-// biome-ignore-all lint/style/noNonNullAssertion: The kernel's typed arrays are sized from the plan.
+// biome-ignore-all lint/style/noNonNullAssertion: The engine's typed arrays are sized from the plan.
 
 import { InvalidInputError } from '@quorum/util';
 import type { DesignFault } from '../model/design.ts';
 import { findComponentsInRegion, listFailureDomains, listZonesPaddedWithDefaults } from '../model/regions.ts';
 import { isRegionLocation } from '../model/wording.ts';
-import type { FailureScope, InstanceFleet } from './fleet.ts';
-import { INSTANCE_DOWN } from './instances.ts';
-import type { DesignEngineKernel } from './kernel.ts';
-import type { CompiledDesign } from './plan.ts';
+import type { Clients } from './clients.ts';
+import type { ComponentModels } from './component-models.ts';
+import type { FailureScope } from './data-loss.ts';
+import type { SimulationClock } from './event-loop.ts';
+import type { InstanceFleet } from './fleet.ts';
+import { INSTANCE_DOWN, type InstanceTable } from './instances.ts';
+import type { MessageStore } from './message-store.ts';
+import { type CompiledDesign, listInstances } from './plan.ts';
+import type { HealthCheckRouter } from './routing.ts';
+import type { ComponentWork } from './work.ts';
+import type { WriteLedger } from './write-ledger.ts';
 
 type FaultEffect = DesignFault['effect'];
 
@@ -21,14 +28,9 @@ export function findFailedInstances(
   plan: CompiledDesign,
   effect: FaultEffect,
 ): ReadonlyMap<number, readonly number[]> {
-  const listInstances = (c: number) =>
-    Array.from(
-      { length: plan.instanceOffsets[c + 1]! - plan.instanceOffsets[c]! },
-      (_, i) => plan.instanceOffsets[c]! + i,
-    );
   if (effect.kind === 'kill') {
     const c = plan.findComponent(effect.component);
-    return new Map([[c, listInstances(c).slice(0, effect.instances)]]);
+    return new Map([[c, listInstances(plan, c).slice(0, effect.instances)]]);
   }
   if (effect.kind !== 'lose-zone') return new Map();
   const { zone } = effect;
@@ -38,12 +40,12 @@ export function findFailedInstances(
   if (zoneIndex < 0)
     throw new InvalidInputError(`Unknown zone \`${zone}\`. Choose one of these: ${domains.join(', ')}.`);
   if (isRegionLocation(zone))
-    return new Map(findComponentsInRegion(plan.design, zone).map((c) => [c, listInstances(c)]));
+    return new Map(findComponentsInRegion(plan.design, zone).map((c) => [c, listInstances(plan, c)]));
   return new Map(
     plan.stations.flatMap((station, c) => {
       const { zone: location, zoneCount = zones.length } = plan.design.components[c]!;
       const isSpread = !station.isManaged && (location === undefined || isRegionLocation(location));
-      const instances = listInstances(c).filter(
+      const instances = listInstances(plan, c).filter(
         (_, i) => location === domains[zoneIndex] || (isSpread && i % zoneCount === zoneIndex),
       );
       return instances.length > 0 && station.workload === undefined ? [[c, instances] as const] : [];
@@ -51,23 +53,59 @@ export function findFailedInstances(
   );
 }
 
-/** Schedules the start and the end of each fault. */
+interface FaultDependencies {
+  readonly clock: Pick<SimulationClock, 'now' | 'schedule'>;
+  readonly instances: Pick<InstanceTable, 'status'>;
+  readonly fleet: Pick<InstanceFleet, 'fail' | 'restore'>;
+  readonly router: Pick<HealthCheckRouter, 'scheduleHealthCheck'>;
+  readonly work: Pick<ComponentWork, 'slowdownFactors' | 'errorRates'>;
+  readonly clients: Pick<Clients, 'components' | 'setTrafficFactor'>;
+  readonly caches: ComponentModels['caches'];
+  readonly store: Pick<MessageStore, 'publishPoisonMessage'>;
+  readonly writes: Pick<WriteLedger, 'loseStoredData'>;
+}
+
+/** Turns each kind of fault into a change to the part that it affects, and undoes the change when it ends. */
 export class DesignFaultInjector {
-  readonly #kernel: DesignEngineKernel;
-  readonly #fleet: InstanceFleet;
+  readonly #plan: CompiledDesign;
+  readonly #clock: FaultDependencies['clock'];
+  readonly #instances: FaultDependencies['instances'];
+  readonly #fleet: FaultDependencies['fleet'];
+  readonly #router: FaultDependencies['router'];
+  readonly #work: FaultDependencies['work'];
+  readonly #clients: FaultDependencies['clients'];
+  readonly #caches: FaultDependencies['caches'];
+  readonly #store: FaultDependencies['store'];
+  readonly #writes: FaultDependencies['writes'];
   readonly #activeFaults = new Set<FaultEffect>();
 
-  constructor(kernel: DesignEngineKernel, fleet: InstanceFleet, faults: readonly DesignFault[]) {
-    this.#kernel = kernel;
-    this.#fleet = fleet;
+  constructor(plan: CompiledDesign, dependencies: FaultDependencies) {
+    this.#plan = plan;
+    this.#clock = dependencies.clock;
+    this.#instances = dependencies.instances;
+    this.#fleet = dependencies.fleet;
+    this.#router = dependencies.router;
+    this.#work = dependencies.work;
+    this.#clients = dependencies.clients;
+    this.#caches = dependencies.caches;
+    this.#store = dependencies.store;
+    this.#writes = dependencies.writes;
+  }
+
+  /**
+   * Schedules the start and the end of each fault.
+   *
+   * @throws InvalidInputError if a fault names an unknown component or zone, or one that it can't apply to.
+   */
+  schedule(faults: readonly DesignFault[]): void {
     for (const { atMs, durationMs, effect } of faults) {
       const startFault = this.#prepare(effect, durationMs === Number.POSITIVE_INFINITY);
-      kernel.schedule(atMs * 1000, () => {
+      this.#clock.schedule(atMs * 1000, () => {
         const endFault = startFault();
         this.#activeFaults.add(effect);
         this.#applyActiveFaults();
         if (durationMs < Number.POSITIVE_INFINITY)
-          kernel.schedule((atMs + durationMs) * 1000, () => {
+          this.#clock.schedule((atMs + durationMs) * 1000, () => {
             this.#activeFaults.delete(effect);
             this.#applyActiveFaults();
             endFault();
@@ -81,44 +119,43 @@ export class DesignFaultInjector {
    * function that ends it.
    */
   #prepare(effect: FaultEffect, isPermanent: boolean): () => () => void {
-    const kernel = this.#kernel;
     const noop = () => {};
     switch (effect.kind) {
       case 'kill': {
-        const c = kernel.plan.findComponent(effect.component);
+        const c = this.#plan.findComponent(effect.component);
         return () => {
-          const all = this.#fleet.listInstances(c);
+          const all = listInstances(this.#plan, c);
           const instances =
             effect.instances === undefined
               ? all
-              : all.filter((i) => kernel.status[i] !== INSTANCE_DOWN).slice(0, effect.instances);
+              : all.filter((i) => this.#instances.status[i] !== INSTANCE_DOWN).slice(0, effect.instances);
           return this.#failInstances(new Map([[c, instances]]), { isPermanent });
         };
       }
       case 'lose-zone': {
-        const instances = findFailedInstances(kernel.plan, effect);
+        const instances = findFailedInstances(this.#plan, effect);
         return () =>
           this.#failInstances(instances, { isPermanent, isRegional: isRegionLocation(effect.zone) });
       }
       case 'cold-cache': {
-        const cache = kernel.caches[kernel.plan.findComponent(effect.component)];
+        const cache = this.#caches[this.#plan.findComponent(effect.component)];
         if (cache === undefined)
           throw new InvalidInputError(`\`${effect.component}\` is not a cache, so it cannot be flushed.`);
         return () => {
           cache.evict();
-          const c = kernel.plan.findComponent(effect.component);
-          kernel.writes.loseStoredData(c, this.#fleet.listInstances(c), kernel.now);
+          const c = this.#plan.findComponent(effect.component);
+          this.#writes.loseStoredData(c, listInstances(this.#plan, c), this.#clock.now);
           return noop;
         };
       }
       case 'poison': {
-        const c = kernel.plan.findComponent(effect.component);
-        if (kernel.storesMessages[c] === 0)
+        const c = this.#plan.findComponent(effect.component);
+        if (this.#plan.stations[c]!.messageStorage === undefined)
           throw new InvalidInputError(
             `\`${effect.component}\` is not a queue, so it cannot receive a poison message.`,
           );
         return () => {
-          kernel.injectPoisonMessage(c);
+          this.#store.publishPoisonMessage(c);
           return noop;
         };
       }
@@ -126,14 +163,13 @@ export class DesignFaultInjector {
         if (effect.client !== undefined) this.#findClient(effect.client);
         return () => noop;
       default:
-        kernel.plan.findComponent(effect.component);
+        this.#plan.findComponent(effect.component);
         return () => noop;
     }
   }
 
   #findClient(name: string): number {
-    const kernel = this.#kernel;
-    const client = kernel.clients.indexOf(kernel.plan.findComponent(name));
+    const client = this.#clients.components.indexOf(this.#plan.findComponent(name));
     if (client < 0)
       throw new InvalidInputError(`\`${name}\` is not a client, so it does not generate traffic.`);
     return client;
@@ -148,22 +184,22 @@ export class DesignFaultInjector {
 
   /** Recomputes slowdowns, error rates and traffic from all active faults combined. */
   #applyActiveFaults(): void {
-    const kernel = this.#kernel;
-    kernel.slowdownFactors.fill(1);
-    for (const [c, station] of kernel.plan.stations.entries()) kernel.errorRates[c] = station.errorRate ?? 0;
-    const traffic = kernel.clients.map(() => 1);
+    this.#work.slowdownFactors.fill(1);
+    for (const [c, station] of this.#plan.stations.entries())
+      this.#work.errorRates[c] = station.errorRate ?? 0;
+    const traffic = this.#clients.components.map(() => 1);
     for (const effect of this.#activeFaults) {
       if (effect.kind === 'slow')
-        kernel.slowdownFactors[kernel.plan.findComponent(effect.component)]! *= effect.factor;
+        this.#work.slowdownFactors[this.#plan.findComponent(effect.component)]! *= effect.factor;
       if (effect.kind === 'errors') {
-        const c = kernel.plan.findComponent(effect.component);
-        kernel.errorRates[c] = 1 - (1 - kernel.errorRates[c]!) * (1 - effect.share);
+        const c = this.#plan.findComponent(effect.component);
+        this.#work.errorRates[c] = 1 - (1 - this.#work.errorRates[c]!) * (1 - effect.share);
       }
       if (effect.kind === 'traffic')
         for (const client of effect.client === undefined ? traffic.keys() : [this.#findClient(effect.client)])
           traffic[client]! *= effect.factor;
     }
-    for (const [client, factor] of traffic.entries()) kernel.setTrafficFactor(client, factor);
-    this.#fleet.router.scheduleHealthCheck();
+    for (const [client, factor] of traffic.entries()) this.#clients.setTrafficFactor(client, factor);
+    this.#router.scheduleHealthCheck();
   }
 }

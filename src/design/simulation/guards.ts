@@ -1,6 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
 import type { DesignCall } from '../model/design.ts';
+import type { CompiledDesign } from './plan.ts';
 
 /**
  * The size of the breaker's sliding window and the minimum number of calls before it can open. The rules are
@@ -10,6 +11,17 @@ const WINDOW_SIZE = 20;
 const MIN_CALLS = 10;
 /** The number of retries that a retry budget can accumulate, as in the retry quota of the AWS SDKs. */
 const MAX_RETRY_TOKENS = 20;
+
+/** Creates the guards of each call in the plan that has any. */
+export const createCallGuards = ({
+  calls,
+  instanceOffsets,
+}: CompiledDesign): (CallResilienceGuards | undefined)[] =>
+  calls.map(({ call, callerIndex }) =>
+    call.breaker !== undefined || call.bulkhead !== undefined || call.retries.budget !== undefined
+      ? new CallResilienceGuards(call, instanceOffsets[callerIndex + 1]! - instanceOffsets[callerIndex]!)
+      : undefined,
+  );
 
 /** The circuit breaker, bulkhead and retry budget of one call in a design. */
 export class CallResilienceGuards {
@@ -36,10 +48,6 @@ export class CallResilienceGuards {
     this.#failureThreshold = call.breaker?.failureThreshold ?? Number.POSITIVE_INFINITY;
     this.#openDurationUs = (call.breaker?.openDurationMs ?? 0) * 1000;
     this.#budget = call.retries.budget;
-  }
-
-  static isNeededFor(call: DesignCall): boolean {
-    return call.breaker !== undefined || call.bulkhead !== undefined || call.retries.budget !== undefined;
   }
 
   /**

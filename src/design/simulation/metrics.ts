@@ -13,7 +13,7 @@ export interface DesignRunMetrics {
   readonly components: readonly DesignComponentMetrics[];
   /** There is one entry per call, in the design's order. */
   readonly calls: readonly DesignCallMetrics[];
-  /** The end of each sampling interval, measured from the start of the run. All series share these times. */
+  /** The end of each interval, measured from the start of the run. All series share these times. */
   readonly sampleTimesMs: readonly number[];
   /** Why the run ended early, such as too many open requests. It is absent if the run completed. */
   readonly abortReason?: string;
@@ -21,22 +21,6 @@ export interface DesignRunMetrics {
   readonly writes: WriteMetrics;
   /** The components that were waiting for needed instances when the run ended, and when those will be ready. */
   readonly pendingScaleOuts: readonly { readonly component: string; readonly readyAtMs: number }[];
-  /** This is present if the warm-up lasted until the system had recovered from a fault. */
-  readonly recovery?: RecoveryMetrics;
-  /** This is present if only a sample of the requests was simulated. All counts are scaled to the full traffic. */
-  readonly sampling?: SamplingMetrics;
-}
-
-export interface SamplingMetrics {
-  /** The number of requests that each simulated one stands for. */
-  readonly weight: number;
-  /** The clients and components that share nothing with the sampled traffic and were simulated in full. */
-  readonly fullySimulated?: readonly string[];
-  /** The places where the sample may not behave like the full traffic. */
-  readonly caveats: readonly {
-    readonly component: string;
-    readonly cause: 'near-capacity' | 'consumers-near-capacity' | 'bulkhead' | 'priorities';
-  }[];
 }
 
 export interface WriteMetrics {
@@ -61,13 +45,6 @@ export interface WriteLoss {
   readonly count: number;
   /** The time from the first lost write to the last. It is absent if everything ever stored was lost. */
   readonly spanMs?: number;
-}
-
-export interface RecoveryMetrics {
-  /** The time from the fault to the last second in which requests failed or a queue stalled. */
-  readonly outageMs: number;
-  /** Failover takes longer than a run can last, so its outcome is unknown. */
-  readonly isCutShort: boolean;
 }
 
 export interface DesignClientMetrics {
@@ -162,7 +139,7 @@ export interface DesignComponentMetrics {
     /** For a stream processor, the aggregation window, which delays its results in addition to `maxAgeMs`. */
     readonly windowMs?: number;
   };
-  /** Time series with one value per sampling interval. */
+  /** Time series with one value per interval. */
   readonly series: {
     readonly utilization: readonly number[];
     readonly waiting: readonly number[];

@@ -1,5 +1,7 @@
+import { createRandomStream } from '@quorum/sim';
 import { LOAD_BALANCER_LIMITS } from '@quorum/sim/aws/load-balancer';
 import { getElementOrThrow, InvalidInputError } from '@quorum/util';
+import { range } from 'es-toolkit/math';
 import {
   type Design,
   type DesignCall,
@@ -37,8 +39,6 @@ export interface CompiledDesign {
    * add.
    */
   readonly instanceOffsets: Int32Array;
-  /** The number of requests that each simulated one stands for (see `sampling/`). */
-  readonly sampleWeight: number;
   /** The distinct request priorities in the design, most important first. */
   readonly priorities: readonly number[];
   /** For each component, how long its callers take to notice that an instance has failed or recovered. */
@@ -181,13 +181,32 @@ export function compileDesignForEngine(
     calls,
     callOffsets,
     instanceOffsets,
-    sampleWeight: 1,
     priorities,
     detectionDelaysMs,
     regions: assignRegions(design),
     findComponent: find,
   };
 }
+
+function listRange(offsets: Int32Array, component: number): number[] {
+  const [first = 0, end = 0] = offsets.subarray(component, component + 2);
+  return range(first, end);
+}
+
+/** Lists the indexes of a component's calls. */
+export const listCallIndexes = ({ callOffsets }: CompiledDesign, component: number): number[] =>
+  listRange(callOffsets, component);
+
+/** Lists a component's instances, including those that are down or that autoscaling may add. */
+export const listInstances = ({ instanceOffsets }: CompiledDesign, component: number): number[] =>
+  listRange(instanceOffsets, component);
+
+/** Gives each component a random stream of its own, so that editing one leaves the draws of the others alone. */
+export const createComponentRngs = (
+  { design }: CompiledDesign,
+  seed: number,
+  purpose: string,
+): (() => number)[] => design.components.map(({ name }) => createRandomStream(seed, `${name}: ${purpose}`));
 
 const toOperation = (operation: RequestOperation | undefined): number =>
   operation === undefined ? OPERATION_UNSPECIFIED : operation === 'reads' ? OPERATION_READ : OPERATION_WRITE;

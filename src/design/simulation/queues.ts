@@ -1,20 +1,17 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
-import { createRandomStream } from '@quorum/sim';
 import { SQS_DEFAULTS } from '@quorum/sim/aws/sqs';
 import { OUTCOME_OK } from '../model/mechanisms/outcomes.ts';
 import type { QueueingStationSpec } from '../model/mechanisms/station.ts';
-import { VISIT_FOR_QUEUE_MESSAGE } from '../model/mechanisms/visits.ts';
-import { getSubscriptionKey } from '../model/subscriptions.ts';
-import { MessageBacklog } from './backlog.ts';
-import { EngineCallSequenceLayer } from './call-sequence.ts';
+import type { ComponentVisitTable } from '../model/mechanisms/visits.ts';
+import type { CallSequencer } from './call-sequence.ts';
+import type { ComponentModels } from './component-models.ts';
+import type { SimulationClock } from './event-loop.ts';
 import { VISIBILITY_TIMEOUT_EVENT } from './event-queue.ts';
-import { INSTANCE_UP } from './instances.ts';
+import { INSTANCE_UP, type InstanceTable } from './instances.ts';
+import { FRESH_BACKLOG, type MessageStore, POISON_MESSAGE_FLAG, RETURNED_BACKLOG } from './message-store.ts';
 import type { CompiledDesign } from './plan.ts';
-import { StreamJob } from './stream-job.ts';
-
-/** This bit in a message's receive count marks it as a poison message, which no consumer can process. */
-export const POISON_MESSAGE_FLAG = 2 ** 20;
+import type { InstanceRegistry } from './registry.ts';
 
 /** A queue pushes messages to its consumers, whereas a stream has shards that consumers poll. */
 const isQueue = ({ messageStorage }: QueueingStationSpec): boolean =>
@@ -23,206 +20,79 @@ const isQueue = ({ messageStorage }: QueueingStationSpec): boolean =>
 /** A failed message needs at least a network round trip before it can be received again. */
 const MIN_REDELIVERY_DELAY_US = 10_000;
 
-const RETURNED = 0;
-const FRESH = 1;
+interface QueueDependencies {
+  readonly clock: Pick<SimulationClock, 'now' | 'push'>;
+  readonly visits: ComponentVisitTable;
+  readonly store: Pick<
+    MessageStore,
+    'counters' | 'subscribers' | 'subscriptionByCall' | 'backlogs' | 'expire' | 'startDelivery' | 'recordAge'
+  >;
+  readonly instances: Pick<InstanceTable, 'status' | 'countFreeSlots'>;
+  readonly registry: Pick<InstanceRegistry, 'countInstances' | 'getInstance'>;
+  readonly gates: ComponentModels['gates'];
+  readonly sequencer: Pick<CallSequencer, 'sendSingleCall'>;
+}
 
 /**
- * The engine layer for queues and topics. Each subscription gets every message (or its share of them), and the
- * consumers within a subscription compete for it (see `subscriptions.ts`). Messages are delivered when a
- * consumer has a free slot, and redelivered if they are not processed in time.
+ * Delivers the messages of queues and topics, in any order. A message is delivered when a consumer has a free
+ * slot, and redelivered if it is not processed in time.
  */
-export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
-  /**
-   * These counters are indexed by component. `receives` counts the receive requests that returned messages.
-   */
-  readonly receives: Float64Array;
-  readonly handled: Float64Array;
-  readonly deadLettered: Float64Array;
-  readonly expired: Float64Array;
-  /** The acknowledged messages that were lost with a broker before they were processed. */
-  readonly lostWithBroker: Float64Array;
-  /** The accepted messages, counted once for each subscription that should get them. */
-  readonly accepted: Float64Array;
-  /** The greatest age at which a message was delivered since this value was last reset. */
-  readonly maxAgeUs: Float64Array;
-  /** The messages that are being processed or are hidden after a failure. */
-  readonly inFlight: Int32Array;
-  /**
-   * The calls that compete for each subscription's messages. A subscription has the index of its first call,
-   * and the entries of all other calls are empty.
-   */
-  readonly subscribers: readonly (readonly number[])[];
-  /** The greatest age at which each subscription received a message since this value was last reset. */
-  readonly maxLagUs: Float64Array;
-  /** The subscription that each call belongs to. */
-  protected readonly subscriptionByCall: Int32Array;
-  /** The state of each component that is a stream processor. */
-  protected readonly streamJobs: readonly (StreamJob | undefined)[];
-  /** The waiting messages of each subscription. For a queue, redeliveries come before new messages. */
-  protected readonly backlogs: MessageBacklog[][];
+export class QueueDelivery {
+  readonly #plan: CompiledDesign;
+  readonly #clock: QueueDependencies['clock'];
+  readonly #visits: QueueDependencies['visits'];
+  readonly #store: QueueDependencies['store'];
+  readonly #instances: QueueDependencies['instances'];
+  readonly #registry: QueueDependencies['registry'];
+  readonly #gates: QueueDependencies['gates'];
+  readonly #sequencer: QueueDependencies['sequencer'];
   /** For each component, the calls through which queues deliver to it. */
   readonly #incomingQueueCalls: readonly (readonly number[])[];
-  readonly #shareRngs: (() => number)[];
   /** For each call, the consumer instance that is offered messages first next time. */
   readonly #nextConsumer: Int32Array;
   /** For each subscription, the position of the subscriber that is offered messages first next time. */
   readonly #nextSubscriber: Int32Array;
 
-  /** `resolutionUs` is the precision with which the age of waiting messages is tracked. */
-  constructor(plan: CompiledDesign, seed: number, resolutionUs: number) {
-    super(plan, seed);
-    const n = plan.stations.length;
-    this.receives = new Float64Array(n);
-    this.handled = new Float64Array(n);
-    this.deadLettered = new Float64Array(n);
-    this.expired = new Float64Array(n);
-    this.accepted = new Float64Array(n);
-    this.maxAgeUs = new Float64Array(n);
-    this.inFlight = new Int32Array(n);
-    this.lostWithBroker = new Float64Array(n);
-    this.maxLagUs = new Float64Array(plan.calls.length);
-    const keys = plan.calls.map(({ callerIndex, indexInDesign }, callIndex) =>
-      plan.stations[callerIndex]!.messageStorage === undefined
-        ? callIndex
-        : `${callerIndex} ${getSubscriptionKey(plan.design, plan.design.calls[indexInDesign]!)}`,
-    );
-    this.subscriptionByCall = Int32Array.from(keys, (key) => keys.indexOf(key));
-    const subscribers = keys.map((): number[] => []);
-    for (const [callIndex, subscription] of this.subscriptionByCall.entries())
-      subscribers[subscription]!.push(callIndex);
-    this.subscribers = subscribers;
-    this.#nextSubscriber = new Int32Array(plan.calls.length);
-    this.backlogs = subscribers.map((calls) =>
-      calls.length === 0 ? [] : [new MessageBacklog(resolutionUs), new MessageBacklog(resolutionUs)],
-    );
-    this.streamJobs = plan.stations.map(
-      ({ streamJob }, component) =>
-        streamJob &&
-        new StreamJob(
-          streamJob,
-          createRandomStream(seed, `${plan.design.components[component]!.name}: results`),
-        ),
-    );
+  constructor(plan: CompiledDesign, dependencies: QueueDependencies) {
+    this.#plan = plan;
+    this.#clock = dependencies.clock;
+    this.#visits = dependencies.visits;
+    this.#store = dependencies.store;
+    this.#instances = dependencies.instances;
+    this.#registry = dependencies.registry;
+    this.#gates = dependencies.gates;
+    this.#sequencer = dependencies.sequencer;
     this.#incomingQueueCalls = plan.stations.map((_, component) =>
       plan.calls.flatMap(({ callerIndex, calleeIndex }, callIndex) =>
         calleeIndex === component && isQueue(plan.stations[callerIndex]!) ? [callIndex] : [],
       ),
     );
     this.#nextConsumer = new Int32Array(plan.calls.length);
-    this.#shareRngs = plan.calls.map((planned) =>
-      createRandomStream(seed, `${planned.call.from} → ${planned.call.to}: messages`),
-    );
+    this.#nextSubscriber = new Int32Array(plan.calls.length);
   }
 
-  countWaitingMessages(component: number): number {
-    let sum = 0;
-    for (
-      let callIndex = this.callOffsets[component]!;
-      callIndex < this.callOffsets[component + 1]!;
-      callIndex++
-    )
-      for (const { size } of this.backlogs[callIndex]!) sum += size;
-    return sum;
-  }
-
-  /** Returns the number of messages that wait for a subscription, and the age of the oldest one. */
-  getBacklog(subscription: number): { size: number; ageUs: number } {
-    const backlogs = this.backlogs[subscription]!;
-    return {
-      size: backlogs.reduce((sum, { size }) => sum + size, 0),
-      ageUs: backlogs.reduce((max, { oldest }) => Math.max(max, this.now - oldest), 0),
-    };
-  }
-
-  /** Returns the age of the oldest message that a consumer could receive now, or 0 if there is none. */
-  getOldestVisibleAgeUs(component: number): number {
-    let oldest = this.now;
-    for (
-      let callIndex = this.callOffsets[component]!;
-      callIndex < this.callOffsets[component + 1]!;
-      callIndex++
-    )
-      for (const backlog of this.backlogs[callIndex]!) oldest = Math.min(oldest, backlog.oldest);
-    return this.now - oldest;
-  }
-
-  /**
-   * Returns the age of the oldest unprocessed message, or 0 if there is none. As in CloudWatch, this includes
-   * messages that are in flight or hidden after a failure (Amazon SQS Developer Guide, "Available CloudWatch
-   * metrics"). Unlike CloudWatch, it keeps counting after three receives.
-   */
-  getOldestAgeUs(component: number): number {
-    const { visits } = this;
-    let oldest = this.now - this.getOldestVisibleAgeUs(component);
-    if (this.inFlight[component]! > 0)
-      for (let visit = 0; visit < visits.rowCount; visit++)
-        if (visits.state[visit] === VISIT_FOR_QUEUE_MESSAGE && visits.component[visit] === component)
-          oldest = Math.min(oldest, visits.startedAtUs[visit]!);
-    return this.now - oldest;
-  }
-
-  /** Enqueues a message that no consumer can process. */
-  injectPoisonMessage(component: number): void {
-    for (
-      let callIndex = this.callOffsets[component]!;
-      callIndex < this.callOffsets[component + 1]!;
-      callIndex++
-    ) {
-      if (this.subscriptionByCall[callIndex] !== callIndex) continue;
-      this.accepted[component]!++;
-      this.enqueue(callIndex, -1, POISON_MESSAGE_FLAG);
-    }
-  }
-
-  protected onMessageAccepted(component: number, visit: number): void {
-    if (this.streamJobs[component]?.yieldsResult(this.now) === false) return;
-    for (
-      let callIndex = this.callOffsets[component]!;
-      callIndex < this.callOffsets[component + 1]!;
-      callIndex++
-    ) {
-      if (this.subscriptionByCall[callIndex] !== callIndex) continue;
-      const { share } = this.plan.calls[callIndex]!.call;
-      if (share < 1 && this.#shareRngs[callIndex]!() >= share) continue;
-      this.accepted[component]!++;
-      this.enqueue(callIndex, visit, 0);
-    }
-  }
-
-  /**
-   * Enqueues a message for one subscription. The visit is the one that brought the message, or -1 if there is
-   * none.
-   */
-  protected enqueue(subscription: number, _visit: number, receives: number): void {
-    const pending = this.backlogs[subscription]![receives === 0 ? FRESH : RETURNED]!;
-    this.expire(pending, this.plan.calls[subscription]!.callerIndex);
-    pending.add(this.now, receives);
+  /** Adds a message to one subscription, and delivers it at once if a consumer is free. */
+  enqueue(subscription: number, receives: number): void {
+    const pending = this.#store.backlogs[subscription]![receives === 0 ? FRESH_BACKLOG : RETURNED_BACKLOG]!;
+    this.#store.expire(pending, this.#plan.calls[subscription]!.callerIndex);
+    pending.add(this.#clock.now, receives);
     // If other messages were already waiting, no consumer can be free.
     if (pending.size === 1) this.#offerMessages(subscription);
   }
 
-  protected isQueueConsumer(component: number): boolean {
-    return this.#incomingQueueCalls[component]!.length > 0;
-  }
-
-  protected onSlotFreed(component: number, instance: number): void {
+  /** Lets an instance receive messages until it has no free slot or its queues are empty. */
+  fillSlots(component: number, instance: number): void {
     for (const callIndex of this.#incomingQueueCalls[component]!)
       while (
-        this.countFreeSlots(component, instance) > 0 &&
-        this.status[instance] === INSTANCE_UP &&
+        this.#instances.countFreeSlots(component, instance) > 0 &&
+        this.#instances.status[instance] === INSTANCE_UP &&
         this.#receive(callIndex, instance)
       );
   }
 
-  /** Drops the messages that have exceeded the retention period. */
-  protected expire(backlog: MessageBacklog, component: number): void {
-    const cutoffUs = this.now - this.plan.stations[component]!.messageStorage!.retention * 1000;
-    for (; backlog.oldest < cutoffUs; backlog.removeOldest()) this.expired[component]!++;
-  }
-
   /** All consumers poll, so they take turns at being offered messages first. */
   #offerMessages(subscription: number): void {
-    const calls = this.subscribers[subscription]!;
+    const calls = this.#store.subscribers[subscription]!;
     const first = this.#nextSubscriber[subscription]!;
     this.#nextSubscriber[subscription] = (first + 1) % calls.length;
     for (let i = 0; i < calls.length && this.#hasMessages(subscription); i++)
@@ -230,18 +100,17 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
   }
 
   #hasMessages(subscription: number): boolean {
-    const pending = this.backlogs[subscription]!;
-    return pending[FRESH]!.size + pending[RETURNED]!.size > 0;
+    const pending = this.#store.backlogs[subscription]!;
+    return pending[FRESH_BACKLOG]!.size + pending[RETURNED_BACKLOG]!.size > 0;
   }
 
   #offerToInstances(callIndex: number, subscription: number): void {
-    const component = this.plan.calls[callIndex]!.calleeIndex;
-    const from = this.instanceOffsets[component]!;
-    const n = this.registeredCount[component]!;
+    const component = this.#plan.calls[callIndex]!.calleeIndex;
+    const n = this.#registry.countInstances(component);
     const first = this.#nextConsumer[callIndex]!;
     this.#nextConsumer[callIndex] = first + 1 < n ? first + 1 : 0;
     for (let i = 0; i < n && this.#hasMessages(subscription); i++)
-      this.onSlotFreed(component, this.registeredInstances[from + ((first + i) % n)]!);
+      this.fillSlots(component, this.#registry.getInstance(component, (first + i) % n));
   }
 
   /**
@@ -249,13 +118,13 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
    * Messages without a free slot wait at the instance while their visibility timeout runs.
    */
   #receive(callIndex: number, instance: number): boolean {
-    const { visits } = this;
-    const { callerIndex, calleeIndex } = this.plan.calls[callIndex]!;
+    const visits = this.#visits;
+    const { callerIndex, calleeIndex } = this.#plan.calls[callIndex]!;
     // A consumer with a gate, such as a Lambda function, would reject messages that exceed its free slots.
-    const freeSlots = this.gates[calleeIndex]
-      ? this.countFreeSlots(calleeIndex, instance)
+    const freeSlots = this.#gates[calleeIndex]
+      ? this.#instances.countFreeSlots(calleeIndex, instance)
       : Number.POSITIVE_INFINITY;
-    const batchSize = Math.min(this.plan.stations[callerIndex]!.messageStorage!.batch ?? 1, freeSlots);
+    const batchSize = Math.min(this.#plan.stations[callerIndex]!.messageStorage!.batch ?? 1, freeSlots);
     const first = this.#takeMessage(callIndex);
     if (first < 0) return false;
     visits.next[first] = -1;
@@ -266,74 +135,63 @@ export abstract class EngineMessageQueueLayer extends EngineCallSequenceLayer {
       visits.next[message] = -1;
       last = message;
     }
-    this.receives[callerIndex]!++;
+    this.#store.counters.receives[callerIndex]!++;
     for (let message = first; message >= 0; ) {
       // The message may be processed immediately and its row reused, so the link is read first.
       const nextMessage = visits.next[message]!;
-      this.targetInstance = instance;
-      this.sendSingleCall(message, callIndex);
+      this.#sequencer.sendSingleCall(message, callIndex, instance);
       message = nextMessage;
     }
-    this.targetInstance = -1;
     return true;
   }
 
   /** Takes the oldest message and hides it from other consumers. Returns -1 if there is none. */
   #takeMessage(callIndex: number): number {
-    const { visits } = this;
-    const pending = this.backlogs[this.subscriptionByCall[callIndex]!]!;
-    const { callerIndex, timeoutMs } = this.plan.calls[callIndex]!;
-    for (const backlog of pending) this.expire(backlog, callerIndex);
-    const backlog = pending[pending[RETURNED]!.size > 0 ? RETURNED : FRESH]!;
-    if (
-      backlog.size === 0 ||
-      this.inFlight[callerIndex]! * this.plan.sampleWeight >= SQS_DEFAULTS.inFlightLimit.value
-    )
+    const visits = this.#visits;
+    const pending = this.#store.backlogs[this.#store.subscriptionByCall[callIndex]!]!;
+    const { callerIndex, timeoutMs } = this.#plan.calls[callIndex]!;
+    for (const backlog of pending) this.#store.expire(backlog, callerIndex);
+    const backlog = pending[pending[RETURNED_BACKLOG]!.size > 0 ? RETURNED_BACKLOG : FRESH_BACKLOG]!;
+    if (backlog.size === 0 || this.#store.counters.inFlight[callerIndex]! >= SQS_DEFAULTS.inFlightLimit.value)
       return -1;
-    const message = visits.allocate(callerIndex, backlog.oldest);
-    visits.state[message] = VISIT_FOR_QUEUE_MESSAGE;
-    visits.call[message] = callIndex;
+    const message = this.#store.startDelivery(callIndex, backlog);
     // The increment cannot reach the poison flag, because a message is received at most a thousand times.
     visits.priorAttempts[message] = backlog.receives + 1;
-    visits.hiddenUntilUs[message] = this.now + timeoutMs * 1000;
+    visits.hiddenUntilUs[message] = this.#clock.now + timeoutMs * 1000;
     backlog.removeOldest();
-    this.recordDelivery(callerIndex, message);
-    this.inFlight[callerIndex]!++;
+    this.#store.counters.inFlight[callerIndex]!++;
     return message;
   }
 
-  protected recordDelivery(queue: number, message: number, atUs = this.now): void {
-    const ageUs = atUs - this.visits.startedAtUs[message]!;
-    const subscription = this.subscriptionByCall[this.visits.call[message]!]!;
-    this.maxAgeUs[queue] = Math.max(this.maxAgeUs[queue]!, ageUs);
-    this.maxLagUs[subscription] = Math.max(this.maxLagUs[subscription]!, ageUs);
-  }
-
   /** Deletes, dead-letters or reschedules a message after the consumer has finished with it. */
-  protected onMessageSettled(message: number, outcome: number): void {
-    const { visits } = this;
+  settle(message: number, outcome: number): void {
+    const visits = this.#visits;
     const queue = visits.component[message]!;
-    const { maxReceives } = this.plan.stations[queue]!.messageStorage!;
+    const { maxReceives } = this.#plan.stations[queue]!.messageStorage!;
     const receiveCount = visits.priorAttempts[message]! & (POISON_MESSAGE_FLAG - 1);
-    if (outcome <= OUTCOME_OK && visits.priorAttempts[message]! < POISON_MESSAGE_FLAG) this.handled[queue]!++;
-    else if (maxReceives > 0 && receiveCount >= maxReceives) this.deadLettered[queue]!++;
+    if (outcome <= OUTCOME_OK && visits.priorAttempts[message]! < POISON_MESSAGE_FLAG)
+      this.#store.counters.handled[queue]!++;
+    else if (maxReceives > 0 && receiveCount >= maxReceives) this.#store.counters.deadLettered[queue]!++;
     else {
-      const visibleAtUs = Math.max(this.now + MIN_REDELIVERY_DELAY_US, visits.hiddenUntilUs[message]!);
+      const visibleAtUs = Math.max(this.#clock.now + MIN_REDELIVERY_DELAY_US, visits.hiddenUntilUs[message]!);
       // The message is certain to get this old, even if the run ends before it returns.
-      this.recordDelivery(queue, message, visibleAtUs);
-      this.events.push(visibleAtUs, VISIBILITY_TIMEOUT_EVENT, message);
+      this.#store.recordAge(message, visibleAtUs);
+      this.#clock.push(visibleAtUs, VISIBILITY_TIMEOUT_EVENT, message);
       return;
     }
-    this.inFlight[queue]!--;
+    this.#store.counters.inFlight[queue]!--;
     visits.release(message);
   }
 
   /** Returns a message to the queue after its visibility timeout. */
-  protected makeVisible(message: number): void {
-    const { visits } = this;
-    const subscription = this.subscriptionByCall[visits.call[message]!]!;
-    this.inFlight[visits.component[message]!]!--;
-    this.backlogs[subscription]![RETURNED]!.add(visits.startedAtUs[message]!, visits.priorAttempts[message]!);
+  makeVisible(message: number): void {
+    const visits = this.#visits;
+    const subscription = this.#store.subscriptionByCall[visits.call[message]!]!;
+    this.#store.counters.inFlight[visits.component[message]!]!--;
+    this.#store.backlogs[subscription]![RETURNED_BACKLOG]!.add(
+      visits.startedAtUs[message]!,
+      visits.priorAttempts[message]!,
+    );
     visits.release(message);
     this.#offerMessages(subscription);
   }

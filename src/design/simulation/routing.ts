@@ -1,21 +1,15 @@
-// biome-ignore-all lint/style/noNonNullAssertion: The kernel's typed arrays are sized from the plan.
+// biome-ignore-all lint/style/noNonNullAssertion: The engine's typed arrays are sized from the plan.
 
 import { estimateRegionRoundTripMs } from '../model/regions.ts';
-import type { DesignEngineKernel } from './kernel.ts';
-import type { CompiledDesign } from './plan.ts';
+import type { SimulationClock } from './event-loop.ts';
+import { INSTANCE_UP, type InstanceTable } from './instances.ts';
+import { type CompiledDesign, listCallIndexes, listInstances } from './plan.ts';
 
 /** An arrow with one of these labels gets traffic only when no other endpoint is healthy. */
 const STANDBY_LABEL = /\b(?:stand-?by|passive|secondary|fail-?over|backup|fallback|DR)\b/i;
 
 /** Cached DNS answers expire evenly over one TTL, which is approximated by this many steps. */
 const TTL_STEPS = 10;
-
-/** Lists the indexes of a component's calls. */
-export const listCallIndexes = ({ callOffsets }: CompiledDesign, component: number): number[] =>
-  Array.from(
-    { length: callOffsets[component + 1]! - callOffsets[component]! },
-    (_, i) => callOffsets[component]! + i,
-  );
 
 /** Lists the calls that a component chooses between, which excludes those that it makes on every request. */
 const listRouteIndexes = (plan: CompiledDesign, component: number): number[] =>
@@ -28,7 +22,7 @@ export const isRouter = (plan: CompiledDesign, component: number): boolean =>
   listRouteIndexes(plan, component).length > 1;
 
 /** Lists the calls whose failure makes the component's own request fail. */
-export const listRequiredCalls = (plan: CompiledDesign, component: number): number[] =>
+const listRequiredCalls = (plan: CompiledDesign, component: number): number[] =>
   plan.stations[component]!.messageStorage !== undefined
     ? []
     : listCallIndexes(plan, component).filter((callIndex) => {
@@ -44,16 +38,28 @@ export function getReroutingDelayMs(plan: CompiledDesign, router: number): numbe
   return (balancing?.detectionDelayMs ?? 0) + (routing?.ttlMs ?? 0);
 }
 
+interface RouterDependencies {
+  readonly clock: Pick<SimulationClock, 'now' | 'schedule'>;
+  readonly instances: Pick<InstanceTable, 'status' | 'isPrimary'>;
+  /** The current error rate (0 to 1) of each component. */
+  readonly errorRates: Float64Array;
+  /** The router writes these (see `CallSequencer.routingWeights`). */
+  readonly routingWeights: readonly Float64Array[];
+}
+
 /**
  * Moves the traffic of load balancers and DNS between their endpoints according to health checks.
  *
  * The checks are deep: an endpoint is healthy if it is serving and so is every dependency that it waits for.
  * If no endpoint is healthy, the router fails open and uses all of them, as Route 53 and the Application Load
- * Balancer do. The only cost per request is a lookup in `kernel.routingWeights`.
+ * Balancer do. The only cost per request is a lookup in `routingWeights`.
  */
 export class HealthCheckRouter {
-  readonly #kernel: DesignEngineKernel;
-  readonly #isServing: (component: number) => boolean;
+  readonly #plan: CompiledDesign;
+  readonly #clock: RouterDependencies['clock'];
+  readonly #instances: RouterDependencies['instances'];
+  readonly #errorRates: RouterDependencies['errorRates'];
+  readonly #routingWeights: RouterDependencies['routingWeights'];
   readonly #routers: readonly number[];
   /** For each call, whether its callee is healthy, and whether its router believes so. */
   readonly #isHealthy: Uint8Array;
@@ -62,32 +68,43 @@ export class HealthCheckRouter {
   readonly #changeCounts: Int32Array;
   #isCheckScheduled = false;
 
-  constructor(kernel: DesignEngineKernel, isServing: (component: number) => boolean) {
-    const { plan } = kernel;
-    this.#kernel = kernel;
-    this.#isServing = isServing;
+  constructor(plan: CompiledDesign, dependencies: RouterDependencies) {
+    this.#plan = plan;
+    this.#clock = dependencies.clock;
+    this.#instances = dependencies.instances;
+    this.#errorRates = dependencies.errorRates;
+    this.#routingWeights = dependencies.routingWeights;
     this.#routers = [...plan.stations.keys()].filter((component) => isRouter(plan, component));
     this.#isHealthy = new Uint8Array(plan.calls.length).fill(1);
     this.#isBelievedHealthy = this.#isHealthy.slice();
     this.#changeCounts = new Int32Array(plan.calls.length);
     for (const router of this.#routers)
       for (const origin of this.#listOrigins(router))
-        kernel.routingWeights[origin]!.set(this.#computeWeights(router, origin), plan.callOffsets[router]);
+        this.#routingWeights[origin]!.set(this.#computeWeights(router, origin), plan.callOffsets[router]);
+  }
+
+  /** A component is serving if an instance that can take any request is up. Read replicas alone are not enough. */
+  isServing(component: number): boolean {
+    if (this.#errorRates[component]! >= 1) return false;
+    const hasPrimary = this.#plan.stations[component]!.primary !== undefined;
+    return listInstances(this.#plan, component).some(
+      (i) =>
+        this.#instances.status[i] === INSTANCE_UP && (!hasPrimary || this.#instances.isPrimary(component, i)),
+    );
   }
 
   /** Call this whenever a component may have failed or recovered. Simultaneous changes share one check. */
   scheduleHealthCheck(): void {
     if (this.#routers.length === 0 || this.#isCheckScheduled) return;
     this.#isCheckScheduled = true;
-    this.#kernel.schedule(this.#kernel.now, () => {
+    this.#clock.schedule(this.#clock.now, () => {
       this.#isCheckScheduled = false;
       this.#checkEndpoints();
     });
   }
 
   #checkEndpoints(): void {
-    const kernel = this.#kernel;
-    const { plan } = kernel;
+    const plan = this.#plan;
     const results = new Map<number, boolean>();
     for (const router of this.#routers)
       for (const callIndex of listRouteIndexes(plan, router)) {
@@ -95,22 +112,25 @@ export class HealthCheckRouter {
         if (health === this.#isHealthy[callIndex]) continue;
         this.#isHealthy[callIndex] = health;
         const change = ++this.#changeCounts[callIndex]!;
-        kernel.schedule(kernel.now + plan.stations[router]!.balancing!.detectionDelayMs * 1000, () => {
-          if (this.#changeCounts[callIndex] === change) this.#reroute(router, callIndex, health);
-        });
+        this.#clock.schedule(
+          this.#clock.now + plan.stations[router]!.balancing!.detectionDelayMs * 1000,
+          () => {
+            if (this.#changeCounts[callIndex] === change) this.#reroute(router, callIndex, health);
+          },
+        );
       }
   }
 
   #isComponentHealthy(component: number, results: Map<number, boolean>): boolean {
     const known = results.get(component);
     if (known !== undefined) return known;
-    const { plan } = this.#kernel;
+    const plan = this.#plan;
     // A component that is reached again through a cycle does not count against itself.
     results.set(component, true);
     const isCalleeHealthy = (callIndex: number) =>
       this.#isComponentHealthy(plan.calls[callIndex]!.calleeIndex, results);
     const isHealthy =
-      this.#isServing(component) &&
+      this.isServing(component) &&
       (isRouter(plan, component)
         ? listRouteIndexes(plan, component).some(isCalleeHealthy) &&
           listRequiredCalls(plan, component).every((c) => plan.calls[c]!.isRoute || isCalleeHealthy(c))
@@ -120,18 +140,17 @@ export class HealthCheckRouter {
   }
 
   #reroute(router: number, callIndex: number, health: number): void {
-    const kernel = this.#kernel;
-    const ttlUs = (kernel.plan.stations[router]!.routing?.ttlMs ?? 0) * 1000;
+    const ttlUs = (this.#plan.stations[router]!.routing?.ttlMs ?? 0) * 1000;
     const steps = ttlUs > 0 ? TTL_STEPS : 1;
-    const first = kernel.callOffsets[router]!;
+    const first = this.#plan.callOffsets[router]!;
     const origins = this.#listOrigins(router);
     const before = origins.map((origin) => this.#computeWeights(router, origin));
     this.#isBelievedHealthy[callIndex] = health;
     for (const [o, origin] of origins.entries()) {
-      const weights = kernel.routingWeights[origin]!;
+      const weights = this.#routingWeights[origin]!;
       const shifts = this.#computeWeights(router, origin).map((after, i) => (after - before[o]![i]!) / steps);
       for (let step = 0; step < steps; step++)
-        kernel.schedule(kernel.now + (ttlUs * (step + 0.5)) / steps, () => {
+        this.#clock.schedule(this.#clock.now + (ttlUs * (step + 0.5)) / steps, () => {
           for (const [i, shift] of shifts.entries()) weights[first + i]! += shift;
         });
     }
@@ -140,7 +159,7 @@ export class HealthCheckRouter {
   #listOrigins(router: number): number[] {
     return [
       ...new Set(
-        this.#kernel.plan.calls.flatMap(({ callerIndex, calleeIndex }) =>
+        this.#plan.calls.flatMap(({ callerIndex, calleeIndex }) =>
           calleeIndex === router ? [callerIndex] : [],
         ),
       ),
@@ -149,7 +168,7 @@ export class HealthCheckRouter {
 
   /** Returns each endpoint's share (0 to 1) of the requests that `origin` sends to the router. */
   #computeWeights(router: number, origin: number): number[] {
-    const { plan } = this.#kernel;
+    const plan = this.#plan;
     const policy = plan.stations[router]!.routing?.policy;
     const all = listCallIndexes(plan, router);
     const prefer = (candidates: number[], predicate: (callIndex: number) => boolean) =>

@@ -14,39 +14,15 @@ export interface WorkCounters {
   readonly waitUs: number;
 }
 
-/** The cores of a component's instances. `CpuCores` documents the methods. */
-export type CoreModel = Pick<
-  CpuCores,
-  'instanceCount' | 'coresPerInstance' | 'reserve' | 'getWaitUs' | 'getBusyUs' | 'getTotalWaitUs' | 'clear'
->;
-
-/** The row locks of a component. `RowLocks` documents the methods. */
-export interface LockModel extends Pick<RowLocks, 'getHottestRowBusyUs' | 'getTotalWaitUs' | 'clear'> {
-  reserve(row: number, nowUs: number, holdUs: number, instance: number): number;
-}
-
-interface WorkResources {
-  readonly cores: CoreModel | undefined;
-  readonly locks: LockModel | undefined;
-}
-
-export const createWorkResources = (
-  { cpu, locksRows }: QueueingStationSpec,
-  instanceCount: number,
-): WorkResources => ({
-  cores: cpu && new CpuCores(instanceCount, cpu.cores),
-  locks: locksRows ? new RowLocks() : undefined,
-});
-
 /**
  * Computes how long a request's own work takes at a component where it competes for cores or row locks, or
  * runs on several nodes. Instances are numbered from 0 within the component.
  */
 export class WorkScheduler {
-  readonly cores: CoreModel | undefined;
-  readonly locks: LockModel | undefined;
+  readonly cores: CpuCores | undefined;
   /** Whether the request that was scheduled last has to wait for a core or a lock. */
   isLastRequestDelayed = false;
+  readonly #locks: RowLocks | undefined;
   readonly #station: QueueingStationSpec;
   readonly #serviceTime: DistributionSampler;
   /** The share of the service time that is spent on a core. Above 1, the CPU time sets the duration. */
@@ -61,14 +37,14 @@ export class WorkScheduler {
 
   constructor(
     station: QueueingStationSpec,
-    { cores, locks }: WorkResources,
+    instanceCount: number,
     fanOut: FanOut | undefined,
     rng: () => number,
   ) {
-    const { cpu } = station;
+    const { cpu, locksRows } = station;
     const serviceTime = station.serviceTime!;
-    this.cores = cores;
-    this.locks = locks;
+    this.cores = cpu && new CpuCores(instanceCount, cpu.cores);
+    this.#locks = locksRows ? new RowLocks() : undefined;
     this.#station = station;
     this.#serviceTime = serviceTime;
     const hasMean = serviceTime.mean > 0 && Number.isFinite(serviceTime.mean);
@@ -119,14 +95,15 @@ export class WorkScheduler {
       waitUs = this.cores.reserve(instance, nowUs, cpuUs);
       workUs = Math.max(workUs, cpuUs);
     }
-    if (this.locks !== undefined && writtenRow >= 0)
-      waitUs += this.locks.reserve(writtenRow, nowUs + waitUs, workUs, instance);
+    if (this.#locks !== undefined && writtenRow >= 0)
+      waitUs += this.#locks.reserve(writtenRow, nowUs + waitUs, workUs);
     if (waitUs > 0) this.isLastRequestDelayed = true;
     return waitUs + workUs;
   }
 
   readCounters(nowUs: number): WorkCounters {
-    const { cores, locks } = this;
+    const { cores } = this;
+    const locks = this.#locks;
     return {
       coreBusyUs: cores && new Float64Array(cores.instanceCount).map((_, i) => cores.getBusyUs(i, nowUs)),
       rowBusyUs: locks?.getHottestRowBusyUs(nowUs),
@@ -138,7 +115,7 @@ export class WorkScheduler {
   clear(instance: number, nowUs: number): void {
     this.cores?.clear(instance, nowUs);
     const shard = findShardOfPrimary(this.#station, instance);
-    if (shard >= 0) this.locks?.clear(shard, this.#station.primary?.shards ?? 1, nowUs);
+    if (shard >= 0) this.#locks?.clear(shard, this.#station.primary?.shards ?? 1, nowUs);
   }
 }
 

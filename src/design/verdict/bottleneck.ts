@@ -78,7 +78,7 @@ export function findRootCauseBottleneck(
 function detectFailure(
   component: DesignComponent,
   metrics: DesignComponentMetrics,
-  { sampleTimesMs, sampling }: DesignRunMetrics,
+  { sampleTimesMs }: DesignRunMetrics,
 ): ComponentFailure | undefined {
   const { series } = metrics;
   const findOnset = (isBad: (i: number) => boolean): number | undefined => {
@@ -93,8 +93,7 @@ function detectFailure(
   const perInterval = metrics.requestCount / Math.max(1, sampleTimesMs.length);
   // biome-ignore-start lint/style/noNonNullAssertion: Every series has one value per sample time.
   const hasFailures = (i: number) =>
-    series.failed[i]! >
-    Math.max(FAILURE_RATE_THRESHOLD * perInterval, FAILURE_COUNT_THRESHOLD * (sampling?.weight ?? 1));
+    series.failed[i]! > Math.max(FAILURE_RATE_THRESHOLD * perInterval, FAILURE_COUNT_THRESHOLD);
   const failing = findOnset(hasFailures) ?? findSustainedThrottling(metrics, sampleTimesMs);
   const onsets: readonly (readonly [ComponentFailureMode, number | undefined])[] = [
     [

@@ -11,7 +11,6 @@ import { componentKinds } from '../model/kinds/index.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { findScheduleDoubts } from './changing-traffic.ts';
 import { findIneffectiveCallSettings, findWrittenIneffectiveSettings } from './ineffective-settings.ts';
-import { findSamplingDoubts } from './sampling.ts';
 
 /** Finds doubts in a design or in its runs, which differ only in their seed. */
 type DoubtFinder = (design: Design, runs: readonly DesignRunMetrics[]) => readonly DesignDoubt[];
@@ -30,7 +29,6 @@ const DOUBT_FINDERS: readonly DoubtFinder[] = [
       components: [call.from],
     })),
   findScheduleDoubts,
-  findSamplingDoubts,
 ];
 
 export const collectDesignDoubts: DoubtFinder = (design, runs) =>

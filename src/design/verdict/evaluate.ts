@@ -7,7 +7,6 @@ import { describeDefaultedSettings } from '../text/format.ts';
 import { parseDesign } from '../text/parse.ts';
 import { describeRequestRate } from './changing-traffic.ts';
 import { buildDesignMeasurements, type DesignMeasurements } from './measurements.ts';
-import { describeSample } from './sampling.ts';
 import { runStaticDesignChecks } from './static-checks.ts';
 import {
   collectDesignRunWarnings,
@@ -140,7 +139,6 @@ export function simulateAndEvaluateDesign(
 
 /** Returns text such as `450/s for 120 s, seeds 1–5`. */
 function describeLoad({ design, runs }: MultiSeedDesignTrial): string {
-  const sample = describeSample(runs[0]);
   const [first, last] = [runs[0].seed, getElementOrThrow(runs, -1).seed];
-  return `${describeRequestRate(design)} for ${runs[0].seconds} s, seed${first === last ? ` ${first}` : `s ${first}–${last}`}${sample === undefined ? '' : `, ${sample}`}`;
+  return `${describeRequestRate(design)} for ${runs[0].seconds} s, seed${first === last ? ` ${first}` : `s ${first}–${last}`}`;
 }

@@ -11,10 +11,9 @@ export interface DesignMeasurements {
     readonly seed: number;
     readonly measuredSeconds: number;
     readonly warmUpSeconds: number;
-    /** Whether every request was simulated, or a sample whose results were scaled to the full load. */
-    readonly method: 'full' | 'sampled';
-    /** The number of requests that each simulated one stands for. */
-    readonly sampleWeight: number;
+    /** Every request is simulated. These two constants remain for the scripts that read them. */
+    readonly method: 'full';
+    readonly sampleWeight: 1;
     /** Why the run ended early. It is absent if the run completed. */
     readonly abortReason?: string;
   };
@@ -69,7 +68,7 @@ const summarizeLatency = ({ mean, p50, p90, p99, p999, max, quantile }: LatencyS
 
 export function buildDesignMeasurements(
   design: Design,
-  { seed, seconds, warmUpSeconds, abortReason, sampling, clients, components }: DesignRunMetrics,
+  { seed, seconds, warmUpSeconds, abortReason, clients, components }: DesignRunMetrics,
   analysis: BottleneckAnalysis | undefined,
 ): DesignMeasurements {
   return {
@@ -77,8 +76,8 @@ export function buildDesignMeasurements(
       seed,
       measuredSeconds: seconds,
       warmUpSeconds,
-      method: sampling === undefined ? 'full' : 'sampled',
-      sampleWeight: sampling?.weight ?? 1,
+      method: 'full',
+      sampleWeight: 1,
       ...(abortReason !== undefined && { abortReason }),
     },
     clients: clients.map(({ name, sent, succeeded, latency, series }) => ({

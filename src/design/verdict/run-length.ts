@@ -13,9 +13,9 @@ import {
 import { getClientSettings } from '../model/kinds/client.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 import { AUTOSCALING } from '../simulation/autoscaler.ts';
+import { estimateFailoverMs } from '../simulation/failover.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import type { CompiledDesign } from '../simulation/plan.ts';
-import { estimateFailoverMs } from '../simulation/recovery.ts';
 import { listSendingClients } from './changing-traffic.ts';
 import { applyDesignDoubts, type DesignTargetResult } from './targets.ts';
 
@@ -170,8 +170,7 @@ function findOpenRequestDoubts(run: DesignRunMetrics, target: DesignTarget): rea
     const peakPerMs = (Math.max(...series.sent) * series.sent.length) / (run.seconds * 1000);
     // By Little's law, about this many requests are open without being late. The rest allows for chance.
     const usualCount = peakPerMs * (target.kind === 'latency' ? target.ms : latency.p99);
-    const overdueCount =
-      startedCount - sent - 2 * usualCount - MAX_OPEN_BY_CHANCE * (run.sampling?.weight ?? 1);
+    const overdueCount = startedCount - sent - 2 * usualCount - MAX_OPEN_BY_CHANCE;
     if (overdueCount <= (1 - target.share) * startedCount) return [];
     return {
       reason: `too many requests from \`${name}\` were still open when the run ended`,

@@ -6,6 +6,7 @@ import { type Design, type DesignCall, type DesignComponent, getDesignComponent 
 import { componentKinds } from '../model/kinds/index.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 import { getStorageType } from '../model/write-paths.ts';
+import { MAX_REQUESTS_PER_SECOND } from '../simulation/limits.ts';
 import { describeCallCycle, findEndlessCallCycle } from '../simulation/plan.ts';
 import { estimateUsualTraffic, findLabeledOperation } from '../simulation/usual-traffic.ts';
 import type { DesignStaticCheckIssue } from '../text/diagnostic.ts';
@@ -13,8 +14,6 @@ import { normalizeToLowercaseWords } from '../text/kind-names.ts';
 import { findIneffectiveCallSettings, findWrittenIneffectiveSettings } from './ineffective-settings.ts';
 import { checkMessaging } from './messaging.ts';
 
-/** A total rate per second above this is almost certainly a mistake in the unit. */
-const MAX_SIMULATED_RATE = 100_000_000;
 /** Beyond this many, warnings are left out before the problems that keep a design from running. */
 const MAX_PROBLEMS = 100;
 
@@ -52,11 +51,11 @@ const checkClients: Rule = ({ components }) => {
       ),
     ];
   const rate = sumBy(clientComponents, (c) => (c.settings.requestRate as { rate: number }).rate);
-  if (rate <= MAX_SIMULATED_RATE) return [];
+  if (rate <= MAX_REQUESTS_PER_SECOND) return [];
   return [
     createBlocker(
       clientComponents[0].line,
-      `${rate.toLocaleString('en-US')} requests per second exceeds the simulator’s limit of ${MAX_SIMULATED_RATE.toLocaleString('en-US')}. Check the unit: a daily total is written as \`100M requests per day\`.`,
+      `${rate.toLocaleString('en-US')} requests per second exceeds the simulator’s limit of ${MAX_REQUESTS_PER_SECOND.toLocaleString('en-US')}, because every request is simulated. Scale the traffic and the capacity down together, or check the unit: a daily total is written as \`100M requests per day\`.`,
     ),
   ];
 };

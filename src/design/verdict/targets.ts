@@ -13,7 +13,6 @@ import type { DesignClientMetrics, DesignComponentMetrics, DesignRunMetrics } fr
 import { canDoubtAffectTarget } from './doubts.ts';
 import { describeDataLosses, findDurabilityDoubt, listDataLosses } from './durability.ts';
 import { computeFreshnessMs } from './messaging.ts';
-import { getSampleWeight } from './sampling.ts';
 
 /**
  * The result for one target over runs that differ only in their seed.
@@ -205,7 +204,6 @@ function requireEnoughRequests(
 function checkLatency(
   { share, ms }: TargetOf<'latency'>,
   samples: readonly RequestSample[],
-  sampleWeight: number,
   runCount: number,
 ): TargetCheck {
   // A request that failed also missed the latency target.
@@ -232,7 +230,7 @@ function checkLatency(
   const check: TargetCheck = { isMet, observed, measured: { value: percentileMs, unit: 'ms' } };
   return requireEnoughRequests(
     check,
-    sum(samples.map((one) => one.sent)) / sampleWeight,
+    sum(samples.map((one) => one.sent)),
     share,
     Math.max(MIN_ALLOWED_FAILURES, MIN_TAIL_SAMPLES / runCount),
   );
@@ -253,7 +251,6 @@ function checkMeanLatency({ ms }: TargetOf<'mean-latency'>, samples: readonly Re
 function checkAvailability(
   { share }: TargetOf<'availability'>,
   samples: readonly RequestSample[],
-  sampleWeight: number,
 ): TargetCheck {
   const sent = sum(samples.map((one) => one.sent));
   if (sent === 0) return NO_REQUESTS;
@@ -263,7 +260,7 @@ function checkAvailability(
     observed: `${formatFractionAsPercent(successRate)} of requests succeeded`,
     measured: { value: successRate, unit: 'ratio' },
   };
-  return requireEnoughRequests(check, sent / sampleWeight, share, MIN_ALLOWED_FAILURES);
+  return requireEnoughRequests(check, sent, share, MIN_ALLOWED_FAILURES);
 }
 
 /** A design keeps up with its load if it completes this share of the requests that start. */
@@ -296,16 +293,11 @@ function checkTarget(
 ): TargetCheck {
   switch (target.kind) {
     case 'latency':
-      return checkLatency(
-        target,
-        selectRequests(run, target.scope),
-        getSampleWeight(run, target.scope),
-        runCount,
-      );
+      return checkLatency(target, selectRequests(run, target.scope), runCount);
     case 'mean-latency':
       return checkMeanLatency(target, selectRequests(run, target.scope));
     case 'availability':
-      return checkAvailability(target, selectRequests(run, target.scope), getSampleWeight(run, target.scope));
+      return checkAvailability(target, selectRequests(run, target.scope));
     case 'throughput':
       return checkThroughput(target, selectRequests(run, target.scope), run.seconds);
     case 'unrecognized':

@@ -7,9 +7,7 @@ import { componentKinds } from '../model/kinds/index.ts';
 import { type DataTransferRate, listDataTransferRates } from '../simulation/data-transfer.ts';
 import { DesignSimulation } from '../simulation/index.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
-import { type CompiledDesign, compileDesignForEngine } from '../simulation/plan.ts';
-import { chooseSampleWeight } from '../simulation/sampling/index.ts';
-import { isolateLightTraffic, mergeLightTraffic } from '../simulation/sampling/light-traffic.ts';
+import { compileDesignForEngine } from '../simulation/plan.ts';
 import {
   getMaxWarmUpSeconds,
   getSecondsForSchedule,
@@ -23,7 +21,6 @@ import {
   getSecondsForScaling,
   getSecondsForTimers,
 } from './run-length.ts';
-import { findSamplingDoubts } from './sampling.ts';
 import { rejectUnstableResults } from './stability.ts';
 import { applyDesignDoubts, type DesignTargetResult, evaluateDesignTargets } from './targets.ts';
 
@@ -47,12 +44,8 @@ export interface DesignTrialOptions {
   readonly seconds?: number;
   /** The warm-up in simulated seconds. The default is a tenth of `seconds`. */
   readonly warmUpSeconds?: number;
-  /** One of the faults. If it is set, measuring starts once the design has recovered from it. */
-  readonly awaitsRecoveryFrom?: DesignFault;
   /** The number of seeds, at least one. The default is `TRIAL_SEED_COUNT`. */
   readonly seedCount?: number;
-  /** The number of requests that each simulated one stands for. By default, it depends on the load. */
-  readonly sampleWeight?: number;
   /**
    * This is polled every few milliseconds. If it returns true, the trial throws `DesignTrialTimeoutError`.
    */
@@ -66,22 +59,17 @@ export class DesignTrialTimeoutError extends Error {}
 const SCALING_BUDGET_REQUESTS = 500_000;
 const MIN_SCALING_BUDGET_SECONDS = 240;
 
-/** A run that the lab itself lengthens, for a spike, a failover or autoscaling, is sampled above this total. */
-const MAX_REQUESTS_PER_RUN = 300_000;
-
-/** If a sample is in doubt, every request is simulated instead, provided that this costs at most this factor. */
-const MAX_FALLBACK_WEIGHT = 5;
-
 /** The number of events processed between two checks of the time budget. */
 const EVENTS_PER_SLICE = 20_000;
 
 /**
  * Simulates a design under several seeds and evaluates its targets.
  *
+ * @throws InvalidInputError if a run would have too many requests to simulate.
  * @throws DesignTrialTimeoutError if `options.shouldAbort` returns true.
  */
 export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOptions): MultiSeedDesignTrial {
-  const { seed, seedCount = TRIAL_SEED_COUNT, shouldAbort, awaitsRecoveryFrom } = options;
+  const { seed, seedCount = TRIAL_SEED_COUNT, shouldAbort } = options;
   const { faults: injected = [] } = options;
   const faults = [...(design.faults ?? []), ...injected];
   let seconds = options.seconds ?? chooseSimulationSeconds(design, faults);
@@ -92,30 +80,15 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
   const warmUpSeconds =
     options.warmUpSeconds ?? Math.min(seconds / 10, getMaxWarmUpSeconds(design), ...warmUpLimits);
   const simulationPlan = compileDesignForEngine(design);
-  let { sampleWeight } = options;
-  // Someone who asks for a long run wants more evidence, and accepts that it takes longer.
-  const maxRequests = options.seconds === undefined || awaitsRecoveryFrom ? MAX_REQUESTS_PER_RUN : undefined;
-  const simulatePlan = (plan: CompiledDesign, runSeed: number) => {
-    const simulation = new DesignSimulation(plan, {
+  const simulate = (runSeed: number) => {
+    const simulation = new DesignSimulation(simulationPlan, {
       seed: runSeed,
       seconds,
       warmUpSeconds,
       faults,
-      awaitsRecoveryFrom,
-      sampleWeight,
-      maxRequests,
     });
     while (!simulation.advance(EVENTS_PER_SLICE)) if (shouldAbort?.()) throw new DesignTrialTimeoutError();
     return simulation.getMetrics();
-  };
-  // Runs that wait for a recovery start measuring at different times, so they cannot be combined.
-  const light = awaitsRecoveryFrom === undefined ? isolateLightTraffic(simulationPlan) : undefined;
-  const simulate = (runSeed: number) => {
-    const run = simulatePlan(simulationPlan, runSeed);
-    if (light === undefined || run.sampling === undefined || sampleWeight !== undefined) return run;
-    return chooseSampleWeight(light.plan, warmUpSeconds + seconds, faults, maxRequests) === 1
-      ? mergeLightTraffic(run, simulatePlan(light.plan, runSeed), light.names)
-      : run;
   };
   let firstRun = simulate(seed);
   if (options.seconds === undefined) {
@@ -131,11 +104,6 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
       seconds = needed;
       firstRun = simulate(seed);
     }
-  }
-  const canFallBack = sampleWeight === undefined && (firstRun.sampling?.weight ?? 1) <= MAX_FALLBACK_WEIGHT;
-  if (canFallBack && findSamplingDoubts(design, [firstRun]).length > 0) {
-    sampleWeight = 1;
-    firstRun = simulate(seed);
   }
   const runs: MultiSeedDesignTrial['runs'] = [
     firstRun,
@@ -169,7 +137,7 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
 
 /** The 99th percentile is fairly stable after this many requests. */
 const TARGET_REQUEST_COUNT = 60_000;
-/** A run is extended for slow jobs and periodic bursts up to this many requests, which needs no sampling. */
+/** A run is extended for slow jobs and periodic bursts up to this many requests. */
 const MAX_TIMER_REQUESTS = 200_000;
 
 /** Chooses a duration that yields stable percentiles, lets queues fill and covers every fault, failover, spike and slow job. */

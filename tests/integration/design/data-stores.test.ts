@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DesignFault } from '../../../src/design/model/design.ts';
-import { DesignEngineKernel } from '../../../src/design/simulation/kernel.ts';
+import { createEngine } from '../../../src/design/simulation/engine.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
 import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
@@ -161,17 +161,24 @@ describe('a search cluster', () => {
   });
 });
 
-it.each([
-  'postgres, 3 shards, 2 replicas, 8 vCPU, exactly 1 ms, hot key 30%',
-  'postgres, 4 shards, 8 vCPU, exactly 1 ms, 50% on one shard',
-  'cassandra, 5 nodes, exactly 1 ms, 1 ms of CPU, hot key 30%',
-  'elasticsearch, 4 nodes, exactly 1 ms, 1 ms of CPU',
-])('loads the instances of `%s` as its router predicts', (line) => {
-  const { design } = parseAround(line, 1000);
-  const kernel = new DesignEngineKernel(compileDesignForEngine(design), 1, 1000);
-  kernel.advance(10e6, Number.POSITIVE_INFINITY);
-  const router = kernel.keyRouters[1]!;
-  const cores = kernel.workSchedulers[1]!.cores!;
-  for (const [i, share] of router.getInstanceShares(router.readShare).entries())
-    expectNear((cores.getBusyUs(i, kernel.now) * cores.coresPerInstance) / 10e6, share, 0.12);
+// Each number is the operations that one instance runs per request.
+it.each<[string, readonly number[]]>([
+  // The shards get 8/15, 7/30 and 7/30 of the requests. A primary takes the writes (20%), and its replicas share the reads.
+  [
+    'postgres, 3 shards, 2 replicas, 8 vCPU, exactly 1 ms, hot key 30%',
+    [0.107, 0.213, 0.213, 0.093, 0.047, 0.093, 0.093, 0.093, 0.047],
+  ],
+  ['postgres, 4 shards, 8 vCPU, exactly 1 ms, 50% on one shard', [1 / 2, 1 / 6, 1 / 6, 1 / 6]],
+  // A request runs on 2.5 nodes on average. The third node is alone in its zone, and the first three hold the hot key.
+  ['cassandra, 5 nodes, exactly 1 ms, 1 ms of CPU, hot key 30%', [0.542, 0.542, 0.833, 0.292, 0.292]],
+  // Each of the ten copies of five shards runs 0.47 operations, and the nodes hold two or three copies.
+  ['elasticsearch, 4 nodes, exactly 1 ms, 1 ms of CPU', [0.94, 1.41, 1.41, 0.94]],
+])('spreads the load of `%s` over its instances by key and operation', (line, shares) => {
+  const plan = compileDesignForEngine(parseAround(line, 1000).design);
+  const { clock, work } = createEngine(plan, { seed: 1, resolutionUs: 1000 });
+  clock.advance(10e6, Number.POSITIVE_INFINITY);
+  const cores = work.schedulers[1]!.cores!;
+  expect(cores.instanceCount).toBe(shares.length);
+  for (const [i, share] of shares.entries())
+    expectNear((cores.getBusyUs(i, clock.now) * cores.coresPerInstance) / 10e6, share, 0.12);
 });

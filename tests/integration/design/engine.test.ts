@@ -160,7 +160,7 @@ describe('components', () => {
     const slow = createComponent('bank', 'external', { processingTime: 'fixed:3600000', limit: 1e9 });
     const metrics = measure([createClient(100_000), slow], [createCall('people', 'bank')], 60);
     expect(metrics.abortReason).toMatch(
-      /^The run stopped at \d+\.\d s because 12,500,000 requests were in flight, most of them in bank/,
+      /^The run stopped at \d+\.\d s because 500,000 requests were in flight, most of them in bank/,
     );
   });
 

@@ -84,32 +84,6 @@ describe('duplicates', () => {
   });
 });
 
-describe('sampling', () => {
-  const SHOP =
-    'browsers: client, 300,000/s; edge: CDN, 100% hit rate, limit 0/s; browsers -> edge; reports: client, 3/s; buyers: client, 300/s; db: database, 10 connections, 10 ms; buyers -> shop -> db; reports -> batch; batch -> db: fan-out 100; p99 for buyers < 100 ms';
-
-  it('gives a part of the design the same result with or without unrelated traffic', () => {
-    expect(getVerdict(SHOP)).toMatch(/^✗/);
-    expect(getVerdict(SHOP)).toBe(getVerdict(SHOP.replace('300,000/s', '1/s')));
-  });
-
-  it('does not vouch for bursts in a sample', () => {
-    expect(getVerdict(`${SHOP}; edge -> shop`)).toMatch(/^\?.* bursts of calls that reach db/);
-    const spike = SHOP.replace('fan-out 100', '1%').replace(
-      'client, 300/s',
-      'client, 300/s, spike to 10x at 1 s for 100 ms',
-    );
-    expect(getVerdict(`${spike}; edge -> shop`)).toMatch(/^\?.* bursts of calls/);
-  });
-
-  it('does not rule out a retry storm from a sample', () => {
-    const text =
-      'u: client, 100,000/s; api: service, 40 instances, concurrency 32, 10 ms; u -> api: timeout 70 ms, 3 retries; availability 99%';
-    expect(getVerdict(text, 1)).toMatch(/^\?.* retry storm/);
-    expect(getVerdict(text.replace('3 retries', '3 retries, retry budget 10%'), 1)).toMatch(MET);
-  });
-});
-
 it.each([
   ['u: client, write-only; c: redis; api -> c; api -> db', false],
   ['u: client; seat locks: redis; api -> seat locks; api -> db', false],

@@ -66,7 +66,7 @@ it('rejects a call cycle and suggests the line that would end it', () => {
 it('asks whether a billion requests per second has the right unit', () => {
   for (const rate of ['10^9/s', '1 billion per second', '1000000000 rps'])
     expect(describeRun(`all: client, ${rate}\nshop: service\nall -> shop`)).toMatch(
-      /1,000,000,000 requests per second .* limit of 100,000,000\. Check the unit/,
+      /1,000,000,000 requests per second .* limit of 200,000, .* check the unit/,
     );
 });
 

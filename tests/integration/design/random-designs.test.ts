@@ -2,7 +2,8 @@ import { createRandomStream } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import type { DesignCall, DesignComponent, DesignFault } from '../../../src/design/model/design.ts';
 import { type ComponentKindId, componentKinds } from '../../../src/design/model/kinds/index.ts';
-import { startDesignSimulation } from '../../../src/design/simulation/index.ts';
+import { DesignSimulation } from '../../../src/design/simulation/index.ts';
+import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
 import { chooseSweepSize } from '../../support/sweep.ts';
 
@@ -87,23 +88,19 @@ function generateRandomDesign(seed: number) {
   return { design: createDesign(components, calls), faults };
 }
 
-it.each([1, 4])(
-  'random designs and faults never violate an invariant or produce an invalid metric, with 1 request in %i simulated',
-  (sampleWeight) => {
-    for (let seed = 1; seed <= chooseSweepSize({ quick: 15, full: 60 }); seed++) {
-      const { design: randomDesign, faults } = generateRandomDesign(seed);
-      const run = startDesignSimulation(randomDesign, {
-        seed,
-        seconds: 3,
-        warmUpSeconds: 0.5,
-        faults,
-        sampleWeight,
-      });
-      // Some runs never finish, such as when a message fails instantly and is visible again instantly.
-      for (let slices = 0; slices < 10 && !run.advance(20_000); slices++);
-      if (run.progress < 0.2) continue;
-      const invalidValue = /.{60}(?:null|[:,[]-\d).{20}/.exec(JSON.stringify(run.getMetrics()));
-      expect(invalidValue?.[0], `seed ${seed}`).toBeUndefined();
-    }
-  },
-);
+it('random designs and faults never violate an invariant or produce an invalid metric', () => {
+  for (let seed = 1; seed <= chooseSweepSize({ quick: 15, full: 60 }); seed++) {
+    const { design: randomDesign, faults } = generateRandomDesign(seed);
+    const run = new DesignSimulation(compileDesignForEngine(randomDesign), {
+      seed,
+      seconds: 3,
+      warmUpSeconds: 0.5,
+      faults,
+    });
+    // Some runs never finish, such as when a message fails instantly and is visible again instantly.
+    for (let slices = 0; slices < 10 && !run.advance(20_000); slices++);
+    if (run.progress < 0.2) continue;
+    const invalidValue = /.{60}(?:null|[:,[]-\d).{20}/.exec(JSON.stringify(run.getMetrics()));
+    expect(invalidValue?.[0], `seed ${seed}`).toBeUndefined();
+  }
+});

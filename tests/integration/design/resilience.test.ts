@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DesignFault } from '../../../src/design/model/design.ts';
+import type { EngineMutation } from '../../../src/design/simulation/engine.ts';
 import { DesignSimulation, simulateDesign } from '../../../src/design/simulation/index.ts';
-import { DesignEngineKernel } from '../../../src/design/simulation/kernel.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
 import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import { formatTargetResult } from '../../../src/design/verdict/report-text.ts';
@@ -102,16 +102,14 @@ describe('no data loss', () => {
   );
 
   it('has an invariant that catches an engine that forgets a failed asynchronous write', () => {
-    class ForgetfulKernel extends DesignEngineKernel {
-      protected override onCallFailed(visit: number, _callIndex: number, outcome: number): void {
-        this.onSlotlessVisitDone(visit, outcome);
-      }
-    }
+    const forgetFailedCalls: EngineMutation = (_, { visits }) => ({
+      onCallFailed: (caller) => visits.release(caller),
+    });
     const options = { seed: 1, seconds: 25, faults: kill('orders') };
     const simulation = new DesignSimulation(
       compileDesignForEngine(parse(WRITE_BEHIND)),
       options,
-      ForgetfulKernel,
+      forgetFailedCalls,
     );
     expect(() => simulation.advance()).toThrow(/asynchronous writes started/);
   });

@@ -16,7 +16,7 @@ const CASES: Readonly<Record<string, readonly [text: string, problem: RegExp]>> 
   ],
   'more than can be simulated': [
     'all: client, 10^9/s\nshop: service\nall -> shop',
-    /^1! 1,000,000,000 requests per second .* Check the unit/,
+    /^1! 1,000,000,000 requests per second .* check the unit/,
   ],
   'a call cycle': [
     'u: client\na: service\nb: service\nu -> a -> b\nb -> a',

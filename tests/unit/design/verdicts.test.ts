@@ -112,10 +112,10 @@ describe('limits and defaults', () => {
     ['on demand', 'met'],
     ['on demand, new table', 'missed'],
     ['on demand, hot key 50%', 'missed'],
-    ['500,000 write units', 'met'],
-  ])('judges a DynamoDB table (%s) at 400,000 writes per second as %s', (settings, verdict) => {
+    ['62,500 write units', 'met'],
+  ])('judges a DynamoDB table (%s) at 50,000 writes per second as %s', (settings, verdict) => {
     const { targets } = runTitled(
-      `u: client, 400k/s\nt: DynamoDB, ${settings}\nu -> t: put\navailability 99%`,
+      `u: client, 50k/s\nt: DynamoDB, ${settings}\nu -> t: put\navailability 99%`,
       2,
     );
     expect(targets[0]!.verdict).toBe(verdict);

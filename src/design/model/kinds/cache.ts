@@ -131,9 +131,9 @@ export default defineComponentKind({
       promotesAsyncReplica: true,
     }),
     serviceTime: settings.processingTime,
-    createCache: (rng, sampleWeight) =>
+    createCache: (rng) =>
       settings.entries > 0
-        ? new LruCacheModel(settings.entries, settings, rng, sampleWeight)
-        : new FixedHitRateCache(settings.hitRate, settings, rng, sampleWeight),
+        ? new LruCacheModel(settings.entries, settings, rng)
+        : new FixedHitRateCache(settings.hitRate, settings, rng),
   }),
 });

@@ -190,13 +190,7 @@ export default defineComponentKind({
         health,
         rng,
       ),
-    createReplicationModel: (rng, sampleWeight) =>
-      new ReplicationLagModel(
-        settings.lag,
-        settings.keys,
-        rng,
-        sampleWeight,
-        computeMissProbability(settings),
-      ),
+    createReplicationModel: (rng) =>
+      new ReplicationLagModel(settings.lag, settings.keys, rng, computeMissProbability(settings)),
   }),
 });

@@ -44,7 +44,6 @@ export default defineComponentKind({
     isManaged: true,
     serviceTime: settings.processingTime,
     ...toRateLimitSpec(settings.limit),
-    createCache: (rng, sampleWeight) =>
-      new FixedHitRateCache(settings.hitRate, FILE_POPULARITY, rng, sampleWeight),
+    createCache: (rng) => new FixedHitRateCache(settings.hitRate, FILE_POPULARITY, rng),
   }),
 });

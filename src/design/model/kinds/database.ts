@@ -225,8 +225,7 @@ export default defineComponentKind({
     },
     promotesAsyncReplica: settings.standby === 'async-standby',
     ...(settings.replicas > 0 && {
-      createReplicationModel: (rng, sampleWeight) =>
-        new ReplicationLagModel(settings.lag, settings.rows, rng, sampleWeight),
+      createReplicationModel: (rng) => new ReplicationLagModel(settings.lag, settings.rows, rng),
     }),
   }),
 });

@@ -12,8 +12,8 @@ import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
 import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '@quorum/sim/aws/units';
 import { defineComponentKind } from '../kind.ts';
-import type { AdmissionGate, GateLimits } from '../mechanisms/gates.ts';
-import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-space.ts';
+import type { AdmissionGate } from '../mechanisms/gates.ts';
+import { countEvenlySpreadKeys } from '../mechanisms/key-space.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import type { UsualRequestsPerSecond } from '../mechanisms/station.ts';
 import { OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../mechanisms/visits.ts';
@@ -162,7 +162,6 @@ class TableGate implements AdmissionGate {
   readonly #admission: DynamoDbAdmissionController;
   readonly #partitionCount: number;
   readonly #sampleKey: (rng: () => number) => number;
-  readonly #keys: KeyDistribution;
   readonly #rng: () => number;
   readonly #writeShare: number;
   readonly #unitsPerRequest: readonly [number, number];
@@ -213,7 +212,6 @@ class TableGate implements AdmissionGate {
     this.#partitionLimits = [partitionReads.value, partitionWrites.value];
     this.#capacity = isOnDemand ? [unitQuota, unitQuota] : [reads, writes];
     this.#sampleKey = keys.start(countEvenlySpreadKeys(count));
-    this.#keys = keys;
     this.#rng = rng;
     this.#writeShare = writeShare;
   }
@@ -237,34 +235,11 @@ class TableGate implements AdmissionGate {
     if (this.#admission.getThrottleReason(partition, operation, units) !== undefined)
       return -OUTCOME_THROTTLED;
     this.#admission.take(partition, operation, units);
-    this.#bill(operation);
+    this.billableUsage[operation === DYNAMODB_WRITE ? 'writes' : 'reads'] += units;
     this.usedCapacity[this.resourceId]! += units / this.#partitionLimits[operation];
     this.usedCapacity[this.#partitionCount * 2 + operation]! += units / this.#capacity[operation];
     return 0;
   }
 
   leave(): void {}
-
-  #bill(operation: number): void {
-    this.billableUsage[operation === DYNAMODB_WRITE ? 'writes' : 'reads'] +=
-      this.#unitsPerRequest[operation]!;
-  }
-
-  describeLimits(): GateLimits {
-    const count = this.#partitionCount;
-    const shares = sumSharesByPartition(this.#keys.shares(countEvenlySpreadKeys(count)), count);
-    return {
-      byOperation: this.#unitsPerRequest.map((units, operation) => ({
-        shares,
-        getPartitionLimit: () => this.#partitionLimits[operation]! / units,
-        sharedLimits: [{ perSecond: this.#capacity[operation]! / units }],
-      })),
-      writeShare: this.#writeShare,
-      hasPartitionResourceIds: true,
-      onAdmitted: (_, resourceId) => {
-        this.#bill(resourceId % 2);
-        return 0;
-      },
-    };
-  }
 }

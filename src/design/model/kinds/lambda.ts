@@ -6,7 +6,7 @@ import {
 } from '@quorum/sim/aws/environments';
 import { LAMBDA_LIMITS } from '@quorum/sim/aws/lambda';
 import { defineComponentKind } from '../kind.ts';
-import { type AdmissionGate, describeOverallLimit, type GateLimits } from '../mechanisms/gates.ts';
+import type { AdmissionGate } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import {
   APPLICATION_RESPONSE_SIZE_SETTING,
@@ -68,8 +68,7 @@ export default defineComponentKind({
     serviceTime: settings.processingTime,
     errorRate: settings.errors,
     queueLimit: 0,
-    createGate: (_, sampleWeight) =>
-      new EnvironmentPoolGate(settings.concurrency, settings.coldStart, sampleWeight),
+    createGate: () => new EnvironmentPoolGate(settings.concurrency, settings.coldStart),
     pollIntervalMs: LAMBDA_LIMITS.pollEvery.value,
     memoryGigabytes: settings.memory / 1024,
   }),
@@ -81,9 +80,6 @@ export default defineComponentKind({
  */
 const IDLE_LIFETIME_MS = 300_000;
 
-/** A sample needs this many environments at once just to cover its own randomness. */
-const MIN_SAMPLED_SCALING_RATE = 25;
-
 /** Uses the same pool of execution environments as the `lambda` scenario. */
 class EnvironmentPoolGate implements AdmissionGate {
   resourceId = -1;
@@ -93,17 +89,14 @@ class EnvironmentPoolGate implements AdmissionGate {
   readonly #pool: LambdaEnvironmentPool;
   readonly #coldStartMs: number;
 
-  readonly #maxRate: number;
-
-  constructor(concurrency: number, coldStartMs: number, sampleWeight: number) {
-    this.#maxRate = Math.max(1, concurrency * LAMBDA_LIMITS.requestsPerConcurrency.value);
+  constructor(concurrency: number, coldStartMs: number) {
     this.#coldStartMs = coldStartMs;
     this.#pool = new LambdaEnvironmentPool(
       {
         concurrencyLimit: concurrency,
         reserved: -1,
         provisioned: 0,
-        scalingRate: Math.max(MIN_SAMPLED_SCALING_RATE, LAMBDA_LIMITS.scalingRate.value / sampleWeight),
+        scalingRate: LAMBDA_LIMITS.scalingRate.value,
         requestsPerConcurrency: LAMBDA_LIMITS.requestsPerConcurrency.value,
       },
       DEFAULT_LAMBDA_POOL_RULES,
@@ -119,13 +112,5 @@ class EnvironmentPoolGate implements AdmissionGate {
 
   leave(nowUs: number, resourceId: number): void {
     this.#pool.release(nowUs, resourceId);
-  }
-
-  describeLimits(): GateLimits {
-    return {
-      byOperation: [describeOverallLimit(this.#maxRate, this.#maxRate)],
-      hasPartitionResourceIds: false,
-      onAdmitted: (nowUs) => this.admit(nowUs),
-    };
   }
 }

@@ -3,7 +3,7 @@ import { intParam, keyDistributionParam, numberParam, TokenBucket } from '@quoru
 import { API_GATEWAY_LIMITS } from '@quorum/sim/aws/api-gateway';
 import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { defineComponentKind } from '../kind.ts';
-import { type AdmissionGate, type GateLimits, RateLimitGate } from '../mechanisms/gates.ts';
+import { type AdmissionGate, RateLimitGate } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import {
   CATALOG,
@@ -132,9 +132,6 @@ interface PerKeyLimitSpec {
   readonly keyCount: number;
 }
 
-/** Each class of keys is this share of the size of all more popular keys together. */
-const KEY_CLASS_GROWTH = 0.05;
-
 /** Gives each key, such as a user or an API key, its own token bucket in front of an overall rate limit. */
 class PerKeyRateLimitGate implements AdmissionGate {
   /** The key of the last request. */
@@ -166,26 +163,4 @@ class PerKeyRateLimitGate implements AdmissionGate {
   }
 
   leave(): void {}
-
-  /** There can be millions of keys, so those of similar popularity are described as one partition. */
-  describeLimits(): GateLimits {
-    const { keys, keyCount, perSecond, burst, totalPerSecond } = this.#spec;
-    const keyShares = keys.shares(keyCount);
-    const classes: { share: number; size: number }[] = [];
-    for (
-      let first = 0, size = 1;
-      first < keyCount;
-      first += size, size = Math.ceil(first * KEY_CLASS_GROWTH)
-    ) {
-      const members = keyShares.subarray(first, first + size);
-      classes.push({ share: members.reduce((sum, share) => sum + share), size: members.length });
-    }
-    const limits = {
-      shares: Float64Array.from(classes, ({ share }) => share),
-      getPartitionLimit: (partition: number) => perSecond * (classes[partition]?.size ?? 0),
-      bucketSize: burst,
-      sharedLimits: [{ perSecond: totalPerSecond, burst: totalPerSecond }],
-    };
-    return { byOperation: [limits], hasPartitionResourceIds: true };
-  }
 }

@@ -4,7 +4,7 @@ import { intParam, numberParam } from '@quorum/sim';
 import { S3BucketKeySpace } from '@quorum/sim/aws/keyspace';
 import { S3_LIMITS } from '@quorum/sim/aws/s3';
 import { defineComponentKind } from '../kind.ts';
-import { type AdmissionGate, describeOverallLimit, type GateLimits } from '../mechanisms/gates.ts';
+import type { AdmissionGate } from '../mechanisms/gates.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import { OPERATION_READ, OPERATION_UNSPECIFIED } from '../mechanisms/visits.ts';
 import { CATALOG, defineServiceTimeSetting } from './shared.ts';
@@ -113,19 +113,4 @@ class PrefixGate implements AdmissionGate {
   }
 
   leave(): void {}
-
-  /** The prefixes share the load evenly, so their limits add up. */
-  describeLimits(): GateLimits {
-    return {
-      byOperation: [S3_LIMITS.readLimit, S3_LIMITS.writeLimit].map(({ value }) =>
-        describeOverallLimit(value * this.#keySpaces.length),
-      ),
-      writeShare: this.#writeShare,
-      hasPartitionResourceIds: true,
-      onAdmitted: (_, operation) => {
-        this.billableUsage[operation === OPERATION_READ ? 'reads' : 'writes']++;
-        return 0;
-      },
-    };
-  }
 }

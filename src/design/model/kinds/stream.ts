@@ -7,8 +7,8 @@ import { KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
 import { KinesisShardWriteLimiter } from '@quorum/sim/aws/shard-limit';
 import { DAY_MS, HOUR_MS } from '@quorum/util';
 import { defineComponentKind } from '../kind.ts';
-import type { AdmissionGate, GateLimits } from '../mechanisms/gates.ts';
-import { countEvenlySpreadKeys, sumSharesByPartition } from '../mechanisms/key-space.ts';
+import type { AdmissionGate } from '../mechanisms/gates.ts';
+import { countEvenlySpreadKeys } from '../mechanisms/key-space.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITE } from './key-settings.ts';
 import { CATALOG, defineMeanServiceTimeSetting, defineMessageRetentionSetting } from './shared.ts';
@@ -79,7 +79,6 @@ class ShardGate implements AdmissionGate {
   readonly usedCapacity: Float64Array;
   readonly #capacityPerRecord: number;
   readonly #limits: readonly KinesisShardWriteLimiter[];
-  readonly #keys: KeyDistribution;
   readonly #bytes: number;
   readonly #sampleKey: (rng: () => number) => number;
   readonly #rng: () => number;
@@ -94,14 +93,7 @@ class ShardGate implements AdmissionGate {
     this.#bytes = settings.recordSize * 1024;
     this.#capacityPerRecord = Math.max(1 / recordsPerSecond.value, this.#bytes / bytesPerSecond.value);
     this.#sampleKey = settings.keys.start(countEvenlySpreadKeys(settings.shards));
-    this.#keys = settings.keys;
     this.#rng = rng;
-  }
-
-  /** Returns each shard's expected share (0 to 1) of the records. */
-  getPartitionShares(): Float64Array {
-    const shardCount = this.#limits.length;
-    return sumSharesByPartition(this.#keys.shares(countEvenlySpreadKeys(shardCount)), shardCount);
   }
 
   admit(nowUs: number, previousResourceId: number): number {
@@ -116,12 +108,4 @@ class ShardGate implements AdmissionGate {
   }
 
   leave(): void {}
-
-  describeLimits(): GateLimits {
-    const limits = {
-      shares: this.getPartitionShares(),
-      getPartitionLimit: () => 1 / this.#capacityPerRecord,
-    };
-    return { byOperation: [limits], hasPartitionResourceIds: true };
-  }
 }

@@ -1,7 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
 import type { KeyDistribution } from '@quorum/sim';
-import { sumSharesByPartition } from './key-space.ts';
 
 /** Models the contents of a cache. Keys are numbers ordered by popularity, starting with the most popular. */
 export interface CacheModel {
@@ -10,8 +9,6 @@ export interface CacheModel {
   hitCount: number;
   /** Draws the key for the next request. */
   sampleKey(): number;
-  /** Returns each node's expected share of the requests. A key lives on node `key % nodeCount`. */
-  getInstanceShares(nodeCount: number): Float64Array;
   /** Looks up a key and counts the hit or miss. */
   has(key: number, nowUs: number): boolean;
   /** Stores the value for a key after a miss. */
@@ -35,24 +32,14 @@ abstract class CacheModelBase {
   hitCount = 0;
   /** When each entry was stored. */
   protected readonly storedAtUs: Float64Array;
-  /**
-   * In a sampled run, one entry stands for this many keys of similar popularity. It is then requested as often as
-   * one of them really is, so it expires and refills at the right rate.
-   */
-  protected readonly keysPerEntry: number;
-  readonly #keyCount: number;
   readonly #ttlUs: number;
-  readonly #keys: KeyDistribution;
   readonly #keySampler: (rng: () => number) => number;
   readonly #rng: () => number;
 
-  constructor({ keys, keyCount: distinct, ttl }: CacheKeySettings, rng: () => number, keysPerEntry: number) {
-    this.keysPerEntry = keysPerEntry;
-    this.#keyCount = distinct;
-    this.storedAtUs = new Float64Array(Math.ceil(distinct / keysPerEntry)).fill(Number.NEGATIVE_INFINITY);
+  constructor({ keys, keyCount, ttl }: CacheKeySettings, rng: () => number) {
+    this.storedAtUs = new Float64Array(keyCount).fill(Number.NEGATIVE_INFINITY);
     this.#ttlUs = ttl > 0 ? ttl * 1000 : Number.MAX_VALUE;
-    this.#keys = keys;
-    this.#keySampler = keys.start(distinct);
+    this.#keySampler = keys.start(keyCount);
     this.#rng = rng;
   }
 
@@ -60,16 +47,8 @@ abstract class CacheModelBase {
     return this.#keySampler(this.#rng);
   }
 
-  getInstanceShares(nodeCount: number): Float64Array {
-    return sumSharesByPartition(this.#keys.shares(this.#keyCount), nodeCount);
-  }
-
-  protected toEntry(key: number): number {
-    return (key / this.keysPerEntry) | 0;
-  }
-
-  protected isFresh(entry: number, nowUs: number): boolean {
-    return nowUs - this.storedAtUs[entry]! < this.#ttlUs;
+  protected isFresh(key: number, nowUs: number): boolean {
+    return nowUs - this.storedAtUs[key]! < this.#ttlUs;
   }
 
   evict(remainder = 0, modulus = 1): void {
@@ -88,7 +67,7 @@ interface CacheCapacity {
   readonly capacity: number;
   readonly lastKeyHitRate: number;
 }
-/** Results are memoized because a search runs the same design many times. */
+/** Results are memoized because a trial runs the same design under several seeds. */
 const capacityCache = new WeakMap<KeyDistribution, Map<string, CacheCapacity>>();
 
 /**
@@ -120,31 +99,28 @@ export class FixedHitRateCache extends CacheModelBase implements CacheModel {
   readonly #lastKeyHitRate: number;
   readonly #hitRng: () => number;
 
-  constructor(hitRate: number, keySettings: CacheKeySettings, rng: () => number, sampleWeight = 1) {
-    super(keySettings, rng, sampleWeight);
+  constructor(hitRate: number, keySettings: CacheKeySettings, rng: () => number) {
+    super(keySettings, rng);
     const { capacity, lastKeyHitRate } = computeCapacityForHitRate(hitRate, keySettings);
     this.#capacity = capacity;
     this.#lastKeyHitRate = lastKeyHitRate;
     this.#hitRng = rng;
-    this.warm(Math.min(this.toEntry(capacity) + 1, this.storedAtUs.length));
+    this.warm(Math.min(capacity + 1, this.storedAtUs.length));
   }
 
   has(key: number, nowUs: number): boolean {
     this.lookups++;
     const isCacheable =
       key < this.#capacity || (key === this.#capacity && this.#hitRng() < this.#lastKeyHitRate);
-    if (!isCacheable || !this.isFresh(this.toEntry(key), nowUs)) return false;
+    if (!isCacheable || !this.isFresh(key, nowUs)) return false;
     this.hitCount++;
     return true;
   }
 
   put(key: number, nowUs: number): void {
-    this.storedAtUs[this.toEntry(key)] = nowUs;
+    this.storedAtUs[key] = nowUs;
   }
 }
-
-/** Merging keys in a sampled run leaves at least this many entries, so that eviction stays realistic. */
-const MIN_LRU_ENTRIES = 1000;
 
 /** Models a cache of a given size that evicts the least recently used entry. */
 export class LruCacheModel extends CacheModelBase implements CacheModel {
@@ -158,10 +134,10 @@ export class LruCacheModel extends CacheModelBase implements CacheModel {
   readonly #olderEntry: Int32Array;
   readonly #sentinel: number;
 
-  constructor(entries: number, keySettings: CacheKeySettings, rng: () => number, sampleWeight = 1) {
-    super(keySettings, rng, Math.min(sampleWeight, Math.ceil(entries / MIN_LRU_ENTRIES)));
+  constructor(entries: number, keySettings: CacheKeySettings, rng: () => number) {
+    super(keySettings, rng);
     const entryCount = this.storedAtUs.length;
-    this.#capacity = Math.min(Math.round(entries / this.keysPerEntry), entryCount);
+    this.#capacity = Math.min(entries, entryCount);
     this.#sentinel = entryCount;
     this.#newerEntry = new Int32Array(entryCount + 1).fill(-1);
     this.#olderEntry = new Int32Array(entryCount + 1).fill(-1);
@@ -173,24 +149,22 @@ export class LruCacheModel extends CacheModelBase implements CacheModel {
   }
 
   has(key: number, nowUs: number): boolean {
-    const entry = this.toEntry(key);
     this.lookups++;
-    if (this.#olderEntry[entry]! < 0) return false;
-    if (!this.isFresh(entry, nowUs)) return false;
-    this.#unlink(entry);
-    this.#markNewest(entry);
+    if (this.#olderEntry[key]! < 0) return false;
+    if (!this.isFresh(key, nowUs)) return false;
+    this.#unlink(key);
+    this.#markNewest(key);
     this.hitCount++;
     return true;
   }
 
   put(key: number, nowUs: number): void {
-    const entry = this.toEntry(key);
-    this.storedAtUs[entry] = nowUs;
+    this.storedAtUs[key] = nowUs;
     if (this.#capacity === 0) return;
-    if (this.#olderEntry[entry]! >= 0) this.#unlink(entry);
+    if (this.#olderEntry[key]! >= 0) this.#unlink(key);
     else if (this.#size === this.#capacity) this.#unlink(this.#newerEntry[this.#sentinel]!);
     else this.#size++;
-    this.#markNewest(entry);
+    this.#markNewest(key);
   }
 
   #unlink(key: number): void {

@@ -26,7 +26,6 @@ abstract class ClusterRouter implements KeyRouter {
   readonly keySpace: PartitionedKeySpace;
   readonly fanOut: FanOut;
   protected readonly copies: number;
-  readonly #nodeCount: number;
   /** The node of each copy, at index partition × `copies` + copy. */
   readonly #placement: Int32Array;
   readonly #maxCpuWaitUs: number;
@@ -37,7 +36,6 @@ abstract class ClusterRouter implements KeyRouter {
     this.readShare = layout.readShare;
     this.keySpace = layout.keySpace;
     this.copies = layout.copies;
-    this.#nodeCount = layout.nodeCount;
     this.#placement = placeCopies(layout.keySpace.partitionCount, layout.copies, layout.nodeCount);
     this.fanOut = { nodes: new Int32Array(this.#placement.length), nodeCount: 0, repliesNeeded: 0 };
     this.#maxCpuWaitUs = layout.maxCpuWaitMs * 1000;
@@ -46,9 +44,6 @@ abstract class ClusterRouter implements KeyRouter {
   }
 
   abstract route(key: number, isWrite: boolean): number;
-
-  /** Returns how many of a partition's copies run the average read, given the partition's share of keys. */
-  protected abstract countCopiesPerRead(partitionShare: number): number;
 
   /**
    * Adds up to `wanted` copies of a partition to `fanOut`, starting at a random one. Returns 0 if it found
@@ -69,19 +64,6 @@ abstract class ClusterRouter implements KeyRouter {
     }
     if (added >= needed) return 0;
     return upCount >= needed ? -OUTCOME_REFUSED : -OUTCOME_ERROR;
-  }
-
-  getInstanceShares(readShare: number): Float64Array {
-    const shares = new Float64Array(this.#nodeCount);
-    for (const [partition, share] of this.keySpace.getPartitionShares().entries()) {
-      const nodes = this.#placement
-        .subarray(partition * this.copies, (partition + 1) * this.copies)
-        .filter((node) => this.#health.isUp(node));
-      for (const node of nodes)
-        shares[node]! +=
-          (1 - readShare) * share + (readShare * this.countCopiesPerRead(share)) / nodes.length;
-    }
-    return shares;
   }
 }
 
@@ -135,10 +117,6 @@ export class QuorumRouter extends ClusterRouter {
     );
     return failure < 0 ? failure : fanOut.nodes[0]!;
   }
-
-  protected countCopiesPerRead(partitionShare: number): number {
-    return partitionShare * Math.min(this.copies, this.#readReplies);
-  }
 }
 
 /**
@@ -156,9 +134,5 @@ export class ScatterGatherRouter extends ClusterRouter {
       failure = this.addCopies((key + n) % shardCount, 1, 1);
     fanOut.repliesNeeded = fanOut.nodeCount;
     return failure < 0 ? failure : fanOut.nodes[0]!;
-  }
-
-  protected countCopiesPerRead(): number {
-    return 1;
   }
 }

@@ -31,41 +31,7 @@ export interface AdmissionGate {
   /** A gate that holds connections implements these two, because its capacity depends on the live instances. */
   onInstanceDown?(nowUs: number): void;
   onInstanceUp?(nowUs: number): void;
-  /** The gate of a stream returns each partition's expected share (0 to 1) of the records. */
-  getPartitionShares?(): Float64Array;
-  /** A gate that counts requests states its limits, so that a sampled run can enforce them in its place. */
-  describeLimits?(): GateLimits;
 }
-
-export interface GateLimits {
-  /** The limits for reads and for writes, or a single entry for both. */
-  readonly byOperation: readonly ThroughputLimits[];
-  /** With two entries, the share of writes (0 to 1) among requests whose caller does not say. */
-  readonly writeShare?: number;
-  /** Whether a resource id is partition × the number of entries + the entry's index. */
-  readonly hasPartitionResourceIds: boolean;
-  /** Does what `admit` does besides enforcing the limits, and returns what `admit` would. */
-  onAdmitted?(nowUs: number, resourceId: number): number;
-}
-
-/** Rates are requests per second. A request must fit its partition's limit and then every limit that it shares. */
-export interface ThroughputLimits {
-  /** Each partition's share (0 to 1) of the requests. */
-  readonly shares: Float64Array;
-  getPartitionLimit?(partition: number): number;
-  /** The number of requests over which a partition's limit is averaged. The default is 1,000. */
-  readonly bucketSize?: number;
-  /** `burst` is the number of requests that may exceed a limit after an idle period. */
-  readonly sharedLimits?: readonly { readonly perSecond: number; readonly burst?: number }[];
-  /** Returns the indexes of the shared limits that apply to a partition. By default, all of them do. */
-  listSharedLimits?(partition: number): readonly number[];
-}
-
-/** Describes one limit on all requests together. */
-export const describeOverallLimit = (perSecond: number, burst?: number): ThroughputLimits => ({
-  shares: Float64Array.of(1),
-  sharedLimits: [{ perSecond, burst }],
-});
 
 /** A token bucket that admits a fixed rate of requests, plus a burst after an idle period. */
 export class RateLimitGate implements AdmissionGate {
@@ -74,11 +40,9 @@ export class RateLimitGate implements AdmissionGate {
   readonly usedCapacity = new Float64Array(1);
   readonly #capacityPerRequest: number;
   readonly #bucket: TokenBucket;
-  readonly #limit: ThroughputLimits;
 
   constructor(perSecond: number, burst = perSecond) {
     this.#capacityPerRequest = 1 / perSecond;
-    this.#limit = describeOverallLimit(perSecond, burst);
     this.#bucket = new TokenBucket(Math.max(1, burst), perSecond / 1e6);
   }
 
@@ -89,8 +53,4 @@ export class RateLimitGate implements AdmissionGate {
   }
 
   leave(): void {}
-
-  describeLimits(): GateLimits {
-    return { byOperation: [this.#limit], hasPartitionResourceIds: false };
-  }
 }

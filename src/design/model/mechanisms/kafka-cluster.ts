@@ -1,8 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
 
 import type { KeyDistribution } from '@quorum/sim';
-import type { AdmissionGate, GateLimits } from './gates.ts';
-import { sumSharesByPartition } from './key-space.ts';
+import type { AdmissionGate } from './gates.ts';
 import { OUTCOME_ERROR, OUTCOME_THROTTLED } from './outcomes.ts';
 
 interface KafkaClusterSpec {
@@ -49,7 +48,6 @@ export class KafkaCluster implements AdmissionGate {
   /** When each partition has a leader again, or `Infinity` while all of its replicas are down. */
   readonly leaderReadyAtUs: Float64Array;
   readonly #isBrokerDown: Uint8Array;
-  readonly #keyCount: number;
   readonly #sampleKey: (rng: () => number) => number;
   readonly #rng: () => number;
 
@@ -59,14 +57,9 @@ export class KafkaCluster implements AdmissionGate {
     this.#busyUntilUs = new Float64Array(spec.partitions + spec.brokers);
     this.leaderReadyAtUs = new Float64Array(spec.partitions);
     this.#isBrokerDown = new Uint8Array(spec.brokers);
-    this.#keyCount = spec.partitions * Math.ceil(MIN_KEY_COUNT / spec.partitions);
-    this.#sampleKey = spec.keys.start(this.#keyCount);
+    const keyCount = spec.partitions * Math.ceil(MIN_KEY_COUNT / spec.partitions);
+    this.#sampleKey = spec.keys.start(keyCount);
     this.#rng = rng;
-  }
-
-  /** Returns each partition's expected share (0 to 1) of the records. */
-  getPartitionShares(): Float64Array {
-    return sumSharesByPartition(this.#spec.keys.shares(this.#keyCount), this.#spec.partitions);
   }
 
   admit(nowUs: number, previousResourceId: number): number {
@@ -98,26 +91,6 @@ export class KafkaCluster implements AdmissionGate {
   }
 
   leave(): void {}
-
-  describeLimits(): GateLimits {
-    const { brokers, replicationFactor, recordsPerPartition, recordsPerBroker } = this.#spec;
-    const limits = {
-      shares: this.getPartitionShares(),
-      getPartitionLimit: () => recordsPerPartition,
-      bucketSize: recordsPerPartition,
-      sharedLimits: Array.from({ length: brokers }, () => ({
-        perSecond: recordsPerBroker,
-        burst: recordsPerBroker,
-      })),
-      listSharedLimits: (partition: number) =>
-        Array.from({ length: replicationFactor }, (_, replica) => (partition + replica) % brokers),
-    };
-    return {
-      byOperation: [limits],
-      hasPartitionResourceIds: true,
-      onAdmitted: (nowUs, partition) => this.admit(nowUs, partition),
-    };
-  }
 
   #charge(resource: number, seconds: number, nowUs: number): void {
     this.usedCapacity[resource]! += seconds;

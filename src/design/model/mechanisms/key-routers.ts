@@ -11,11 +11,6 @@ export interface KeyRouter {
   readonly fanOut?: FanOut;
   /** Returns the instance that the caller talks to, or a negated outcome code if the request fails. */
   route(key: number, isWrite: boolean): number;
-  /**
-   * Returns the expected number of operations that each instance runs per request, given which instances are
-   * up now. They add up to more than 1 if requests fan out.
-   */
-  getInstanceShares(readShare: number): Float64Array;
 }
 
 /** The first `nodeCount` entries of `nodes` all run the request, which ends after `repliesNeeded` replies. */
@@ -95,18 +90,5 @@ export class ShardRouter implements KeyRouter {
     for (let i = shard * size; i < (shard + 1) * size; i++)
       if (i !== primary && this.#health.isRegistered(i)) this.#candidates[count++] = i;
     return count;
-  }
-
-  getInstanceShares(readShare: number): Float64Array {
-    const size = this.#instancesPerShard;
-    const replicaShare = this.#readsFromReplicas ? readShare : 0;
-    const shares = new Float64Array(this.keySpace.partitionCount * size);
-    for (const [shard, share] of this.keySpace.getPartitionShares().entries()) {
-      const primary = findPrimary(shard, size);
-      const replicas = this.#candidates.subarray(0, this.#findReplicas(shard, primary));
-      for (const i of replicas) shares[i] = (share * replicaShare) / replicas.length;
-      shares[primary] = replicas.length > 0 ? share * (1 - replicaShare) : share;
-    }
-    return shares;
   }
 }

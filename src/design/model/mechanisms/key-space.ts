@@ -1,5 +1,3 @@
-// biome-ignore-all lint/style/noNonNullAssertion: This per-event code indexes preallocated arrays.
-
 import type { KeyDistribution } from '@quorum/sim';
 
 /** We assume that the requests to a data store spread over this many distinct rows or keys. */
@@ -8,7 +6,6 @@ export const KEY_COUNT = 100_000;
 /** Draws the keys of requests. A key belongs to partition `key % partitionCount`. */
 export class PartitionedKeySpace {
   readonly partitionCount: number;
-  readonly #keys: KeyDistribution | undefined;
   readonly #sampleKey: ((rng: () => number) => number) | undefined;
   readonly #hotPartitionShare: number;
 
@@ -20,7 +17,6 @@ export class PartitionedKeySpace {
    */
   constructor(partitionCount: number, keys?: KeyDistribution, hotPartitionShare = 0) {
     this.partitionCount = partitionCount;
-    this.#keys = keys;
     this.#sampleKey = keys?.start(KEY_COUNT);
     this.#hotPartitionShare = partitionCount > 1 ? hotPartitionShare : 0;
   }
@@ -37,27 +33,6 @@ export class PartitionedKeySpace {
     const moved = key - (key % this.partitionCount) + (n % this.partitionCount);
     return moved < KEY_COUNT ? moved : moved - this.partitionCount;
   }
-
-  /** Returns each key's expected share of the requests, or `undefined` if no single key matters. */
-  getKeyShares(): Float64Array | undefined {
-    return this.#keys?.shares(KEY_COUNT);
-  }
-
-  /** Returns each partition's expected share of the requests. The shares add up to 1. */
-  getPartitionShares(): Float64Array {
-    const count = this.partitionCount;
-    if (this.#keys !== undefined) return sumSharesByPartition(this.#keys.shares(KEY_COUNT), count);
-    const hotShare = this.#hotPartitionShare;
-    if (hotShare === 0) return new Float64Array(count).fill(1 / count);
-    return new Float64Array(count).fill((1 - hotShare) / (count - 1)).fill(hotShare, 0, 1);
-  }
-}
-
-/** Adds up the shares of the keys in each partition, where a key belongs to `key % partitionCount`. */
-export function sumSharesByPartition(keyShares: Float64Array, partitionCount: number): Float64Array {
-  const shares = new Float64Array(partitionCount);
-  for (let key = 0; key < keyShares.length; key++) shares[key % partitionCount]! += keyShares[key]!;
-  return shares;
 }
 
 /** We assume that the requests to a managed table or stream spread over at least this many keys. */

@@ -10,3 +10,6 @@ export const OUTCOME_THROTTLED = 4;
 export const OUTCOME_TIMED_OUT = 5;
 /** The call was rejected by an open circuit breaker or a full bulkhead. */
 export const OUTCOME_REJECTED_BY_GUARD = 6;
+
+/** The number of entries that an array of counts reserves for these codes, per component or client. */
+export const OUTCOME_ARRAY_STRIDE = 8;

@@ -7,8 +7,7 @@ import type { TrafficSchedule } from './traffic-schedule.ts';
 
 /**
  * Describes a component as a station in a queueing network. Each kind derives this from its settings. Times
- * are in milliseconds, and an omitted field imposes no limit. A `sampleWeight` is the number of requests that each
- * simulated one stands for.
+ * are in milliseconds, and an omitted field imposes no limit.
  */
 export interface QueueingStationSpec {
   /** The number of instances at the start. The default is 1. */
@@ -68,11 +67,11 @@ export interface QueueingStationSpec {
   /** Failover promotes an asynchronous replica, so the writes that it has not received yet are lost. */
   readonly promotesAsyncReplica?: boolean;
   /** Creates the model that decides which replica reads are stale. */
-  readonly createReplicationModel?: (rng: () => number, sampleWeight: number) => ReplicationLagModel;
+  readonly createReplicationModel?: (rng: () => number) => ReplicationLagModel;
   /** Creates additional admission control, such as a rate limit, partitions or execution environments. */
-  readonly createGate?: (rng: () => number, sampleWeight: number) => AdmissionGate;
+  readonly createGate?: (rng: () => number) => AdmissionGate;
   /** Creates the cache model. The component answers hits itself and makes its calls only on a miss. */
-  readonly createCache?: (rng: () => number, sampleWeight: number) => CacheModel;
+  readonly createCache?: (rng: () => number) => CacheModel;
   /** The component stores messages until a consumer has processed them. */
   readonly messageStorage?: MessageStorageSpec;
   /** The component is a stream processor, whose results are the messages that it stores. */

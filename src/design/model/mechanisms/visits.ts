@@ -55,8 +55,6 @@ export class ComponentVisitTable {
   guardedInstance = new Int32Array(1024);
   /** One of the `VISIT_` constants below. */
   state = new Int32Array(1024);
-  /** When the visit's own work is done, after which it only waits for its calls. */
-  workEndsAtUs = new Float64Array(1024);
   /** For a message, the time until which it is hidden from other consumers. */
   hiddenUntilUs = new Float64Array(1024);
   /** The next visit in a wait queue, or the next free row. */
@@ -124,7 +122,6 @@ export class ComponentVisitTable {
       return next;
     };
     this.startedAtUs = growFloats(this.startedAtUs);
-    this.workEndsAtUs = growFloats(this.workEndsAtUs);
     this.hiddenUntilUs = growFloats(this.hiddenUntilUs);
     this.component = growInts(this.component);
     this.instance = growInts(this.instance);
