@@ -6,7 +6,7 @@ import { LruCacheModel } from '../../src/design/model/mechanisms/cache-models.ts
 import { OUTCOME_OK } from '../../src/design/model/mechanisms/outcomes.ts';
 import { ReplicationLagModel } from '../../src/design/model/mechanisms/replication-lag.ts';
 import type { QueueingStationSpec } from '../../src/design/model/mechanisms/station.ts';
-import type { EngineMutation } from '../../src/design/simulation/engine.ts';
+import type { EngineMutation } from '../../src/design/simulation/engine/index.ts';
 import { DesignSimulation } from '../../src/design/simulation/index.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../../src/design/simulation/metrics.ts';
 import { compileDesignForEngine } from '../../src/design/simulation/plan.ts';

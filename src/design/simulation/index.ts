@@ -23,13 +23,13 @@
 import { formatThousands, formatUsAsSeconds, getElementOrThrow } from '@quorum/util';
 import type { Design, DesignFault } from '../model/design.ts';
 import { type ComponentVisitTable, VISIT_FREE } from '../model/mechanisms/visits.ts';
-import type { Autoscaler } from './autoscaler.ts';
-import { startControlPlane } from './control-plane.ts';
-import { createEngine, type Engine, type EngineMutation } from './engine.ts';
-import { assertEngineInvariants } from './invariants.ts';
+import { DesignMetricsCollector } from './collectors/index.ts';
+import type { Autoscaler } from './control-plane/autoscaler.ts';
+import { startControlPlane } from './control-plane/index.ts';
+import { createEngine, type Engine, type EngineMutation } from './engine/index.ts';
+import { assertEngineInvariants } from './engine/invariants.ts';
 import { assertTrafficWithinLimit } from './limits.ts';
 import type { DesignRunMetrics } from './metrics.ts';
-import { DesignMetricsCollector } from './metrics-collector.ts';
 import { type CompiledDesign, compileDesignForEngine } from './plan.ts';
 
 export interface DesignSimulationOptions {

@@ -12,8 +12,8 @@ import {
 } from '../model/design.ts';
 import { getClientSettings } from '../model/kinds/client.ts';
 import { listRequestCalls } from '../model/pushes.ts';
-import { AUTOSCALING } from '../simulation/autoscaler.ts';
-import { estimateFailoverMs } from '../simulation/failover.ts';
+import { AUTOSCALING } from '../simulation/control-plane/autoscaler.ts';
+import { estimateFailoverMs } from '../simulation/control-plane/failover.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import type { CompiledDesign } from '../simulation/plan.ts';
 import { listSendingClients } from './changing-traffic.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DesignFault } from '../../../src/design/model/design.ts';
-import { createEngine } from '../../../src/design/simulation/engine.ts';
+import { createEngine } from '../../../src/design/simulation/engine/index.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
 import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';

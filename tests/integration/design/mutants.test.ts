@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { componentKinds } from '../../../src/design/model/kinds/index.ts';
 import { OUTCOME_ERROR, OUTCOME_REFUSED } from '../../../src/design/model/mechanisms/outcomes.ts';
-import type { EngineMutation } from '../../../src/design/simulation/engine.ts';
-import { EngineInvariantError } from '../../../src/design/simulation/invariants.ts';
+import type { EngineMutation } from '../../../src/design/simulation/engine/index.ts';
+import { EngineInvariantError } from '../../../src/design/simulation/engine/invariants.ts';
 import type { DesignRunMetrics } from '../../../src/design/simulation/metrics.ts';
 import { createCall, createComponent } from '../../support/design.ts';
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DesignFault } from '../../../src/design/model/design.ts';
-import type { EngineMutation } from '../../../src/design/simulation/engine.ts';
+import type { EngineMutation } from '../../../src/design/simulation/engine/index.ts';
 import { DesignSimulation, simulateDesign } from '../../../src/design/simulation/index.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
 import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
