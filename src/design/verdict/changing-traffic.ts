@@ -29,13 +29,6 @@ export const sumRequestRates = (design: Design, getFactor: (schedule: TrafficSch
     ({ arrivals, schedule }) => arrivals.rate * (schedule ? getFactor(schedule) : 1),
   );
 
-/** Returns the highest requests per second of a client, including its bursts, spike, ramp and daily peak. */
-export function getPeakRate(component: DesignComponent): number {
-  const settings = getClientSettings(component);
-  const { rate, peakRate = rate } = settings.requestRate;
-  return peakRate * (client.station(settings).workload?.schedule?.maxFactor ?? 1);
-}
-
 /** Returns text such as `500/s` or `500/s (peak 10,000/s)`. */
 export function describeRequestRate(design: Design): string {
   const baseRate = sumRequestRates(design, () => 1);

@@ -158,7 +158,7 @@ export function chooseSimulationSeconds(design: Design, faults: readonly DesignF
 }
 
 /** Returns the requests per second that all clients send together, before spikes, ramps and peaks. */
-export const getTotalRequestRate = (design: Design): number => sumRequestRates(design, () => 1);
+const getTotalRequestRate = (design: Design): number => sumRequestRates(design, () => 1);
 
 /** Returns, for each sampling interval, the monthly cost in US dollars at that interval's usage. */
 export function estimateMonthlyCostSeries(design: Design, run: DesignRunMetrics): number[] {

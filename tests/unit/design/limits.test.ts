@@ -47,6 +47,11 @@ describe('the limits on traffic', () => {
     expect(() => prepareRun('10,000/s, spike to 100x at 20 s for 10 s')).toThrow(InvalidInputError);
   });
 
+  it('counts periodic bursts at their mean rate', () => {
+    expect(() => prepareRun('burst:10000:30:10')).not.toThrow();
+    expect(() => prepareRun('burst:10000:40:10')).toThrow(InvalidInputError);
+  });
+
   it('multiplies only the traffic faults that overlap and apply to a client', () => {
     const prepareWith = (second: DesignFault) => () =>
       prepareRun('1,000/s', [multiplyTraffic(100, 20), second]);

@@ -51,7 +51,7 @@ export interface Engine {
 }
 
 /** A part calls the parts that were created before it directly, and reports to later ones through a listener. */
-export type EngineListeners = StationListener & CallListener & CallSequenceListener & MessageStoreListener;
+type EngineListeners = StationListener & CallListener & CallSequenceListener & MessageStoreListener;
 
 /**
  * Returns replacements for some of the listeners. Tests use it to put a bug between two parts, and show that an
