@@ -179,6 +179,8 @@ export interface ArrivalProcess {
   readonly text: string;
   /** The long-run mean rate, per second. */
   readonly rate: number;
+  /** The rate per second during a burst. It is absent if the rate is constant. */
+  readonly peakRate?: number;
   /** The time from the start of one burst to the start of the next. It is absent if the rate is constant. */
   readonly periodMs?: number;
   /**
@@ -265,6 +267,7 @@ export function parseArrivals(
       return {
         text: trimmed,
         rate: (rate * (3 + factor)) / 4,
+        peakRate: rate * factor,
         periodMs: period / 1000,
         start(random) {
           let now = 0;
