@@ -122,7 +122,7 @@ const PREREQUISITES: readonly (readonly [command: RegExp, prerequisite: string])
   [/^\/round stop$/, '/round start'],
   [/^\/week (next|show|stop)\b/, '/week start'],
   [
-    /^\/design submit payments:follow-up$/,
+    /^\/design (submit payments:follow-up$|stress payments\b)/,
     `/design submit payments\n${readFileSync('content/problems/payments/accepted/1-outbox.design')}`,
   ],
 ];

@@ -93,7 +93,7 @@ export function formatDesignIssue(issue: DesignStaticCheckIssue | DesignDiagnost
 }
 
 /** The maximum number of problems and diagnostics in one reply. */
-export const MAX_REPORTED_DESIGN_ISSUES = 8;
+const MAX_REPORTED_DESIGN_ISSUES = 8;
 
 const formatIssues = (issues: readonly (DesignStaticCheckIssue | DesignDiagnostic)[]): string =>
   issues.slice(0, MAX_REPORTED_DESIGN_ISSUES).map(formatDesignIssue).join('\n');
