@@ -71,14 +71,15 @@ export async function measureReadability(page: Page): Promise<BenchmarkResult[]>
 
 /** Moves the pointer once per frame. The same loop without a drag shows how many frames a busy machine drops anyway. */
 export async function measureDragging(page: Page): Promise<BenchmarkResult[]> {
-  // The diagram also has the clients, the two services and the problem's two third parties.
-  const queues = Array.from({ length: COMPONENT_COUNT - 5 }, (_, i) => `q${i}`);
+  // The diagram also has the clients, the two services and the payment provider.
+  const queues = Array.from({ length: COMPONENT_COUNT - 4 }, (_, i) => `q${i}`);
+  // A design with mistakes is drawn too, so most of the queues can do without a consumer.
   const lines = [
     ...queues.map((name) => `${name}: queue`),
     'on buy:',
-    ...queues.map((name) => `  send (:purchase_id) to ${name}`),
+    ...queues.map((name) => `  send to ${name}`),
     '  return ok',
-    ...queues.slice(0, 4).map((name) => `on message from ${name}:\n  return`),
+    ...queues.slice(0, 4).map((name) => `on message in ${name}:\n  return`),
   ];
   await page.goto('/problems/payments');
   await page.getByRole('button', { name: 'Text', exact: true }).click();

@@ -52,7 +52,7 @@ async function loadReadingProgress(): Promise<ReadingProgress> {
 }
 
 export async function callDemoEndpoint(name: string, input: object): Promise<unknown> {
-  // Someone who only reads the course need not download the judge's notation.
+  // Someone who only reads the course need not download the design parser.
   const handlers: Partial<Record<string, (input: never) => Promise<unknown>>> = name.startsWith('design/')
     ? (await import('./judge-endpoints.ts')).judgeEndpoints
     : endpoints;

@@ -12,7 +12,7 @@ export const normalizeToLowercaseWords = (text: string): string =>
     .toLowerCase();
 
 /** Splits text into lowercase words without their plural endings. */
-export const splitIntoSingularWords = (text: string): string[] =>
+const splitIntoSingularWords = (text: string): string[] =>
   normalizeToLowercaseWords(text)
     .replace(/(\p{L}{2,}[^s\s])s\b/gu, '$1')
     .split(' ');
