@@ -5,9 +5,8 @@ import { getProblemCatalog } from '../content/problems/index.ts';
 import { requireJudgedTarget } from '../content/problems/judged-targets.ts';
 import { simulateAndBuildDesignView } from '../design/diagram/lab-response.ts';
 import { renderDesignSvg } from '../design/diagram/svg.ts';
-import { DESIGN_FAULT_OPTIONS } from '../design/model/fault-description.ts';
 import { parseAndCheckDesign } from '../design/verdict/evaluate.ts';
-import { parseDesignFault } from '../design/verdict/fault-input.ts';
+import { DESIGN_FAULT_TYPES, parseDesignFault } from '../design/verdict/fault-input.ts';
 import { formatDesignReport } from '../design/verdict/report-text.ts';
 import { addComponents, formatImportedBox } from '../drawings/components.ts';
 import { importDrawing } from '../drawings/drawing.ts';
@@ -79,7 +78,7 @@ export function configureCliCommand(command: Command): void {
     .argument('<file>', 'the design, or - for standard input')
     .option(
       '--fault <fault:component:seconds>',
-      `a fault as a question states it, such as kill:orders or traffic (${DESIGN_FAULT_OPTIONS.map((fault) => fault.value).join(', ')})`,
+      `a fault as a question states it, such as kill:orders or traffic (${DESIGN_FAULT_TYPES.join(', ')})`,
     )
     .action((file, { fault }) => runAndReport(readSource(file), fault, design.opts()));
   design
@@ -124,11 +123,7 @@ async function runAndReport(
   fault: string | undefined,
   { seed, seconds, format, out, light }: Options,
 ): Promise<void> {
-  const [kind = '', component = '', duration] = fault?.split(':') ?? [];
-  const faults =
-    fault === undefined
-      ? []
-      : [parseDesignFault(parseAndCheckDesign(text).design, kind, component, duration)];
+  const faults = fault === undefined ? [] : [parseDesignFault(parseAndCheckDesign(text).design, fault)];
   const runConfig = { text, seed, faults, ...(seconds !== undefined && { seconds }) };
   const { view, report } = simulateAndBuildDesignView(runConfig);
   if (format === 'svg' || format === 'png') {

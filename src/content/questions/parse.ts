@@ -26,7 +26,7 @@ const headerSchema = z.strictObject({
   level: z.number('a whole number from 1 to 5').int().min(1).max(5),
   kind: z.enum(KIND_NAMES, `one of ${KIND_NAMES.join(', ')}`),
   run: z.string('a scenario and a preset, such as raft/figure-8 seed=3').optional(),
-  design: z.string('a design in the notation described in docs/reference/design-notation.md').optional(),
+  design: z.string('a design in the format described in docs/contributing/load-simulator.md').optional(),
   fault: z.string('a fault to inject into the design, such as slow:bank').optional(),
   shows: z.array(z.string(), 'a list of quoted strings').default([]),
   sources: z.array(z.string(), 'a list of strings').min(1, 'at least one source'),

@@ -25,11 +25,10 @@ export function buildQuestionDesignRunConfig({
   if (issue) throw new InvalidInputError(issue.message);
   const [ineffective] = findWrittenIneffectiveSettings(design);
   if (ineffective) throw new InvalidInputError(`${ineffective.finding} because ${ineffective.cause}.`);
-  const [faultType, componentName = '', seconds = ''] = faultSpec?.split(':') ?? [];
   return {
     text,
     seed: 1,
-    faults: faultType === undefined ? [] : [parseDesignFault(design, faultType, componentName, seconds)],
+    faults: faultSpec === undefined ? [] : [parseDesignFault(design, faultSpec)],
   };
 }
 

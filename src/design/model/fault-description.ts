@@ -27,17 +27,3 @@ export function describeDesignFault({ atMs, durationMs, effect }: DesignFault): 
       return `${after} a poison message arrives in ${effect.component}.`;
   }
 }
-
-type DesignFaultType = DesignFault['effect']['kind'] | 'kill-one';
-
-/** The faults that a user can inject, with their labels. */
-export const DESIGN_FAULT_OPTIONS: readonly { readonly value: DesignFaultType; readonly label: string }[] = [
-  { value: 'kill', label: 'Total outage of a component' },
-  { value: 'kill-one', label: 'One instance fails' },
-  { value: 'slow', label: '10x slowdown' },
-  { value: 'errors', label: '50% error rate' },
-  { value: 'cold-cache', label: 'Cache flush (cold cache)' },
-  { value: 'poison', label: 'Poison message in a queue' },
-  { value: 'traffic', label: '10x traffic spike' },
-  { value: 'lose-zone', label: 'Availability Zone or Region outage' },
-];

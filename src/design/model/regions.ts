@@ -14,7 +14,7 @@ const isGlobal = ({ kind }: DesignComponent): boolean =>
   kind === 'client' || kind === 'dns' || kind === 'cdn' || componentKinds[kind].isThirdParty === true;
 
 /** Lists the Regions that host a component. Those that only contain clients or third parties are left out. */
-export const listHostingRegions = ({ components }: Pick<Design, 'components'>): readonly string[] => [
+const listHostingRegions = ({ components }: Pick<Design, 'components'>): readonly string[] => [
   ...new Set(components.flatMap((c) => (isGlobal(c) ? [] : (getNamedRegion(c) ?? [])))),
 ];
 

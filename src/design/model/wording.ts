@@ -2,7 +2,3 @@
 export const isRegionLocation = (zone: string): boolean => /^region\s/i.test(zone);
 /** Returns text such as `zone a` or `Region eu-west-1`. */
 export const formatZoneOrRegion = (zone: string): string => (isRegionLocation(zone) ? zone : `zone ${zone}`);
-
-/** A clause that ends each message about something that only the judge can check. */
-export const JUDGE_ADVICE =
-  'submit a design to a problem’s judge with `/design submit` or `quorum design judge PROBLEM FILE`';

@@ -20,10 +20,10 @@ function leadsToStorage(design: Design, start: string): boolean {
   return [...reached].some((name) => getStorageType(design, name) !== undefined);
 }
 
-export const isExpendable = ({ label, to }: DesignCall): boolean => EXPENDABLE.test(`${label}, ${to}`);
+const isExpendable = ({ label, to }: DesignCall): boolean => EXPENDABLE.test(`${label}, ${to}`);
 
 /** Checks whether a call is made only on reads or has a label such as `reads prices`. */
-export const isReadOnlyCall = ({ operation, label }: DesignCall): boolean =>
+const isReadOnlyCall = ({ operation, label }: DesignCall): boolean =>
   operation === 'reads' || (READ_LABEL.test(label) && !WRITE_LABEL.test(label));
 
 /** Checks whether a call copies writes from one data store to another of the same kind. */

@@ -25,17 +25,9 @@ const CROSS_ZONE_SHARE_OF_SPREAD_CALLER = 2 / 3;
 /** One capacity unit of a load balancer covers 1 GB per hour, so it is billed by the GB like a transfer. */
 const BALANCER_DATA_PRICE = 'balancer.units';
 
-/**
- * Lists the billed transfers of a run, with at most one entry for each component and price.
- *
- * @param assumedKB The size of a payload for which no setting gives one.
- */
-export function listDataTransferRates(
-  design: Design,
-  run: DesignRunMetrics,
-  assumedKB = DEFAULT_RESPONSE_KB,
-): readonly DataTransferRate[] {
-  const sizes = new PayloadSizes(design, run, assumedKB);
+/** Lists the billed transfers of a run, with at most one entry for each component and price. */
+export function listDataTransferRates(design: Design, run: DesignRunMetrics): readonly DataTransferRate[] {
+  const sizes = new PayloadSizes(design, run);
   return run.components.flatMap(({ name, billableUsage }) => {
     const callee = getDesignComponent(design, name);
     const kilobytes = new Map<AwsPriceId, number>();
@@ -103,12 +95,10 @@ function readSizeSetting({ kind, settings }: DesignComponent): number {
 class PayloadSizes {
   readonly #design: Design;
   readonly #run: DesignRunMetrics;
-  readonly #assumedKB: number;
   readonly #stations: readonly QueueingStationSpec[];
   readonly #responseKB = new Map<string, number>();
 
-  constructor(design: Design, run: DesignRunMetrics, assumedKB: number) {
-    this.#assumedKB = assumedKB;
+  constructor(design: Design, run: DesignRunMetrics) {
     this.#design = design;
     this.#run = run;
     this.#stations = compileDesignForEngine(design).stations;
@@ -120,9 +110,10 @@ class PayloadSizes {
 
   /** Returns what one call moves in either direction: a message, a stored item or a response. */
   getPayloadKB(caller: DesignComponent, callee: DesignComponent): number {
-    if (componentKinds[caller.kind].stores === 'messages') return readSizeSetting(caller) || this.#assumedKB;
+    if (componentKinds[caller.kind].stores === 'messages')
+      return readSizeSetting(caller) || DEFAULT_RESPONSE_KB;
     return componentKinds[callee.kind].stores
-      ? readSizeSetting(callee) || this.#assumedKB
+      ? readSizeSetting(callee) || DEFAULT_RESPONSE_KB
       : this.getResponseKB(callee);
   }
 
@@ -130,7 +121,7 @@ class PayloadSizes {
     let size = this.#responseKB.get(component.name);
     if (size === undefined) {
       // This placeholder ends the recursion if the calls form a cycle.
-      this.#responseKB.set(component.name, this.#assumedKB);
+      this.#responseKB.set(component.name, DEFAULT_RESPONSE_KB);
       size = this.#computeResponseKB(component);
       this.#responseKB.set(component.name, size);
     }
@@ -154,11 +145,11 @@ class PayloadSizes {
       .map(({ callee, count }) => ({ callee, count, kilobytes: this.getResponseKB(callee) }));
     const responses = Math.max(1, metrics?.completed ?? 0);
     if (component.kind === 'cdn' || this.getStation(component).isProxy)
-      return received.length > 0 ? averageLargest(received, responses) : this.#assumedKB;
+      return received.length > 0 ? averageLargest(received, responses) : DEFAULT_RESPONSE_KB;
     const objectKB = received
       .filter(({ callee }) => callee.kind === 's3')
       .reduce((sum, { count, kilobytes }) => sum + count * kilobytes, 0);
-    return (ownKB || this.#assumedKB) + objectKB / responses;
+    return (ownKB || DEFAULT_RESPONSE_KB) + objectKB / responses;
   }
 }
 

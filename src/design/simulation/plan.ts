@@ -19,7 +19,6 @@ import {
 import { OPERATION_READ, OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../model/mechanisms/visits.ts';
 import { isPushCall, listRequestCalls } from '../model/pushes.ts';
 import { assignRegions } from '../model/regions.ts';
-import { JUDGE_ADVICE } from '../model/wording.ts';
 import { getPromotionMs, isReplicationCall } from '../model/write-paths.ts';
 import { estimateUsualTraffic, findLabeledOperation } from './usual-traffic.ts';
 
@@ -231,7 +230,7 @@ export function describeCallCycle(design: Design, cycle: readonly string[]): str
   const store = cycle.find((name) => componentKinds[getDesignComponent(design, name).kind].stores === 'data');
   return store === undefined
     ? `${path} is an infinite loop. Set the percentage of requests that make one of these calls, such as \`${cycle.at(-2)} -> ${cycle.at(-1)}: 10%\`.`
-    : `The sandbox cannot run ${path}, because it has no tables and would publish every write to \`${store}\` again. To check an outbox or change data capture, ${JUDGE_ADVICE}. To load test it here, let the service that writes to \`${store}\` send the message.`;
+    : `The load simulator cannot run ${path}, because it has no tables and would publish every write to \`${store}\` again. To simulate an outbox or change data capture, let the service that writes to \`${store}\` send the message.`;
 }
 
 /** Finds a cycle of unconditional calls, which would never terminate. */

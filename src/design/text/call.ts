@@ -2,13 +2,8 @@
 
 import { booleanParam, intParam, numberParam } from '@quorum/sim';
 import type { DesignCall, DesignSettingValue } from '../model/design.ts';
-import type { ComponentSetting, ComponentSettingDefinitions } from '../model/kind.ts';
-import {
-  formatSettingPhrase,
-  type ParsedSettingPhrase,
-  parseSettingPhrase,
-  type SettingPhraseParseFailure,
-} from './phrases.ts';
+import type { ComponentSettingDefinitions } from '../model/kind.ts';
+import { type ParsedSettingPhrase, parseSettingPhrase, type SettingPhraseParseFailure } from './phrases.ts';
 
 const HOUR = 3_600_000;
 const time = (description: string, fallback: number) =>
@@ -193,51 +188,4 @@ export function createDesignCall(
     ...(values.hedgeDelayMs !== undefined && { hedgeDelayMs: getNumber('hedgeDelayMs') }),
     idempotent: values.idempotent === true,
   };
-}
-
-/** Returns the settings from which `createDesignCall` creates this call. A default value is `undefined`. */
-function getCallSettingValues(
-  call: DesignCall,
-): Record<keyof typeof DESIGN_CALL_SETTINGS, DesignSettingValue | undefined> {
-  const { retries, breaker } = call;
-  return {
-    onMiss: call.onMiss || undefined,
-    share: call.share === 1 ? undefined : call.share,
-    times: call.times === 1 ? undefined : call.times,
-    fanOut: undefined,
-    toAllInstances: call.toAllInstances || undefined,
-    requiredResponses: call.requiredResponses,
-    runsBeforeRouting: call.runsBeforeRouting || undefined,
-    isOptional: call.isOptional || undefined,
-    onReads: call.operation === 'reads' || undefined,
-    onWrites: call.operation === 'writes' || undefined,
-    async: call.async || undefined,
-    isParallel: call.isParallel || undefined,
-    timeout: call.timeout,
-    retries: retries.maxRetries === 0 ? undefined : retries.maxRetries,
-    backoff: retries.backoff === getDefault('backoff') ? undefined : retries.backoff,
-    budget: retries.budget,
-    failureThreshold: breaker?.failureThreshold,
-    breaker: undefined,
-    openDurationMs:
-      breaker === undefined || breaker.openDurationMs === getDefault('openDurationMs')
-        ? undefined
-        : breaker.openDurationMs,
-    bulkhead: call.bulkhead,
-    hedgeDelayMs: call.hedgeDelayMs,
-    idempotent: call.idempotent || undefined,
-  };
-}
-
-/** Returns the phrases for a call's settings. `implied` leaves out what the call's ends already say. */
-export function formatCallSettingPhrases(
-  call: DesignCall,
-  implied: { readonly async: boolean },
-): readonly string[] {
-  const values = getCallSettingValues({ ...call, async: call.async && !implied.async });
-  return (Object.keys(DESIGN_CALL_SETTINGS) as (keyof typeof DESIGN_CALL_SETTINGS)[]).flatMap((name) => {
-    const value = values[name];
-    const setting: ComponentSetting<unknown> = DESIGN_CALL_SETTINGS[name];
-    return value === undefined ? [] : [formatSettingPhrase(setting, value)];
-  });
 }

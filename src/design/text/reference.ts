@@ -1,7 +1,4 @@
-/**
- * Generates the notation reference from the settings that the parser reads. It is published as
- * `docs/reference/design-notation.md`, and each of its headings is a topic of `/design help`.
- */
+/** Generates the last section of `docs/contributing/load-simulator.md` from the settings that the parser reads. */
 import { requireDefined } from '@quorum/util';
 import type { DesignSettingValue } from '../model/design.ts';
 import type { ComponentSetting, ComponentSettingDefinitions, PhraseRewrite } from '../model/kind.ts';
@@ -25,17 +22,14 @@ shop -> emails -> mailer
 p99 < 300 ms
 availability 99.9%`;
 
-export const buildDesignNotationMarkdown = (): string => `# Design notation
-
-<!-- A snapshot test generates this page from the design parser's settings. Don't edit it by hand. -->
-
-This is the text format of the load simulator. Each line is a component, a call or an SLO. Settings that you leave out get default values, which the report lists. A line or setting that is not in the notation is reported as an error, with a suggestion.
+export const buildTextFormatReference =
+  (): string => `Settings that you leave out get default values. A line or setting that is not in the format is reported as an error, with a suggestion.
 
 \`\`\`design
 ${EXAMPLE}
 \`\`\`
 
-## Syntax
+### Syntax
 
 - **Components** are written as \`name: type, settings\`. If you omit the type, it is inferred from the name, as with \`redis\` or \`orders-db\`.
 - **Placement** is set with \`in zone a\`, \`in group data\` or \`in Region eu-west-1\`, or for several components with \`zone a: shop, orders\`. A component with no zone is spread over three zones in its Region, unless it says \`across 2 zones\`. A call between Regions adds a round trip that is estimated from their distance. A component with no Region runs in its callers' Region, or else in the first one named.
@@ -47,7 +41,7 @@ ${EXAMPLE}
 - **Pushes** are arrows into a client. They deliver a message and start no new request. The same goes for an arrow from the backend back to the WebSocket gateway that users send through.
 - **Comments** start with \`#\` or \`//\`, on a line of their own or after a statement. A \`;\` separates statements on one line.
 
-## SLOs
+### SLOs
 
 ${listTargetWordings()
   .map((wordings) => `- ${formatPhrases(wordings)}`)
@@ -57,7 +51,7 @@ SLOs can share a line, separated by commas, and can follow a label such as \`SLO
 
 To apply an SLO to one request class, write \`p99 for reads < 50 ms\`. To apply it to one client or component, write \`p99 for shoppers < 300 ms\` or \`no data loss in emails\`.
 
-## Calls
+### Calls
 
 - **Calls** are written as \`a -> b -> c\`. A component makes its calls one after another, in the order written. \`-->\`, \`=>\`, \`>>\` and \`→\` mean the same as \`->\`, while \`~>\` and \`-.->\` are asynchronous. Settings after a colon apply to the last arrow.
 - **On a component's line**, a timeout applies to the calls to it, and retries apply to the calls that it makes. A label such as \`insert\` or \`lookup\` tells a data store whether a request without a class is a write or a read.
@@ -67,9 +61,9 @@ A call accepts these settings:
 
 ${formatSettingList(DESIGN_CALL_SETTINGS, CALL_SETTING_EXAMPLES)}
 
-## Components
+### Components
 
-Each setting is shown with its default value.
+Each setting is shown with its default value. Where that is 0 for a CPU setting, [the catalog's figure](#defaults) may apply instead.
 
 ${(Object.keys(componentKinds) as ComponentKindId[]).map(formatKindSection).join('\n\n')}
 `;
@@ -88,7 +82,7 @@ const formatPhrases = (phrases: readonly string[]): string =>
 function formatKindSection(id: ComponentKindId): string {
   const { description, settings, aliases, rewrites = [] } = componentKinds[id];
   const items = [formatSettingList(settings, {}), ...rewrites.map(formatRewrite)];
-  return `### ${formatComponentKind(id)}\n\n${description} Aliases: ${aliases.join(', ')}.\n\n${items.join('\n')}`;
+  return `#### ${formatComponentKind(id)}\n\n${description} Aliases: ${aliases.join(', ')}.\n\n${items.join('\n')}`;
 }
 
 function formatRewrite({ examples, pattern, toPhrases, assumption }: PhraseRewrite): string {

@@ -1,37 +1,45 @@
 import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 import type { Design, DesignComponent, DesignFault } from '../model/design.ts';
-import { DESIGN_FAULT_OPTIONS } from '../model/fault-description.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { listFailureDomains } from '../model/regions.ts';
 import { formatZoneOrRegion } from '../model/wording.ts';
 import { MAX_FAULT_SECONDS } from '../text/stated-faults.ts';
 import { chooseSimulationSeconds } from './trial.ts';
 
+/** The faults that a lesson, a question or `quorum design run --fault` can inject. */
+export const DESIGN_FAULT_TYPES = [
+  'kill',
+  'kill-one',
+  'slow',
+  'errors',
+  'cold-cache',
+  'poison',
+  'traffic',
+  'lose-zone',
+] as const;
+
 /**
- * Builds a fault from user input. The duration and the start time each default to a third of the run.
+ * Parses a fault such as `slow:bank` or `traffic::30`, which gives its type, its component and its seconds. It
+ * starts a third of the way into the run, and lasts for another third unless the seconds are given.
  *
  * @throws InvalidInputError if the component does not exist or the fault does not apply to it.
  */
-export function parseDesignFault(
-  design: Design,
-  faultType: string,
-  componentName: string,
-  durationSeconds = '',
-  startSeconds = '',
-): DesignFault {
-  const parseMs = (input: string, label: string): number => {
-    if (input === '') return Math.round(chooseSimulationSeconds(design, []) / 3) * 1000;
-    const seconds = Number(input.replace(/\s*s(?:ec(?:ond)?s?)?$/i, ''));
-    if (seconds >= 1 && seconds <= MAX_FAULT_SECONDS) return Math.round(seconds * 1000);
-    throw new InvalidInputError(
-      `${label} must be between 1 and ${MAX_FAULT_SECONDS} seconds, but you entered \`${input.slice(0, 40)}\`.`,
-    );
-  };
+export function parseDesignFault(design: Design, text: string): DesignFault {
+  const [faultType = '', componentName = '', duration = ''] = text.split(':');
+  const thirdMs = Math.round(chooseSimulationSeconds(design, []) / 3) * 1000;
   return {
-    atMs: parseMs(startSeconds, 'The start time'),
-    durationMs: parseMs(durationSeconds, 'The duration'),
+    atMs: thirdMs,
+    durationMs: duration === '' ? thirdMs : parseDurationMs(duration),
     effect: parseFaultEffect(design, faultType, componentName),
   };
+}
+
+function parseDurationMs(input: string): number {
+  const seconds = Number(input.replace(/\s*s(?:ec(?:ond)?s?)?$/i, ''));
+  if (seconds >= 1 && seconds <= MAX_FAULT_SECONDS) return Math.round(seconds * 1000);
+  throw new InvalidInputError(
+    `The duration must be between 1 and ${MAX_FAULT_SECONDS} seconds, but you entered \`${input.slice(0, 40)}\`.`,
+  );
 }
 
 /** A component without a zone is spread over all zones, with its first instance in the first zone. */
@@ -48,15 +56,14 @@ function resolveZone(design: Design, input: string, component: DesignComponent |
 }
 
 function parseFaultEffect(design: Design, faultType: string, componentName: string): DesignFault['effect'] {
-  const option = DESIGN_FAULT_OPTIONS.find((one) => one.value === faultType);
-  if (option === undefined)
+  const type = DESIGN_FAULT_TYPES.find((one) => one === faultType);
+  if (type === undefined)
     throw new InvalidInputError(
-      `Unknown fault. Choose one of these: ${DESIGN_FAULT_OPTIONS.map((one) => `\`${one.value}\``).join(', ')}.`,
+      `Unknown fault. Choose one of these: ${DESIGN_FAULT_TYPES.map((one) => `\`${one}\``).join(', ')}.`,
     );
-  if (option.value === 'traffic') return { kind: 'traffic', factor: 10 };
+  if (type === 'traffic') return { kind: 'traffic', factor: 10 };
   const component = design.components.find((c) => c.name.toLowerCase() === componentName.toLowerCase());
-  if (option.value === 'lose-zone')
-    return { kind: 'lose-zone', zone: resolveZone(design, componentName, component) };
+  if (type === 'lose-zone') return { kind: 'lose-zone', zone: resolveZone(design, componentName, component) };
   if (component === undefined || component.kind === 'client')
     throw new InvalidInputError(
       `Choose a component for this fault: ${design.components
@@ -71,7 +78,7 @@ function parseFaultEffect(design: Design, faultType: string, componentName: stri
         `\`${name}\` is not a ${kindLabel}. Choose a ${kindLabel} or a different fault.`,
       );
   };
-  switch (option.value) {
+  switch (type) {
     case 'kill':
       return { kind: 'kill', component: name };
     case 'kill-one':

@@ -1,4 +1,4 @@
-/** The measurements in `design --format json`. The field names are public (see `docs/reference/design-results.md`). */
+/** The measurements in `design --format json`. The field names are public (see `docs/contributing/load-simulator.md`). */
 
 import { sum } from 'es-toolkit/math';
 import { type Design, getDesignComponent } from '../model/design.ts';

@@ -42,8 +42,6 @@ export interface DesignTrialOptions {
   readonly faults?: readonly DesignFault[];
   /** The number of seconds to simulate. The default comes from `chooseSimulationSeconds` and grows if the run ends while autoscaling is adding instances. */
   readonly seconds?: number;
-  /** The warm-up in simulated seconds. The default is a tenth of `seconds`. */
-  readonly warmUpSeconds?: number;
   /** The number of seeds, at least one. The default is `TRIAL_SEED_COUNT`. */
   readonly seedCount?: number;
   /**
@@ -73,12 +71,11 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
   const { faults: injected = [] } = options;
   const faults = [...(design.faults ?? []), ...injected];
   let seconds = options.seconds ?? chooseSimulationSeconds(design, faults);
-  // The warm-up is shortened so that no fault ends before measuring starts.
+  // The warm-up is a tenth of the run, but is shortened so that no fault ends before measuring starts.
   const warmUpLimits = faults
     .filter(({ atMs, durationMs }) => atMs > 0 && Number.isFinite(durationMs))
     .map(({ atMs }) => atMs / 2000);
-  const warmUpSeconds =
-    options.warmUpSeconds ?? Math.min(seconds / 10, getMaxWarmUpSeconds(design), ...warmUpLimits);
+  const warmUpSeconds = Math.min(seconds / 10, getMaxWarmUpSeconds(design), ...warmUpLimits);
   const simulationPlan = compileDesignForEngine(design);
   const simulate = (runSeed: number) => {
     const simulation = new DesignSimulation(simulationPlan, {

@@ -1,10 +1,10 @@
 import { InvalidInputError } from '@quorum/util';
 import { expect, it } from 'vitest';
 import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
-import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
 import { formatDesignIssue, simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
 import { createComponent } from '../../support/design.ts';
+import { formatDesign } from '../../support/design-text.ts';
 import { runLargeShopDesign } from '../../support/designs.ts';
 
 /** These tests cover mistakes that an author can make in a design's text. */

@@ -1,11 +1,11 @@
 /** Tests the boundary of the notation: what it accepts, and the errors for everything else. */
 import { describe, expect, it } from 'vitest';
 import { componentKinds } from '../../../src/design/model/kinds/index.ts';
-import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
 import { rewriteSettingPhrase } from '../../../src/design/text/rewrites.ts';
 import { EXAMPLE_STATED_FAULTS } from '../../../src/design/text/stated-faults.ts';
 import { listTargetWordings, parseDesignTarget } from '../../../src/design/text/targets.ts';
+import { formatDesign } from '../../support/design-text.ts';
 
 const BASE = 'Shop\nusers: client\napi: service\nusers -> api -> it';
 const listErrors = (text: string) =>

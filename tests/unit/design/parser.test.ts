@@ -1,12 +1,13 @@
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Design } from '../../../src/design/model/design.ts';
 import type { ComponentSettingDefinitions } from '../../../src/design/model/kind.ts';
 import { type ComponentKindId, componentKinds } from '../../../src/design/model/kinds/index.ts';
-import { formatDesign } from '../../../src/design/text/format.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
 import { listExampleSettingPhrases } from '../../../src/design/text/phrases.ts';
-import { buildDesignNotationMarkdown } from '../../../src/design/text/reference.ts';
+import { buildTextFormatReference } from '../../../src/design/text/reference.ts';
+import { formatDesign } from '../../support/design-text.ts';
 
 /** Removes line numbers so that designs can be compared by meaning. */
 const stripLineNumbers = (design: Design | undefined) =>
@@ -249,12 +250,15 @@ const line = fc.oneof(
   fc.string({ maxLength: 25 }),
 );
 
-describe('help', () => {
-  it("is generated from the parser's own definitions", async () => {
-    await expect(buildDesignNotationMarkdown()).toMatchFileSnapshot(
-      '../../../docs/reference/design-notation.md',
-    );
-    for (const [, example = ''] of buildDesignNotationMarkdown().matchAll(/```design\n([\s\S]*?)\n```/g))
+describe('the authors’ page', () => {
+  it("ends with a reference that is generated from the parser's own definitions", async () => {
+    const path = '../../../docs/contributing/load-simulator.md';
+    const [handwritten] = /^.*?<!-- A snapshot test .*?-->\n/s.exec(
+      readFileSync(new URL(path, import.meta.url), 'utf8'),
+    )!;
+    const page = `${handwritten}\n${buildTextFormatReference()}`;
+    await expect(page).toMatchFileSnapshot(path);
+    for (const [, example = ''] of page.matchAll(/```design\n([\s\S]*?)\n```/g))
       expect(formatDesign(parseValid(example))).toBe(example);
   });
 });

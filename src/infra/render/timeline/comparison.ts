@@ -170,39 +170,6 @@ function mergeFooters(
 const countLanes = (run: SimulationRun) =>
   run.actors.filter((actor) => run.scenario.presentation.lanes.includes(actor.role)).length;
 
-/** Merges tracks with the same title onto one axis. `ends` holds the end time of each run in microseconds. */
-export function mergeMetricCharts(
-  above: readonly MetricChartView[],
-  below: readonly MetricChartView[],
-  ends: readonly [number, number],
-): MetricChartView[] {
-  const assignToRun = (track: MetricChartView, comparedRunIndex: 0 | 1): MetricChartView => ({
-    ...track,
-    series: track.series.map((series) => ({ ...series, comparedRunIndex, endUs: ends[comparedRunIndex] })),
-    limits: track.limits.map((limit) => ({ ...limit, comparedRunIndex })),
-  });
-  const matchesTrack = (track: MetricChartView) => (other: MetricChartView) =>
-    other.kind === track.kind && (track.kind === 'operations' || other.title === track.title);
-  const joined = above.map((track): MetricChartView => {
-    const other = below.find(matchesTrack(track));
-    if (other === undefined) return assignToRun(track, 0);
-    const [first, second] = [assignToRun(track, 0), assignToRun(other, 1)];
-    const shared = track.limits.filter((limit) =>
-      other.limits.some((l) => l.legend === limit.legend && l.value === limit.value),
-    );
-    return {
-      ...first,
-      title: track.title === other.title ? track.title : 'operations',
-      series: [...first.series, ...second.series],
-      limits: shared.length === track.limits.length ? track.limits : [...first.limits, ...second.limits],
-    };
-  });
-  return [
-    ...joined,
-    ...below.filter((track) => !above.some(matchesTrack(track))).map((track) => assignToRun(track, 1)),
-  ];
-}
-
 const mergeLegends = (a: LegendView, b: LegendView): LegendView => ({
   states: [...a.states, ...b.states],
   outcomes: [...new Set([...a.outcomes, ...b.outcomes])],

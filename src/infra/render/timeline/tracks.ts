@@ -23,8 +23,6 @@ export interface MetricChartView {
 export interface ThresholdLineView {
   readonly legend: string;
   readonly value: number;
-  /** In a comparison, the run that this threshold belongs to. If omitted, it applies to both. */
-  readonly comparedRunIndex?: 0 | 1;
 }
 
 export interface TimeSeriesView {
@@ -33,9 +31,6 @@ export interface TimeSeriesView {
   readonly chartType: 'line' | 'area' | 'step';
   /** Pairs of time in microseconds and value, in chronological order. */
   readonly points: readonly (readonly [number, number])[];
-  /** In a comparison, the run that this series belongs to. `endUs` is that run's end time. */
-  readonly comparedRunIndex?: 0 | 1;
-  readonly endUs?: number;
 }
 
 /** Long series are reduced to this many buckets. Each keeps its minimum and maximum, so no peak is lost. */
@@ -137,11 +132,8 @@ function downsample(points: readonly (readonly [number, number])[], from: number
 export const METRIC_CHART_HEIGHT_RANGE_PX = { min: 176, max: 220 };
 const TITLE_HEIGHT_PX = 40;
 const BOTTOM_PADDING_PX = 14;
-/**
- * Each series of one run has its own dash pattern. In a comparison, the first run is solid and the second
- * dashed.
- */
-export const SERIES_DASH_PATTERNS: readonly (readonly number[] | undefined)[] = [
+/** Each series has its own dash pattern. */
+const SERIES_DASH_PATTERNS: readonly (readonly number[] | undefined)[] = [
   undefined,
   [9, 5],
   [3, 4],
@@ -236,33 +228,26 @@ function layoutTrack(context: TrackContext, track: MetricChartView, top: number,
   );
   trackLegend.x = keysLeft;
   builder.revealRegions.push({ x: left, y: top + 4, width: right - left, height: 24, revealX: 0 });
-  const labeled = new Set<string>();
   track.series.forEach((series, i) => {
-    const dash =
-      series.comparedRunIndex === undefined
-        ? SERIES_DASH_PATTERNS[i % SERIES_DASH_PATTERNS.length]
-        : SERIES_DASH_PATTERNS[series.comparedRunIndex];
-    const path = buildSeriesPath(series, x, y, Math.min(endX, x(series.endUs ?? Number.POSITIVE_INFINITY)));
-    // Only the first run's area is filled, because two would hide each other.
-    if (series.chartType === 'area' && series.comparedRunIndex !== 1)
+    const dash = SERIES_DASH_PATTERNS[i % SERIES_DASH_PATTERNS.length];
+    const path = buildSeriesPath(series, x, y, endX);
+    if (series.chartType === 'area')
       builder.links.push({
         path: closeAreaPath(path, series, x, y(Math.max(min, 0))),
         fill: series.tone,
         fillOpacity: 0.3,
       });
     builder.links.push({ path, stroke: series.tone, strokeWidth: 2.6, ...(dash && { dash }) });
-    if (series.comparedRunIndex === undefined) trackLegend.add(series.legend, series.tone, dash);
-    else if (!labeled.has(series.legend)) trackLegend.add(series.legend, series.tone);
-    labeled.add(series.legend);
+    trackLegend.add(series.legend, series.tone, dash);
   });
   for (const limit of visibleLimits) {
     builder.marks.push({
       path: formatLinePath(left, y(limit.value), right, y(limit.value)),
       stroke: 'lost',
       strokeWidth: 2,
-      dash: limit.comparedRunIndex === 1 ? [2, 3] : LIMIT_DASH,
+      dash: LIMIT_DASH,
     });
-    trackLegend.add(formatLimitLabel(limit), 'lost', limit.comparedRunIndex === 1 ? [2, 3] : LIMIT_DASH);
+    trackLegend.add(formatLimitLabel(limit), 'lost', LIMIT_DASH);
   }
   for (const limit of track.limits.filter((l) => !visibleLimits.includes(l)))
     trackLegend.addNote(`${formatLimitLabel(limit)} ↑`);
