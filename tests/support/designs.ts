@@ -1,4 +1,6 @@
 import { formatDesignDuration } from '@quorum/util';
+import { findRootCauseBottleneck } from '../../src/design/analysis/bottleneck.ts';
+import { evaluateDesignTargets } from '../../src/design/analysis/targets.ts';
 import {
   buildDesignRunView,
   type DesignDiagramFindings,
@@ -13,8 +15,6 @@ import type {
 } from '../../src/design/model/design.ts';
 import { simulateDesign } from '../../src/design/simulation/index.ts';
 import type { DesignRunMetrics } from '../../src/design/simulation/metrics.ts';
-import { findRootCauseBottleneck } from '../../src/design/verdict/bottleneck.ts';
-import { evaluateDesignTargets } from '../../src/design/verdict/targets.ts';
 import { createCall, createComponent, createDesign } from './design.ts';
 
 /** A simulated design with its measurements and diagnosis. */

@@ -2,7 +2,7 @@ import type { ScenarioRegistry } from '@quorum/sim';
 import { chooseRunsToCompare, extendRunPastReaction, generateRunQuestion, summarizeRun } from '@quorum/sim';
 import { memoize } from 'es-toolkit';
 import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
-import { simulateAndBuildDesignView } from '../../src/design/diagram/lab-response.ts';
+import { simulateAndBuildDesignView } from '../../src/design/diagram/figure.ts';
 import type { DesignRunConfig } from '../../src/design/model/run-config.ts';
 import { designJob, sequenceRenderJob, stressJob, stressPictureJob } from '../../src/features/design/jobs.ts';
 import { designTextJobHandlers } from '../../src/features/design/text-handlers.ts';

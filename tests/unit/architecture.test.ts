@@ -125,7 +125,7 @@ describe('packages', () => {
 
 describe('the design layer', () => {
   /** Each folder is one stage on the way from text to diagram, and uses only the folders before it. */
-  const STAGES = ['model', 'text', 'simulation', 'verdict', 'diagram', 'examples'];
+  const STAGES = ['model', 'text', 'simulation', 'analysis', 'diagram', 'examples'];
   const getStage = (file: string) => STAGES.findIndex((name) => file.startsWith(`src/design/${name}/`));
 
   it('imports point one way', () => {

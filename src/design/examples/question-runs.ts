@@ -2,13 +2,13 @@
 
 import { InvalidInputError } from '@quorum/util';
 import type { QuestionDesignSpec, RunObservations } from '../../content/questions/index.ts';
+import { parseAndCheckDesign } from '../analysis/evaluate.ts';
+import { parseDesignFault } from '../analysis/fault-input.ts';
+import { findWrittenIneffectiveSettings } from '../analysis/ineffective-settings.ts';
+import { summarizeDesignTrial } from '../analysis/summary.ts';
+import { runMultiSeedDesignTrial } from '../analysis/trial.ts';
 import type { DesignRunConfig } from '../model/run-config.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
-import { parseAndCheckDesign } from '../verdict/evaluate.ts';
-import { parseDesignFault } from '../verdict/fault-input.ts';
-import { findWrittenIneffectiveSettings } from '../verdict/ineffective-settings.ts';
-import { summarizeDesignTrial } from '../verdict/summary.ts';
-import { runMultiSeedDesignTrial } from '../verdict/trial.ts';
 
 /**
  * Builds the run config for a question's design.

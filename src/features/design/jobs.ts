@@ -1,8 +1,8 @@
 import type { StressResult } from '@quorum/judge/stress-report';
 import type { Verdict } from '@quorum/judge/verdict';
+import type { DesignReport } from '../../design/analysis/evaluate.ts';
 import type { SequenceView } from '../../design/diagram/sequence.ts';
 import type { DesignRunConfig } from '../../design/model/run-config.ts';
-import type { DesignReport } from '../../design/verdict/evaluate.ts';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { ImageWithAltText, RenderedImage } from '../../infra/render/index.ts';
 import { defineRenderJob, getImageByteCount, type Themed } from '../../infra/render/jobs.ts';

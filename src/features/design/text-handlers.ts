@@ -3,7 +3,7 @@
 import { judgeDesign, stressDesign } from '@quorum/judge';
 import { buildArchitectureGraph, createBrief, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
 import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
-import { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
+import { DesignTrialTimeoutError } from '../../design/analysis/trial.ts';
 import { addComponents, formatImportedBox } from '../../drawings/components.ts';
 import { importDrawing } from '../../drawings/drawing.ts';
 import {

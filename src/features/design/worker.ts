@@ -1,14 +1,14 @@
-import { simulateAndBuildDesignView } from '../../design/diagram/lab-response.ts';
+import { parseRunnableDesign } from '../../design/analysis/evaluate.ts';
+import { simulateAndBuildDesignView } from '../../design/diagram/figure.ts';
 import { layoutSequence } from '../../design/diagram/sequence-layout.ts';
 import { layoutStress } from '../../design/diagram/stress.ts';
 import { renderDesignSvg } from '../../design/diagram/svg.ts';
-import { parseRunnableDesign } from '../../design/verdict/evaluate.ts';
 import { convertSvgToImage, convertSvgToPng, renderLayoutSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
 import { designJob, sequenceRenderJob, stressPictureJob } from './jobs.ts';
 import { designTextJobHandlers, runStressTest } from './text-handlers.ts';
 
-export { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
+export { DesignTrialTimeoutError } from '../../design/analysis/trial.ts';
 
 export const designJobHandlers: readonly JobHandler[] = [
   ...designTextJobHandlers,

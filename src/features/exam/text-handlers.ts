@@ -1,5 +1,5 @@
 /** Implements the jobs of the design exam. The main thread never parses a text that a candidate wrote. */
-import { DesignTrialTimeoutError } from '../../design/verdict/trial.ts';
+import { DesignTrialTimeoutError } from '../../design/analysis/trial.ts';
 import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
 import { computeBudget } from './design/budget.ts';
 import { findTextErrors, judgeExamDesign } from './design/grading.ts';

@@ -13,6 +13,8 @@ import {
   getElementOrThrow,
   requireDefined,
 } from '@quorum/util';
+import { parseAndCheckDesign } from '../../design/analysis/evaluate.ts';
+import { runMultiSeedDesignTrial } from '../../design/analysis/trial.ts';
 import { buildQuestionDesignRunConfig } from '../../design/examples/question-runs.ts';
 import { describeDesignFault } from '../../design/model/fault-description.ts';
 import type {
@@ -21,8 +23,6 @@ import type {
   DesignRunMetrics,
 } from '../../design/simulation/metrics.ts';
 import { formatComponentKind } from '../../design/text/kind-names.ts';
-import { parseAndCheckDesign } from '../../design/verdict/evaluate.ts';
-import { runMultiSeedDesignTrial } from '../../design/verdict/trial.ts';
 import { getIncident, type IncidentDefinition } from './library.ts';
 import type { IncidentImageSpec } from './puzzle.ts';
 

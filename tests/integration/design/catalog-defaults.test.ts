@@ -2,8 +2,8 @@ import { judgeDesign } from '@quorum/judge';
 import { getCatalog, VCPUS } from '@quorum/judge/catalog';
 import type { Specification } from '@quorum/judge/problem';
 import { describe, expect, it } from 'vitest';
+import { parseRunnableDesign } from '../../../src/design/analysis/evaluate.ts';
 import { simulateDesign } from '../../../src/design/simulation/index.ts';
-import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 
 const REQUESTS_PER_SECOND = 2000;
 

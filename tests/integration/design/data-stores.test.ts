@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { summarizeDesignTrial } from '../../../src/design/analysis/summary.ts';
+import { runMultiSeedDesignTrial } from '../../../src/design/analysis/trial.ts';
 import type { DesignFault } from '../../../src/design/model/design.ts';
 import { createEngine } from '../../../src/design/simulation/engine/index.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { summarizeDesignTrial } from '../../../src/design/verdict/summary.ts';
-import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 import { formatDesign } from '../../support/design-text.ts';
 
 function parseAround(line: string, rate = 100) {

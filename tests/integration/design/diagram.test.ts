@@ -3,8 +3,9 @@ import fc from 'fast-check';
 import sharp from 'sharp';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
+import { parseRunnableDesign } from '../../../src/design/analysis/evaluate.ts';
 import { buildDesignAltText } from '../../../src/design/diagram/alt-text.ts';
-import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
+import { simulateAndBuildDesignView } from '../../../src/design/diagram/figure.ts';
 import { layoutDesignRun } from '../../../src/design/diagram/layout.ts';
 import {
   type DiagramGraph,
@@ -13,7 +14,6 @@ import {
 } from '../../../src/design/diagram/place/index.ts';
 import { renderDesignSvg } from '../../../src/design/diagram/svg.ts';
 import type { DesignRunView } from '../../../src/design/diagram/view.ts';
-import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
 import { configureFonts } from '../../../src/infra/render/fonts.ts';
 import type { ColorTheme } from '../../../src/infra/render/palette.ts';
 import { convertSvgToPng } from '../../../src/infra/render/render.ts';

@@ -1,8 +1,8 @@
 import { InvalidInputError } from '@quorum/util';
 import { expect, it } from 'vitest';
-import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
+import { formatDesignIssue, simulateAndEvaluateDesign } from '../../../src/design/analysis/evaluate.ts';
+import { simulateAndBuildDesignView } from '../../../src/design/diagram/figure.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { formatDesignIssue, simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
 import { createComponent } from '../../support/design.ts';
 import { formatDesign } from '../../support/design-text.ts';
 import { runLargeShopDesign } from '../../support/designs.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { runStaticDesignChecks } from '../../../src/design/analysis/static-checks.ts';
+import { runMultiSeedDesignTrial } from '../../../src/design/analysis/trial.ts';
 import type { DesignFault } from '../../../src/design/model/design.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { runStaticDesignChecks } from '../../../src/design/verdict/static-checks.ts';
-import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 
 /** Runs a design whose lines are separated by semicolons. One instance of `killed` fails after 5 seconds. */
 function run(text: string, seconds = 10, killed?: string) {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { parseRunnableDesign } from '../../../src/design/analysis/evaluate.ts';
+import { formatTargetResult } from '../../../src/design/analysis/report-text.ts';
+import { runMultiSeedDesignTrial } from '../../../src/design/analysis/trial.ts';
 import type { DesignFault } from '../../../src/design/model/design.ts';
 import type { EngineMutation } from '../../../src/design/simulation/engine/index.ts';
 import { DesignSimulation, simulateDesign } from '../../../src/design/simulation/index.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
-import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
-import { formatTargetResult } from '../../../src/design/verdict/report-text.ts';
-import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 
 function parse(text: string) {
   const { design, diagnostics } = parseRunnableDesign(

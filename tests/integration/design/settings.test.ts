@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { runStaticDesignChecks } from '../../../src/design/analysis/static-checks.ts';
+import { runMultiSeedDesignTrial } from '../../../src/design/analysis/trial.ts';
 import type { Design, DesignFault } from '../../../src/design/model/design.ts';
 import type { ComponentSetting } from '../../../src/design/model/kind.ts';
 import {
@@ -9,8 +11,6 @@ import {
 import { DESIGN_CALL_SETTINGS } from '../../../src/design/text/call.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
 import { formatSettingPhrase } from '../../../src/design/text/phrases.ts';
-import { runStaticDesignChecks } from '../../../src/design/verdict/static-checks.ts';
-import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { parseRunnableDesign } from '../../../src/design/analysis/evaluate.ts';
+import { summarizeDesignTrial } from '../../../src/design/analysis/summary.ts';
+import { runMultiSeedDesignTrial } from '../../../src/design/analysis/trial.ts';
 import type { DesignFault } from '../../../src/design/model/design.ts';
 import client, { getClientSettings } from '../../../src/design/model/kinds/client.ts';
 import { simulateDesign } from '../../../src/design/simulation/index.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
-import { summarizeDesignTrial } from '../../../src/design/verdict/summary.ts';
-import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
 import { formatDesign } from '../../support/design-text.ts';
 
 /** Parses a design that must be fully understood and must keep its meaning when it is formatted. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
-import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
+import { parseRunnableDesign } from '../../../src/design/analysis/evaluate.ts';
+import { runMultiSeedDesignTrial } from '../../../src/design/analysis/trial.ts';
 
 /** At 100 requests per second, a 730-hour month has 262.8 million requests, so each KB adds 262.8 GB. */
 const GB_PER_KB = 262.8;

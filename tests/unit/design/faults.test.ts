@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { computeSuccessRate as answeredShare } from '../../../src/design/analysis/summary.ts';
 import type { DesignCall, DesignComponent, DesignFault } from '../../../src/design/model/design.ts';
 import { listZonesPaddedWithDefaults } from '../../../src/design/model/regions.ts';
 import { simulateDesign } from '../../../src/design/simulation/index.ts';
 import type { DesignRunMetrics } from '../../../src/design/simulation/metrics.ts';
-import { computeSuccessRate as answeredShare } from '../../../src/design/verdict/summary.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
 
 const SECONDS = 100;

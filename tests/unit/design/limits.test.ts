@@ -1,9 +1,9 @@
 import { InvalidInputError } from '@quorum/util';
 import { describe, expect, it } from 'vitest';
+import { parseAndCheckDesign } from '../../../src/design/analysis/evaluate.ts';
 import type { DesignFault } from '../../../src/design/model/design.ts';
 import { DesignSimulation } from '../../../src/design/simulation/index.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
-import { parseAndCheckDesign } from '../../../src/design/verdict/evaluate.ts';
 
 const parse = (traffic: string) =>
   parseAndCheckDesign(

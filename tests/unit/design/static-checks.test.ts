@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { runStaticDesignChecks } from '../../../src/design/analysis/static-checks.ts';
 import { parseDesign } from '../../../src/design/text/parse.ts';
-import { runStaticDesignChecks } from '../../../src/design/verdict/static-checks.ts';
 
 const listProblems = (text: string) =>
   runStaticDesignChecks(parseDesign(text).design!).map(

@@ -5,13 +5,13 @@ import type {
   ThresholdLineView,
   TimeSeriesView,
 } from '../../../infra/render/timeline/tracks.ts';
+import { estimateMonthlyCostSeries } from '../../analysis/trial.ts';
 import type { Design } from '../../model/design.ts';
 import type {
   DesignClientMetrics,
   DesignComponentMetrics,
   DesignRunMetrics,
 } from '../../simulation/metrics.ts';
-import { estimateMonthlyCostSeries } from '../../verdict/trial.ts';
 import { NOTABLE_CLIENT_ERROR_RATE } from './boxes.ts';
 import { getSampleIntervalMs } from './time-window.ts';
 

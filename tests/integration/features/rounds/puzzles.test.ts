@@ -1,7 +1,7 @@
 import type { TraceEvent } from '@quorum/sim';
 import { expect, it } from 'vitest';
-import { parseAndCheckDesign } from '../../../../src/design/verdict/evaluate.ts';
-import { runMultiSeedDesignTrial } from '../../../../src/design/verdict/trial.ts';
+import { parseAndCheckDesign } from '../../../../src/design/analysis/evaluate.ts';
+import { runMultiSeedDesignTrial } from '../../../../src/design/analysis/trial.ts';
 import { findLongestClientOutage } from '../../../../src/features/rounds/duel.ts';
 import { INCIDENT_SEED_COUNT } from '../../../../src/features/rounds/incident.ts';
 import { getIncidents } from '../../../../src/features/rounds/library.ts';

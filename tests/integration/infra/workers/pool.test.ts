@@ -9,7 +9,7 @@ import {
   runAsRequester,
   runWithCurrentChatEvent,
 } from '../../../../src/chat/request-context.ts';
-import { simulateAndBuildDesignView } from '../../../../src/design/diagram/lab-response.ts';
+import { simulateAndBuildDesignView } from '../../../../src/design/diagram/figure.ts';
 import { renderDesignSvg } from '../../../../src/design/diagram/svg.ts';
 import { designJob, judgeJob, recognizeDesignJob } from '../../../../src/features/design/jobs.ts';
 import {

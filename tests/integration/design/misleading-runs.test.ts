@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { parseAndCheckDesign, parseRunnableDesign } from '../../../src/design/verdict/evaluate.ts';
-import { formatTargetResult } from '../../../src/design/verdict/report-text.ts';
-import { collectDesignRunWarnings } from '../../../src/design/verdict/summary.ts';
-import { runMultiSeedDesignTrial } from '../../../src/design/verdict/trial.ts';
+import { parseAndCheckDesign, parseRunnableDesign } from '../../../src/design/analysis/evaluate.ts';
+import { formatTargetResult } from '../../../src/design/analysis/report-text.ts';
+import { collectDesignRunWarnings } from '../../../src/design/analysis/summary.ts';
+import { runMultiSeedDesignTrial } from '../../../src/design/analysis/trial.ts';
 
 /** Every verdict here is far from its threshold, so one short run is enough. */
 function runTrial(text: string, seconds: number | 'default' = 3) {

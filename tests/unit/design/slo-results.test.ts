@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { simulateAndBuildDesignView } from '../../../src/design/diagram/lab-response.ts';
-import { simulateAndEvaluateDesign } from '../../../src/design/verdict/evaluate.ts';
+import { simulateAndEvaluateDesign } from '../../../src/design/analysis/evaluate.ts';
+import { simulateAndBuildDesignView } from '../../../src/design/diagram/figure.ts';
 
 const createConfig = (text: string, seconds = 6) => ({ text, seed: 1, faults: [], seconds });
 const run = (text: string, seconds?: number) => simulateAndEvaluateDesign(createConfig(text, seconds)).report;

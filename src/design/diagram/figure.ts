@@ -1,12 +1,12 @@
-import type { DesignRunConfig } from '../model/run-config.ts';
-import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import {
   type DesignReport,
   type DesignRunLimits,
   type EvaluatedDesignRun,
   simulateAndEvaluateDesign,
-} from '../verdict/evaluate.ts';
-import { computeSuccessRate, type DesignVerdict, getOnsetMs } from '../verdict/summary.ts';
+} from '../analysis/evaluate.ts';
+import { computeSuccessRate, type DesignVerdict, getOnsetMs } from '../analysis/summary.ts';
+import type { DesignRunConfig } from '../model/run-config.ts';
+import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { buildDesignAltText } from './alt-text.ts';
 import { buildDesignRunView, type DesignDiagramFindings, type DesignRunView } from './view.ts';
 
