@@ -1,5 +1,5 @@
 /**
- * Compares the design lab's predictions with a real PostgreSQL server. Queries sleep instead of computing, so
+ * Compares the load simulator's predictions with a real PostgreSQL server. Queries sleep instead of computing, so
  * the result depends on locks and connections and hardly on how fast or busy the machine is.
  */
 import { mkdtempSync } from 'node:fs';
@@ -45,13 +45,13 @@ buyers -> stock`);
   return { throughput: succeeded / SECONDS, meanLatencyMs: latency.mean };
 }
 
-/** Measures the writes that finish within the run, as the lab does. */
+/** Measures the writes that finish within the run, as the load simulator does. */
 async function measure(
   url: string,
   { rate, connections, holdMs, hasHotRow }: Experiment,
 ): Promise<Measurement> {
   const pool = new pg.Pool({ connectionString: url, max: connections, idleTimeoutMillis: 0 });
-  // Connecting takes CPU time that the lab does not model, so it happens before the clock starts.
+  // Connecting takes CPU time that the load simulator does not model, so it happens before the clock starts.
   for (const client of await Promise.all(Array.from({ length: connections }, () => pool.connect())))
     client.release();
   const startMs = performance.now();

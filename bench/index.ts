@@ -84,7 +84,7 @@ const program = new Command('npm run bench --')
 program
   .command('compare')
   .description(
-    "Compares the simulator's output and speed, and the design lab's output, with an earlier commit.",
+    "Compares the simulator's output and speed, and the load simulator's output, with an earlier commit.",
   )
   .argument('[baseline]', 'a commit, or the folder of a built checkout', '1566209')
   .option('--presets', 'compare only the output of presets and mutants')

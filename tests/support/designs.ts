@@ -1,6 +1,8 @@
 import { formatDesignDuration } from '@quorum/util';
 import { findRootCauseBottleneck } from '../../src/design/analysis/bottleneck.ts';
+import { formatTargetResult } from '../../src/design/analysis/report-text.ts';
 import { evaluateDesignTargets } from '../../src/design/analysis/targets.ts';
+import type { MultiSeedDesignTrial } from '../../src/design/analysis/trial.ts';
 import {
   buildDesignRunView,
   type DesignDiagramFindings,
@@ -40,7 +42,7 @@ function runFixture(subject: Design, seconds = 60, faults: readonly DesignFault[
   const measured = simulateDesign(subject, { seed, seconds, faults });
   const diagnosis = findRootCauseBottleneck(subject, measured);
   const missed = evaluateDesignTargets(subject.targets, [measured], undefined).filter(
-    ({ verdict }) => verdict !== 'met',
+    ({ status }) => status !== 'met',
   ).length;
   const dragged = diagnosis?.affected.map((one) => one.name) ?? [];
   return {
@@ -225,4 +227,10 @@ export function runLargeShopDesign(): DesignRunFixture {
     createTitledDesign('A shop and all behind it', components, calls, [createP99Target(400)]),
     30,
   );
+}
+
+/** Formats the result of a trial's last target as a report would. */
+export function formatLastTarget({ targetResults }: MultiSeedDesignTrial): string {
+  const result = targetResults.at(-1)!;
+  return formatTargetResult({ ...result, verdict: result.status });
 }

@@ -1,4 +1,4 @@
-/** Makes the run length, the verdicts and the cost account for traffic that changes over time. */
+/** Makes the run length, the targets' results and the cost account for traffic that changes over time. */
 
 import { formatDesignDuration, formatRequestRate } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';

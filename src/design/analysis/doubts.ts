@@ -1,4 +1,4 @@
-/** Decides which targets a run cannot vouch for. No verdict is better than a wrong one. */
+/** Decides which targets a run cannot vouch for. An undetermined result is better than a wrong one. */
 
 import {
   type Design,

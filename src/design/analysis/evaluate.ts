@@ -10,8 +10,8 @@ import { buildDesignMeasurements, type DesignMeasurements } from './measurements
 import { runStaticDesignChecks } from './static-checks.ts';
 import {
   collectDesignRunWarnings,
+  type DesignOutcome,
   type DesignTrialSummary,
-  type DesignVerdict,
   summarizeDesignTrial,
 } from './summary.ts';
 import type { DesignTargetReport } from './targets.ts';
@@ -24,7 +24,7 @@ import { type DesignTrialOptions, type MultiSeedDesignTrial, runMultiSeedDesignT
 export interface DesignReport extends DesignMeasurements {
   readonly title: string;
   readonly headline: string;
-  readonly verdict?: DesignVerdict;
+  readonly verdict?: DesignOutcome;
   readonly targets: readonly DesignTargetReport[];
   readonly cost: MonthlyCostEstimate;
   /** The parser's diagnostics on what it assumed, corrected or ignored, by line. */
@@ -118,10 +118,10 @@ export function simulateAndEvaluateDesign(
   const report: DesignReport = {
     title: design.title,
     headline: summary.headline,
-    ...(summary.verdict && { verdict: summary.verdict }),
-    targets: trial.targetResults.map(({ description, verdict, reason, observed, measured }) => ({
+    ...(summary.outcome && { verdict: summary.outcome }),
+    targets: trial.targetResults.map(({ description, status, reason, observed, measured }) => ({
       description,
-      verdict,
+      verdict: status,
       ...(reason !== undefined && { reason }),
       observed,
       ...(measured && { measured }),

@@ -18,7 +18,7 @@ import {
   findRootCauseBottleneck,
 } from './bottleneck.ts';
 import { describeDuplicateWork } from './duplicates.ts';
-import type { DesignTargetResult } from './targets.ts';
+import type { DesignTargetResult, DesignTargetStatus } from './targets.ts';
 import { computeStaleReadRate } from './targets.ts';
 import type { MultiSeedDesignTrial } from './trial.ts';
 
@@ -29,14 +29,14 @@ export interface DesignTrialSummary {
   readonly analysis?: BottleneckAnalysis;
   /** A queue built up a backlog while every target was met. That is its job, so it is not reported as a failure. */
   readonly isBacklogAbsorbed: boolean;
-  /** The overall verdict on all targets. */
-  readonly verdict: DesignVerdict | undefined;
+  /** The outcome of all targets together. */
+  readonly outcome: DesignOutcome | undefined;
 }
 
-/** The verdict on a whole design. The field names appear in the JSON output. */
-export interface DesignVerdict {
+/** The outcome of a whole design's targets. The field names appear in the JSON output. */
+export interface DesignOutcome {
   /** It is `missed` if any target was missed, and otherwise `undetermined` if any target is. */
-  readonly status: DesignTargetResult['verdict'];
+  readonly status: DesignTargetStatus;
   /** Whether every target was met. */
   readonly isMet: boolean;
   /** A label such as `1 of 2 SLOs missed`. */
@@ -50,9 +50,9 @@ export function summarizeDesignTrial({
 }: MultiSeedDesignTrial): DesignTrialSummary {
   const [run] = runs;
   const analysis = findRootCauseBottleneck(design, run);
-  const verdict = summarizeTargets(results);
+  const outcome = summarizeTargets(results);
   const isBacklogAbsorbed =
-    verdict !== undefined &&
+    outcome !== undefined &&
     results.every((one) => one.isMetAsSimulated) &&
     analysis?.bottleneck.cause === 'backlog';
   const finding = !analysis
@@ -61,17 +61,17 @@ export function summarizeDesignTrial({
       ? describeAbsorbedBacklog(design, run, analysis.bottleneck)
       : describeBottleneck(design, run, analysis, results);
   // A definite miss matters more than a doubt about another target.
-  const doubt = verdict?.status === 'undetermined' ? results.find((one) => one.isInDoubt)?.reason : undefined;
+  const doubt = outcome?.status === 'undetermined' ? results.find((one) => one.isInDoubt)?.reason : undefined;
   const headline = doubt === undefined ? finding : qualifyHeadline(finding, doubt);
-  return { headline, ...(analysis && { analysis }), isBacklogAbsorbed, verdict };
+  return { headline, ...(analysis && { analysis }), isBacklogAbsorbed, outcome };
 }
 
 const ALL_MET_LABELS: readonly (string | undefined)[] = [undefined, 'SLO met', 'both SLOs met'];
 
-function summarizeTargets(results: readonly DesignTargetResult[]): DesignVerdict | undefined {
+function summarizeTargets(results: readonly DesignTargetResult[]): DesignOutcome | undefined {
   if (results.length === 0) return undefined;
-  const missed = results.filter(({ verdict }) => verdict === 'missed').length;
-  const undetermined = results.filter(({ verdict }) => verdict === 'undetermined').length;
+  const missed = results.filter(({ status }) => status === 'missed').length;
+  const undetermined = results.filter(({ status }) => status === 'undetermined').length;
   const total = formatCountWithNoun(results.length, 'SLO');
   if (missed > 0)
     return {
@@ -280,7 +280,7 @@ function describeHealthyRun(
   results: readonly DesignTargetResult[],
 ): string {
   const failed = results.filter(({ isMetAsSimulated }) => !isMetAsSimulated);
-  const worst = failed.find(({ verdict }) => verdict === 'missed') ?? failed[0];
+  const worst = failed.find(({ status }) => status === 'missed') ?? failed[0];
   if (worst !== undefined) return explainMissWithoutBottleneck(design, run, worst);
   const busiest = run.components.reduce((a, b) => (b.utilization > a.utilization ? b : a));
   return `No bottleneck. ${describeAvailabilityAndLatency(run)}. The busiest component is ${busiest.name}, at ${Math.round(busiest.utilization * 100)}% utilization`;
@@ -289,13 +289,13 @@ function describeHealthyRun(
 function explainMissWithoutBottleneck(
   design: Design,
   run: DesignRunMetrics,
-  { target, description, observed, verdict, isInDoubt, measured }: DesignTargetResult,
+  { target, description, observed, status, isInDoubt, measured }: DesignTargetResult,
 ): string {
   const isLatency = target.kind === 'latency' || target.kind === 'mean-latency';
   const [slowest] = computeOwnLatencyByComponent(design, run);
   if (isLatency && slowest !== undefined && measured !== undefined && measured.value > target.ms)
     return `Latency is too high, although no component is saturated. The slowest is ${slowest.name}, at ${formatDesignDuration(slowest.ms)} per request${describeTailAmplification(getDesignComponent(design, slowest.name))}`;
-  const outcome = verdict === 'missed' || isInDoubt ? `was missed: ${observed}` : 'was missed in some runs';
+  const outcome = status === 'missed' || isInDoubt ? `was missed: ${observed}` : 'was missed in some runs';
   const cause = isLatency || target.kind === 'availability' ? describeMainErrorSource(run) : '';
   return `${description} ${outcome}${cause}`;
 }

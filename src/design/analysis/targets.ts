@@ -21,8 +21,8 @@ export interface DesignTargetResult {
   readonly target: DesignTarget;
   /** A description of the target, such as `Latency SLO (p99 < 300 ms)`. */
   readonly description: string;
-  readonly verdict: DesignTargetVerdict;
-  /** Why the verdict is `undetermined`, as a clause without a final period. It is absent otherwise. */
+  readonly status: DesignTargetStatus;
+  /** Why the status is `undetermined`, as a clause without a final period. It is absent otherwise. */
   readonly reason?: string;
   /** What the first run measured, such as `p99 was 412 ms`. */
   readonly observed: string;
@@ -30,7 +30,7 @@ export interface DesignTargetResult {
   readonly measured?: MeasuredValue;
   /** Whether no run violated the target, regardless of doubts. */
   readonly isMetAsSimulated: boolean;
-  /** Whether the verdict is undetermined for a reason other than that the seeds disagree. */
+  /** Whether the status is undetermined for a reason other than that the seeds disagree. */
   readonly isInDoubt: boolean;
 }
 
@@ -41,23 +41,24 @@ interface MeasuredValue {
 }
 
 /** The part of a result that users see. Its field names appear in the JSON output. */
-export type DesignTargetReport = Pick<
-  DesignTargetResult,
-  'description' | 'verdict' | 'reason' | 'observed' | 'measured'
->;
+export interface DesignTargetReport
+  extends Pick<DesignTargetResult, 'description' | 'reason' | 'observed' | 'measured'> {
+  /** The target's status. */
+  readonly verdict: DesignTargetStatus;
+}
 
 /**
  * A target is `met` or `missed` only if every seed agrees and nothing that could affect it is in doubt.
  * Otherwise it is `undetermined`.
  */
-type DesignTargetVerdict = 'met' | 'missed' | 'undetermined';
+export type DesignTargetStatus = 'met' | 'missed' | 'undetermined';
 
 /** Whether a target was met in one run, and a description of the measured value. */
 export interface TargetCheck {
   readonly isMet: boolean;
   readonly observed: string;
   readonly measured?: MeasuredValue;
-  /** Why this run cannot decide the target, as a clause. It makes the verdict `undetermined`. */
+  /** Why this run cannot decide the target, as a clause. It makes the status `undetermined`. */
   readonly doubt?: string;
 }
 
@@ -103,7 +104,7 @@ export function combineTargetChecks(
   return {
     target,
     description: describeDesignTarget(target),
-    verdict: reason !== undefined ? 'undetermined' : passCount === 0 ? 'missed' : 'met',
+    status: reason !== undefined ? 'undetermined' : passCount === 0 ? 'missed' : 'met',
     ...(reason !== undefined && { reason }),
     observed,
     ...(measured && { measured }),
@@ -128,12 +129,12 @@ export const applyDesignDoubts = (
 /** @param reason A clause that completes "The SLO is undetermined because". */
 const markUndetermined = (result: DesignTargetResult, reason: string): DesignTargetResult => ({
   ...result,
-  verdict: 'undetermined',
+  status: 'undetermined',
   reason,
   isInDoubt: true,
 });
 
-/** Describes a target without its verdict. */
+/** Describes a target without its status. */
 function describeDesignTarget(target: DesignTarget): string {
   const scope = 'scope' in target && target.scope !== undefined ? ` for ${target.scope}` : '';
   switch (target.kind) {

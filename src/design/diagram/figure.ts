@@ -4,7 +4,7 @@ import {
   type EvaluatedDesignRun,
   simulateAndEvaluateDesign,
 } from '../analysis/evaluate.ts';
-import { computeSuccessRate, type DesignVerdict, getOnsetMs } from '../analysis/summary.ts';
+import { computeSuccessRate, type DesignOutcome, getOnsetMs } from '../analysis/summary.ts';
 import type { DesignRunConfig } from '../model/run-config.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { buildDesignAltText } from './alt-text.ts';
@@ -34,7 +34,7 @@ export function simulateAndBuildDesignView(
 }
 
 /** A design without an availability SLO can meet its SLOs while failing many requests, which is not a success. */
-function chooseBadgeTone({ status }: DesignVerdict, run: DesignRunMetrics): 'good' | 'warning' | 'bad' {
+function chooseBadgeTone({ status }: DesignOutcome, run: DesignRunMetrics): 'good' | 'warning' | 'bad' {
   if (status === 'missed') return 'bad';
   return status === 'undetermined' || computeSuccessRate(run) < 0.99 ? 'warning' : 'good';
 }
@@ -42,8 +42,8 @@ function chooseBadgeTone({ status }: DesignVerdict, run: DesignRunMetrics): 'goo
 const toAnnotations = ({ summary, report, trial }: EvaluatedDesignRun): DesignDiagramFindings => ({
   headline: summary.headline,
   subtitle: `${report.title} · ${report.load}`,
-  ...(summary.verdict && {
-    badge: { tone: chooseBadgeTone(summary.verdict, trial.runs[0]), text: summary.verdict.description },
+  ...(summary.outcome && {
+    badge: { tone: chooseBadgeTone(summary.outcome, trial.runs[0]), text: summary.outcome.description },
   }),
   ...(summary.analysis && !summary.isBacklogAbsorbed
     ? {

@@ -38,7 +38,7 @@ export function layoutDesignRun(view: DesignRunView): DiagramLayout {
 const getMaxCallRate = ({ arrows }: ArchitectureView) =>
   Math.max(...arrows.map((arrow) => arrow.callsPerSecond), 1e-9);
 
-/** Draws the headline on at most four lines, then the subtitle with the verdict next to it. */
+/** Draws the headline on at most four lines, then the subtitle with the badge next to it. */
 export function layoutDesignHeader(
   draft: DiagramBuilder,
   { headline, subtitle, badge }: Pick<DesignRunView, 'headline' | 'subtitle' | 'badge'>,

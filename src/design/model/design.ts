@@ -18,7 +18,7 @@ export interface Design {
   readonly faults?: readonly DesignFault[];
   /** Comments and unrecognized lines, which are preserved when the design is formatted. */
   readonly preservedLines?: readonly { readonly line: number; readonly text: string }[];
-  /** The parts of the text that were not understood and could change a verdict. */
+  /** The parts of the text that were not understood and could change the result of a target. */
   readonly doubts?: readonly DesignDoubt[];
 }
 

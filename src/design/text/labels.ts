@@ -1,6 +1,6 @@
 /**
  * Tells labels from settings that the parser does not know. `reads seats` only describes a call, but
- * `write-through` would change how the system behaves, so a verdict that ignored it could be wrong.
+ * `write-through` would change how the system behaves, so a result that ignored it could be wrong.
  */
 
 import { parseConsumerGroup } from '../model/subscriptions.ts';

@@ -157,7 +157,7 @@ function observeDesign(
   return {
     system: `${components.map(({ name, kind }) => `**${name}** (${formatComponentKind(kind)})`).join(', ')}. Calls: ${run.calls.map(({ from, to }) => `${from} → ${to}`).join(', ')}.`,
     target: targetResults.map(({ description }) => description).join('; '),
-    meetsTarget: targetResults.every(({ verdict }) => verdict === 'met'),
+    meetsTarget: targetResults.every(({ status }) => status === 'met'),
     summary: `Target: ${targetResults.map(({ description, observed }) => `${description}; ${observed}`).join('. ')}`,
     trigger: faults.map(describeDesignFault).join(' '),
     graphs: buildCustomerGraphs(run),

@@ -24,7 +24,7 @@ function run(text: string, seconds = 10, killed?: string) {
   return {
     get,
     getRate: (name: string) => get(name).completed / runs[0]!.seconds,
-    verdicts: targetResults.map(({ verdict }) => verdict),
+    statuses: targetResults.map(({ status }) => status),
     warnings: runStaticDesignChecks(design)
       .map(({ message }) => message)
       .join('\n'),
@@ -97,7 +97,7 @@ describe('Kafka', () => {
         run(
           `users: client, 4,000/s; log: ${line}; a: service; users -> log -> a; 99.9% availability; consumer lag < 2 s`,
           5,
-        ).verdicts,
+        ).statuses,
       ).toEqual(['met', 'met']),
   );
 
@@ -123,13 +123,13 @@ describe('Kafka', () => {
   });
 
   it('bounds parallelism by the partitions, and reports the lag of each group', () => {
-    const { get, getRate, verdicts, warnings } = run(
+    const { get, getRate, statuses, warnings } = run(
       'users: client, 400/s; log: kafka, 2 partitions; slow: service, 5 instances, exactly 10 ms; fast: service, 1 ms; users -> log -> slow; log -> fast; consumer lag of slow < 1 min; consumer lag of fast < 1 s',
     );
     expectNear(getRate('slow'), 200);
     // Consumers at half the arrival rate fall behind by half a second per second, warm-up included.
     expectNear(get('log').messages!.consumerLag[0]!.maxMs, 5500, 0.1);
-    expect(verdicts).toEqual(['missed', 'met']);
+    expect(statuses).toEqual(['missed', 'met']);
     expect(warnings).toMatch(/3 instances will be idle/);
   });
 
@@ -142,8 +142,8 @@ describe('Kafka', () => {
       );
 
     it('loses nothing and keeps accepting writes with three replicas', () => {
-      const { get, verdicts } = loseBroker('leader election 1 s');
-      expect(verdicts).toEqual(['met']);
+      const { get, statuses } = loseBroker('leader election 1 s');
+      expect(statuses).toEqual(['met']);
       expect(get('log').errors).toBeLessThan(20);
     });
 
@@ -154,9 +154,9 @@ describe('Kafka', () => {
       // These producers also miss that the partitions have no leader for one second.
       ['acks 0, leader election 1 s', 1020],
     ])('loses acknowledged records with %s', (phrase, expected) => {
-      const { get, verdicts, warnings } = loseBroker(phrase);
+      const { get, statuses, warnings } = loseBroker(phrase);
       expect(Math.abs(get('log').messages!.lost - expected)).toBeLessThan(3 * Math.sqrt(expected));
-      expect(verdicts).toEqual(['missed']);
+      expect(statuses).toEqual(['missed']);
       expect(warnings).toMatch(/can lose acknowledged records/);
     });
   });
@@ -165,14 +165,14 @@ describe('Kafka', () => {
     ['acks all', 'met'],
     ['acks 1', 'undetermined'],
     ['RF 1', 'missed'],
-  ])('with %s, durability is %s if a broker fails when no record is in transit', (phrase, verdict) =>
+  ])('with %s, durability is %s if a broker fails when no record is in transit', (phrase, status) =>
     expect(
       run(
         `users: client, exactly 0.7/s; log: kafka, 1 partition, ${phrase}; a: service; users -> log -> a; no data loss`,
         20,
         'log',
-      ).verdicts,
-    ).toEqual([verdict]),
+      ).statuses,
+    ).toEqual([status]),
   );
 
   it('still rejects a consumer that writes every record back', () =>
@@ -188,11 +188,11 @@ describe('a stream processor', () => {
     `users: client, 1,000/s; log: kafka; job: flink, ${phrases}; sink: service, 1 ms; users -> log -> job -> sink`;
 
   it('writes one result per key that a window saw, and adds the window to freshness but not to lag', () => {
-    const { getRate, verdicts } = run(
+    const { getRate, statuses } = run(
       `${buildPipeline('window 1 min, 60,000 keys')}; consumer lag < 1 s; freshness < 1 min; freshness < 61 s`,
     );
     expectNear(getRate('sink'), 1000 * (1 - Math.exp(-1)));
-    expect(verdicts).toEqual(['met', 'missed', 'met']);
+    expect(statuses).toEqual(['met', 'missed', 'met']);
   });
 
   it('stops for its restart and for the work since its last checkpoint', () => {

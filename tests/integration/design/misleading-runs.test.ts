@@ -1,29 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import { parseAndCheckDesign, parseRunnableDesign } from '../../../src/design/analysis/evaluate.ts';
-import { formatTargetResult } from '../../../src/design/analysis/report-text.ts';
 import { collectDesignRunWarnings } from '../../../src/design/analysis/summary.ts';
 import { runMultiSeedDesignTrial } from '../../../src/design/analysis/trial.ts';
+import { formatLastTarget } from '../../support/designs.ts';
 
-/** Every verdict here is far from its threshold, so one short run is enough. */
+/** Every result here is far from its threshold, so one short run is enough. */
 function runTrial(text: string, seconds: number | 'default' = 3) {
   const options = { seed: 1, seedCount: 1, ...(seconds !== 'default' && { seconds }) };
   return runMultiSeedDesignTrial(parseRunnableDesign(text).design, options);
 }
-const getVerdict = (...args: Parameters<typeof runTrial>) =>
-  formatTargetResult(runTrial(...args).targetResults.at(-1)!);
+const getResult = (...args: Parameters<typeof runTrial>) => formatLastTarget(runTrial(...args));
 
-type VerdictCase = readonly [lines: string, expected: RegExp];
+type ResultCase = readonly [lines: string, expected: RegExp];
 const MET = /^✓/;
 
 describe('optional writes', () => {
-  it.each<VerdictCase>([
+  it.each<ResultCase>([
     ['api -> db', MET],
     ['api -> db: optional; db dies at 1 s for 1 s', /^✗.* in optional calls to db/],
     ['api -> jobs: optional, timeout 1 ms; jobs -> worker -> db', /^✗.* in optional calls to jobs/],
     ['api -> db; audit: database; api -> audit: best effort, timeout 1 ms', MET],
     ['api -> db; api -> redis: optional, timeout 1 ms', MET],
   ])('%s', (lines, expected) => {
-    expect(getVerdict(`u: client, write-only; u -> api; ${lines}; no data loss`)).toMatch(expected);
+    expect(getResult(`u: client, write-only; u -> api; ${lines}; no data loss`)).toMatch(expected);
   });
 });
 
@@ -31,7 +30,7 @@ describe('timers that outlast the run', () => {
   const createQueue = (queue: string, worker: string) =>
     `u: client, 500/s; jobs: queue, ${queue}; w: service, 100 instances, ${worker}; u -> jobs -> w -> db`;
 
-  it.each<VerdictCase>([
+  it.each<ResultCase>([
     [`${createQueue('visibility timeout 5 min', '1% error rate')}; message age < 1 min`, /^✗.* 5 min/],
     [`${createQueue('visibility timeout 5 min', '1% error rate')}; consumer lag of w < 1 min`, /^✗/],
     [
@@ -51,15 +50,15 @@ describe('timers that outlast the run', () => {
     ],
     ['u: client, burst:100:50:60; u -> api; availability 99%', /^\?.* the bursts of `u`/],
     ['u: client; u -> db; db dies at 100 s for 20 s; availability 99%', /^\?.* before the fault/],
-  ])('%s', (text, expected) => expect(getVerdict(text)).toMatch(expected));
+  ])('%s', (text, expected) => expect(getResult(text)).toMatch(expected));
 
   it('runs long enough for slow jobs to use up their workers', () => {
-    const judge = (instances: number) =>
-      getVerdict(
+    const runWorkers = (instances: number) =>
+      getResult(
         `u: client, 1/s; w: service, ${instances} instances, concurrency 1, exactly 5 min; u -> jobs -> w; message age < 10 min`,
         'default',
       );
-    expect([judge(200)[0], judge(400)[0]]).toEqual(['✗', '✓']);
+    expect([runWorkers(200)[0], runWorkers(400)[0]]).toEqual(['✗', '✓']);
   });
 });
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { parseRunnableDesign } from '../../../src/design/analysis/evaluate.ts';
-import { formatTargetResult } from '../../../src/design/analysis/report-text.ts';
 import { runMultiSeedDesignTrial } from '../../../src/design/analysis/trial.ts';
 import type { DesignFault } from '../../../src/design/model/design.ts';
 import type { EngineMutation } from '../../../src/design/simulation/engine/index.ts';
 import { DesignSimulation, simulateDesign } from '../../../src/design/simulation/index.ts';
 import { compileDesignForEngine } from '../../../src/design/simulation/plan.ts';
+import { formatLastTarget } from '../../support/designs.ts';
 
 function parse(text: string) {
   const { design, diagnostics } = parseRunnableDesign(
@@ -16,9 +16,7 @@ function parse(text: string) {
 }
 const runTrial = (text: string, faults: DesignFault[] = [], seconds?: number) =>
   runMultiSeedDesignTrial(parse(text), { seed: 1, seedCount: 1, faults, seconds });
-/** Returns the verdict of the last target. */
-const judge = (...args: Parameters<typeof runTrial>) =>
-  formatTargetResult(runTrial(...args).targetResults.at(-1)!);
+const getResult = (...args: Parameters<typeof runTrial>) => formatLastTarget(runTrial(...args));
 const kill = (
   component: string,
   durationMs = Number.POSITIVE_INFINITY,
@@ -98,7 +96,7 @@ describe('no data loss', () => {
     ['that cache restarts', 'c: cache; u -> c', kill('c', 1000), /^✗.* held only in the cache c/],
     ['nothing is stored', 'a: service; u -> a', [], /^\?.* no write reached/],
   ])('when %s', (_, text, faults, expected) =>
-    expect(judge(`${text}\nno data loss`, faults, 90)).toMatch(expected),
+    expect(getResult(`${text}\nno data loss`, faults, 90)).toMatch(expected),
   );
 
   it('has an invariant that catches an engine that forgets a failed asynchronous write', () => {
@@ -166,8 +164,8 @@ describe('run length', () => {
   });
 
   it('leaves a target undetermined if the chosen duration is too short', () => {
-    expect(judge(UNDERSIZED, [], 60)).toMatch(/^\?.* before autoscaling/);
-    expect(judge('db: database; u -> db; 50% availability', kill('db'), 30)).toMatch(
+    expect(getResult(UNDERSIZED, [], 60)).toMatch(/^\?.* before autoscaling/);
+    expect(getResult('db: database; u -> db; 50% availability', kill('db'), 30)).toMatch(
       /^\?.* before the failover/,
     );
   });

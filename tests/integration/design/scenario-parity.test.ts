@@ -50,9 +50,10 @@ function measureComponent(
 }
 
 const expectWithinPercent = (value: number, expected: number, percent: number) =>
-  expect(Math.abs(value / expected - 1), `${value} in the lab, ${expected} in the scenario`).toBeLessThan(
-    percent / 100,
-  );
+  expect(
+    Math.abs(value / expected - 1),
+    `${value} in the load simulator, ${expected} in the scenario`,
+  ).toBeLessThan(percent / 100);
 
 describe('each component matches its standalone scenario', () => {
   it('Lambda: throttling at the concurrency limit, and cold starts', () => {

@@ -24,7 +24,7 @@ function run(text: string, seconds = 10, faults: readonly DesignFault[] = []) {
   return { ...metrics, get, users, getShare: (name: string) => get(name).requestCount / users.sent };
 }
 
-const judge = (text: string, seconds?: number) =>
+const runTrial = (text: string, seconds?: number) =>
   runMultiSeedDesignTrial(parse(text), { seed: 1, seedCount: 1, seconds });
 
 const parseWorkload = (phrases: string) =>
@@ -77,23 +77,23 @@ describe('request classes', () => {
     expect(parseWorkload(phrases).readShare).toBeCloseTo(share);
   });
 
-  it('never serves a write from a cache, and judges each class on its own', () => {
-    const { runs, targetResults } = judge(
+  it('never serves a write from a cache, and evaluates each class on its own', () => {
+    const { runs, targetResults } = runTrial(
       `users: client, 200/s, 70% reads; api: service, exactly 1 ms; hot: cache, 100% hit rate; store: service, exactly 80 ms
       users -> api -> hot; api -> store: on a miss
       p99 for reads < 50 ms; p99 for writes < 50 ms; 99% availability for writes`,
       10,
     );
     expect(runs[0].calls[2]!.firstAttempts / runs[0].clients[0]!.sent).toBeCloseTo(0.3, 1);
-    expect(targetResults.map(({ verdict }) => verdict)).toEqual(['met', 'missed', 'met']);
+    expect(targetResults.map(({ status }) => status)).toEqual(['met', 'missed', 'met']);
   });
 
-  it('gives no verdict on a class that nobody sends', () => {
-    const { targetResults } = judge(
+  it('leaves undetermined the SLO of a class that nobody sends', () => {
+    const { targetResults } = runTrial(
       'users: client, read-only; api: service; users -> api; p99 for writes < 1 s',
       5,
     );
-    expect(targetResults[0]!.verdict).toBe('undetermined');
+    expect(targetResults[0]!.status).toBe('undetermined');
   });
 });
 
@@ -151,14 +151,14 @@ describe('rates and schedules', () => {
   const buildShop = (phrase: string) =>
     `users: client, exactly 20/s${phrase}; gw: API gateway; api: service, 1 instance, concurrency 1, 10 ms; users -> gw -> api; 99% availability`;
 
-  it('runs through a late spike, and gives no verdict if the run is cut short', () => {
+  it('runs through a late spike, and leaves the SLO undetermined if the run is cut short', () => {
     const text = buildShop(', 20x spike at 3 min for 10 s');
-    expect(judge(text).targetResults[0]!.verdict).toBe('missed');
-    expect(judge(text, 10).targetResults[0]!.verdict).toBe('undetermined');
+    expect(runTrial(text).targetResults[0]!.status).toBe('missed');
+    expect(runTrial(text, 10).targetResults[0]!.status).toBe('undetermined');
   });
 
   it.each([', 20x spike for 20 s', ', peak 3x'])('does not bill%s for the whole month', (phrase) => {
-    expect(judge(buildShop(phrase)).cost.dollars / judge(buildShop('')).cost.dollars).toBeCloseTo(1, 1);
+    expect(runTrial(buildShop(phrase)).cost.dollars / runTrial(buildShop('')).cost.dollars).toBeCloseTo(1, 1);
   });
 });
 
@@ -194,7 +194,7 @@ describe('scatter-gather', () => {
 
 describe('a rate limiter', () => {
   it.each(['users -> guard -> api', 'users -> api -> guard'])('throttles on purpose in %s', (calls) => {
-    const trial = judge(
+    const trial = runTrial(
       `users: client, 400/s; guard: rate limiter, limit 100/s, burst 10; api: service; ${calls}`,
       10,
     );
@@ -229,16 +229,16 @@ describe('pushes and WebSocket gateways', () => {
     for (const call of calls) expect(call.succeeded / users.sent).toBeCloseTo(1, 1);
   });
 
-  it('gives no verdict if nothing holds the connections of a client', () => {
-    const { targetResults } = judge(
+  it('leaves the SLO undetermined if nothing holds the connections of a client', () => {
+    const { targetResults } = runTrial(
       'users: client, 1M connections; api: service; users -> api; p50 < 1 s',
       5,
     );
-    expect(targetResults[0]!.verdict).toBe('undetermined');
+    expect(targetResults[0]!.status).toBe('undetermined');
   });
 
   it('refuses the users who do not fit', () => {
-    const trial = judge(buildChat('4 instances'), 10);
+    const trial = runTrial(buildChat('4 instances'), 10);
     const { succeeded, sent } = trial.runs[0].clients[0]!;
     expect(succeeded / sent).toBeCloseTo(0.4, 1);
     expect(JSON.stringify(summarizeDesignTrial(trial))).toContain('400,000 of 1,000,000 connections');

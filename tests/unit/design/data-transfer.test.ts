@@ -26,7 +26,7 @@ it('bills downloads from a bucket at the tiered internet prices', () => {
   const { cost, targetResults } = runTrial(`; ${VIDEOS}; users -> videos; at most $1,000 per month`);
   // 1,314,000 GB cost 10,240 × $0.09 + 40,960 × $0.085 + 102,400 × $0.07 + 1,160,400 × $0.05, plus $105 for GETs.
   expect(cost.dollars / 69_696).toBeCloseTo(1, 1);
-  expect(targetResults[0]?.verdict).toBe('missed');
+  expect(targetResults[0]?.status).toBe('missed');
 });
 
 it.each([

@@ -4,7 +4,7 @@ import { simulateAndBuildDesignView } from '../../../src/design/diagram/figure.t
 
 const createConfig = (text: string, seconds = 6) => ({ text, seed: 1, faults: [], seconds });
 const run = (text: string, seconds?: number) => simulateAndEvaluateDesign(createConfig(text, seconds)).report;
-const listVerdicts = (text: string) => run(text).targets.map(({ verdict }) => verdict);
+const listStatuses = (text: string) => run(text).targets.map(({ verdict }) => verdict);
 
 const SHOP = 'Shop\nfans: client, 100/s\nshop: service\nseats: database\nfans -> shop -> seats';
 
@@ -21,14 +21,14 @@ describe('undetermined targets', () => {
     ['# sharded later; 3 replicas', 'met'],
     ['archive: database, 12 flux capacitors', 'met'],
     ['jobs: queue; mailer: service, 12 flux capacitors; shop -> jobs -> mailer', 'met'],
-  ])('with `%s`, a latency SLO is %s', (line, verdict) => {
-    expect(listVerdicts(`${SHOP}\n${line}\np90 < 1 s`)).toEqual([verdict]);
+  ])('with `%s`, a latency SLO is %s', (line, status) => {
+    expect(listStatuses(`${SHOP}\n${line}\np90 < 1 s`)).toEqual([status]);
   });
 
   it('leaves a client alone unless the doubtful component shares something with it', () => {
     const text = `${SHOP}\nstaff: client\nadmin: service, 12 flux capacitors\nstaff -> admin\np90 for fans < 1 s\np90 for staff < 1 s`;
-    expect(listVerdicts(text)).toEqual(['met', 'undetermined']);
-    expect(listVerdicts(`${text}\nadmin -> seats`)).toEqual(['undetermined', 'undetermined']);
+    expect(listStatuses(text)).toEqual(['met', 'undetermined']);
+    expect(listStatuses(`${text}\nadmin -> seats`)).toEqual(['undetermined', 'undetermined']);
   });
 
   it.each([
@@ -46,14 +46,14 @@ describe('undetermined targets', () => {
   });
 
   it('still reports a clear miss from a small run', () => {
-    expect(listVerdicts(`${SHOP}\nshop: 5% error rate\navailability 99.999%\nthroughput >= 100/s`)).toEqual([
+    expect(listStatuses(`${SHOP}\nshop: 5% error rate\navailability 99.999%\nthroughput >= 100/s`)).toEqual([
       'missed',
       'missed',
     ]);
-    expect(listVerdicts(`${SHOP}\nthroughput >= 100/s\nmean latency < 1 s`)).toEqual(['met', 'met']);
+    expect(listStatuses(`${SHOP}\nthroughput >= 100/s\nmean latency < 1 s`)).toEqual(['met', 'met']);
   });
 
-  it('shows the doubt in the verdict, the headline and the badge', () => {
+  it('shows the doubt in the outcome, the headline and the badge', () => {
     const runConfig = createConfig(`${SHOP}\nseats: 1 connection, 12 flux capacitors\np90 < 20 ms`, 2);
     const { view, report } = simulateAndBuildDesignView(runConfig);
     expect(report.verdict).toMatchObject({ status: 'undetermined', isMet: false });
@@ -113,12 +113,12 @@ describe('limits and defaults', () => {
     ['on demand, new table', 'missed'],
     ['on demand, hot key 50%', 'missed'],
     ['62,500 write units', 'met'],
-  ])('judges a DynamoDB table (%s) at 50,000 writes per second as %s', (settings, verdict) => {
+  ])('reports a DynamoDB table (%s) at 50,000 writes per second as %s', (settings, status) => {
     const { targets } = runTitled(
       `u: client, 50k/s\nt: DynamoDB, ${settings}\nu -> t: put\navailability 99%`,
       2,
     );
-    expect(targets[0]!.verdict).toBe(verdict);
+    expect(targets[0]!.verdict).toBe(status);
   });
 
   it('does not count a target as met while a backlog grows', () => {

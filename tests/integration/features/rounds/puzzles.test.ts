@@ -18,12 +18,12 @@ it.each(sampleSweep([...getIncidents().values()], 3))(
   'incident $id and its changes behave as its file declares',
   ({ id, design, changes }) => {
     if (design)
-      for (const { verdict } of runMultiSeedDesignTrial(parseAndCheckDesign(design).design, {
+      for (const { status } of runMultiSeedDesignTrial(parseAndCheckDesign(design).design, {
         seed: 1,
         seedCount: 1,
         seconds: 30,
       }).targetResults)
-        expect(verdict).toBe('met');
+        expect(status).toBe('met');
     const expected = changes.map(({ meetsTarget }) => meetsTarget);
     expect(new Set(expected).size).toBe(2);
     for (let seed = 1; seed <= INCIDENT_SEED_COUNT; seed++) {
