@@ -1,8 +1,9 @@
 /** The entry point of the worker threads. It registers the job handlers of every feature. */
+
 import { flushCompileCache } from 'node:module';
 import { formatVirtualDuration, RunAbortedError } from '@quorum/sim';
 import { createQuestionJobHandlers } from '../content/questions/worker.ts';
-import { DesignTrialTimeoutError, designJobHandlers } from '../features/design/worker.ts';
+import { designJobHandlers } from '../features/design/worker.ts';
 import { examJobHandlers } from '../features/exam/worker.ts';
 import { exerciseJobHandlers } from '../features/exercises/worker.ts';
 import { interviewJobHandlers } from '../features/interview/worker.ts';
@@ -12,6 +13,7 @@ import { recordingJobHandlers } from '../history-files/worker.ts';
 import { loadScenarios } from '../infra/content-loader.ts';
 import { renderJobHandlers } from '../infra/render/worker.ts';
 import { createWorkerJobDispatcher } from '../infra/workers/dispatcher.ts';
+import { BudgetExhaustedError } from '../infra/workers/errors.ts';
 import type { JobTimeoutResponse } from '../infra/workers/messages.ts';
 
 // The scenarios load before the thread accepts work, so that the first job's budget does not pay for them.
@@ -23,7 +25,7 @@ flushCompileCache();
 const MULTI_RUN_JOBS = new Set([chooseRunsToCompareJob.name, roundPuzzleJob.name]);
 
 function toTimeout(error: unknown, jobName: string): JobTimeoutResponse | undefined {
-  if (error instanceof DesignTrialTimeoutError) return { status: 'timed-out' };
+  if (error instanceof BudgetExhaustedError) return { status: 'timed-out' };
   if (!(error instanceof RunAbortedError)) return undefined;
   if (MULTI_RUN_JOBS.has(jobName)) return { status: 'timed-out' };
   return {

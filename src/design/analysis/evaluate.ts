@@ -104,7 +104,7 @@ export type DesignRunLimits = Pick<DesignTrialOptions, 'shouldAbort'>;
  * Runs a design under several seeds and evaluates its targets.
  *
  * @throws InvalidInputError if the design cannot run.
- * @throws DesignTrialTimeoutError if `shouldAbort` returns true.
+ * @throws BudgetExhaustedError if `shouldAbort` returns true.
  * @example
  * const { report } = simulateAndEvaluateDesign({ text, seed: 1, faults: [] });
  */

@@ -1,6 +1,7 @@
 import { estimateMonthlyCost, HOURS_PER_MONTH, type MonthlyCostEstimate } from '@quorum/sim/aws/cost';
 import type { NonEmptyArray } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
+import { BudgetExhaustedError } from '../../infra/workers/errors.ts';
 import { type Design, type DesignComponent, type DesignFault, getDesignComponent } from '../model/design.ts';
 import type { ComponentKind, ComponentSettingDefinitions, MonthlyUsageTotals } from '../model/kind.ts';
 import { componentKinds } from '../model/kinds/index.ts';
@@ -45,13 +46,10 @@ export interface DesignTrialOptions {
   /** The number of seeds, at least one. The default is `TRIAL_SEED_COUNT`. */
   readonly seedCount?: number;
   /**
-   * This is polled every few milliseconds. If it returns true, the trial throws `DesignTrialTimeoutError`.
+   * This is polled every few milliseconds. If it returns true, the trial throws `BudgetExhaustedError`.
    */
   shouldAbort?(): boolean;
 }
-
-/** Thrown when a trial has used up its time budget. */
-export class DesignTrialTimeoutError extends Error {}
 
 /** A run is extended for autoscaling up to this many requests or this many seconds, whichever is longer. */
 const SCALING_BUDGET_REQUESTS = 500_000;
@@ -64,7 +62,7 @@ const EVENTS_PER_SLICE = 20_000;
  * Simulates a design under several seeds and evaluates its targets.
  *
  * @throws InvalidInputError if a run would have too many requests to simulate.
- * @throws DesignTrialTimeoutError if `options.shouldAbort` returns true.
+ * @throws BudgetExhaustedError if `options.shouldAbort` returns true.
  */
 export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOptions): MultiSeedDesignTrial {
   const { seed, seedCount = TRIAL_SEED_COUNT, shouldAbort } = options;
@@ -84,7 +82,7 @@ export function runMultiSeedDesignTrial(design: Design, options: DesignTrialOpti
       warmUpSeconds,
       faults,
     });
-    while (!simulation.advance(EVENTS_PER_SLICE)) if (shouldAbort?.()) throw new DesignTrialTimeoutError();
+    while (!simulation.advance(EVENTS_PER_SLICE)) if (shouldAbort?.()) throw new BudgetExhaustedError();
     return simulation.getMetrics();
   };
   let firstRun = simulate(seed);

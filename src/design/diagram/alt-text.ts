@@ -2,14 +2,8 @@ import { formatDesignDuration, getElementOrThrow, isNonEmpty } from '@quorum/uti
 import { formatDecimal } from '../../infra/render/text-metrics.ts';
 import type { ResultBadgeView } from '../../infra/render/timeline/frame.ts';
 import type { MetricChartView, TimeSeriesView } from '../../infra/render/timeline/tracks.ts';
-import type { ComponentRole } from './view/types.ts';
-import type {
-  ArchitectureView,
-  CallArrowView,
-  ComponentBoxView,
-  DesignChartsView,
-  DesignRunView,
-} from './view.ts';
+import type { ArchitectureView, CallArrowView, ComponentBoxView, ComponentRole } from './layout/view.ts';
+import type { DesignChartsView, DesignRunView } from './view.ts';
 
 const ROLE_SUFFIXES: Readonly<Record<ComponentRole, string>> = {
   bottleneck: ', bottleneck',

@@ -22,7 +22,7 @@ export interface DesignRunFigure {
  * Runs a design and decides what its diagram shows.
  *
  * @throws InvalidInputError if the design cannot run.
- * @throws DesignTrialTimeoutError if `limits.shouldAbort` returns true.
+ * @throws BudgetExhaustedError if `limits.shouldAbort` returns true.
  */
 export function simulateAndBuildDesignView(
   runConfig: DesignRunConfig,

@@ -1,21 +1,16 @@
 import { DiagramBuilder, type DiagramLayout } from '../../infra/render/diagram-layout.ts';
-import { truncateToWidth, wrapText } from '../../infra/render/text-metrics.ts';
-import {
-  DIAGRAM_MARGIN_PX,
-  layoutResultBadge,
-  measureBadgeWidth,
-} from '../../infra/render/timeline/captions.ts';
+import { DIAGRAM_MARGIN_PX } from '../../infra/render/timeline/captions.ts';
 import { layoutTimelineAnnotations, measureAnnotationsHeight } from '../../infra/render/timeline/faults.ts';
 import { DIAGRAM_WIDTH_PX, type TimeScale } from '../../infra/render/timeline/frame.ts';
 import { AXIS_HEIGHT_PX, layoutTimeAxis } from '../../infra/render/timeline/layout.ts';
 import { layoutMetricCharts } from '../../infra/render/timeline/tracks.ts';
 import { layoutArchitecture } from './layout/diagram.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE } from './layout/font-size.ts';
+import { layoutDesignHeader, RIGHT } from './layout/header.ts';
 import { layoutDesignLegend } from './layout/legend.ts';
-import type { ArchitectureView, DesignChartsView, DesignRunView } from './view.ts';
+import type { ArchitectureView } from './layout/view.ts';
+import type { DesignChartsView, DesignRunView } from './view.ts';
 
-const RIGHT = DIAGRAM_WIDTH_PX - DIAGRAM_MARGIN_PX - 2;
-const HEADLINE = { size: 30, line: 38 };
 /** The height of one track in pixels. */
 const TRACK_HEIGHT = 176;
 const FONT_SIZES = {
@@ -37,26 +32,6 @@ export function layoutDesignRun(view: DesignRunView): DiagramLayout {
 /** Returns the calls per second of the busiest arrow. */
 const getMaxCallRate = ({ arrows }: ArchitectureView) =>
   Math.max(...arrows.map((arrow) => arrow.callsPerSecond), 1e-9);
-
-/** Draws the headline on at most four lines, then the subtitle with the badge next to it. */
-export function layoutDesignHeader(
-  draft: DiagramBuilder,
-  { headline, subtitle, badge }: Pick<DesignRunView, 'headline' | 'subtitle' | 'badge'>,
-): number {
-  const lines = wrapText(headline, RIGHT - DIAGRAM_MARGIN_PX, HEADLINE.size, 4, 700);
-  lines.forEach((line, i) => {
-    draft.addText(line, DIAGRAM_MARGIN_PX, 34 + i * HEADLINE.line, { size: HEADLINE.size, weight: 700 });
-  });
-  const y = 34 + lines.length * HEADLINE.line;
-  const availableWidth =
-    RIGHT - DIAGRAM_MARGIN_PX - (badge ? measureBadgeWidth(badge, DESIGN_DIAGRAM_FONT_SIZE) + 20 : 0);
-  draft.addText(truncateToWidth(subtitle, availableWidth, DESIGN_DIAGRAM_FONT_SIZE), DIAGRAM_MARGIN_PX, y, {
-    paint: 'muted',
-    size: DESIGN_DIAGRAM_FONT_SIZE,
-  });
-  if (badge) layoutResultBadge(draft, badge, y, DESIGN_DIAGRAM_FONT_SIZE);
-  return y + 16;
-}
 
 function layoutCharts(draft: DiagramBuilder, view: DesignChartsView, top: number): number {
   const { fromUs, toUs, tracks, faults, bottleneckOnset } = view;

@@ -18,7 +18,7 @@ import {
 import { DIAGRAM_MARGIN_PX } from '../../infra/render/timeline/captions.ts';
 import { DIAGRAM_WIDTH_PX } from '../../infra/render/timeline/frame.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE as FONT_SIZE } from './layout/font-size.ts';
-import { layoutDesignHeader } from './layout.ts';
+import { layoutDesignHeader } from './layout/header.ts';
 import type { SequenceRow, SequenceView } from './sequence.ts';
 
 /** The lifelines share the width between these edges. The step numbers are to their left. */

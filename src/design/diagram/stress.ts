@@ -4,8 +4,8 @@ import { describeBox, describeStressBill, type StressResult } from '@quorum/judg
 import { DiagramBuilder, type DiagramLayout } from '../../infra/render/diagram-layout.ts';
 import { DIAGRAM_WIDTH_PX } from '../../infra/render/timeline/frame.ts';
 import { layoutArchitecture } from './layout/diagram.ts';
-import { layoutDesignHeader } from './layout.ts';
-import type { ComponentBoxView } from './view/types.ts';
+import { layoutDesignHeader } from './layout/header.ts';
+import type { ComponentBoxView } from './layout/view.ts';
 
 const ICONS: Readonly<Record<GraphBox['kind'], ComponentBoxView['kind']>> = {
   client: 'client',

@@ -11,6 +11,7 @@ import { sanitizeLabel } from '../../infra/render/text-metrics.ts';
 import type { ResultBadgeView } from '../../infra/render/timeline/frame.ts';
 import type { Design } from '../model/design.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
+import type { ArchitectureView } from './layout/view.ts';
 import { buildArrowViews } from './view/arrows.ts';
 import { buildBoxViews } from './view/boxes.ts';
 import {
@@ -22,7 +23,7 @@ import {
 import { buildDesignFaultViews } from './view/faults.ts';
 import { getSampledTimeWindow } from './view/time-window.ts';
 import { buildDesignCharts } from './view/tracks.ts';
-import type { ArchitectureView, DesignDiagramFindings, DesignRunView } from './view/types.ts';
+import type { DesignDiagramFindings, DesignRunView } from './view/types.ts';
 
 export type * from './view/types.ts';
 

@@ -3,9 +3,9 @@
 import { judgeDesign, stressDesign } from '@quorum/judge';
 import { buildArchitectureGraph, createBrief, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
 import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
-import { DesignTrialTimeoutError } from '../../design/analysis/trial.ts';
 import { addComponents, formatImportedBox } from '../../drawings/components.ts';
 import { importDrawing } from '../../drawings/drawing.ts';
+import { BudgetExhaustedError } from '../../infra/workers/errors.ts';
 import {
   defineJobHandler,
   defineTextJobHandler,
@@ -29,7 +29,7 @@ export const designTextJobHandlers: readonly JobHandler[] = [
     readText(() => readFlowDesign(createBrief(specification), text));
     const verdict = judgeDesign(specification, text, { shouldStop: isExhausted });
     // An interrupted search must not be cached as a verdict. The pool retries it with a longer budget.
-    if (verdict.verdict === 'not-judged' && isExhausted()) throw new DesignTrialTimeoutError();
+    if (verdict.verdict === 'not-judged' && isExhausted()) throw new BudgetExhaustedError();
     return verdict;
   }),
   defineJobHandler(stressJob, async (request, budget) => (await runStressTest(request, budget)).result),
@@ -48,7 +48,7 @@ export async function runStressTest(request: StressRequest, { readText, isExhaus
   const graph = readText(() => buildArchitectureGraph(brief, readFlowDesign(brief, request.text).design));
   const shouldStop = () => {
     // The pool then retries with a longer budget, instead of caching an answer that was cut short.
-    if (isExhausted()) throw new DesignTrialTimeoutError();
+    if (isExhausted()) throw new BudgetExhaustedError();
     return false;
   };
   return { graph, result: stressDesign(specification, request.text, request, { shouldStop }) };

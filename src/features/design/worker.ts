@@ -8,8 +8,6 @@ import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
 import { designJob, sequenceRenderJob, stressPictureJob } from './jobs.ts';
 import { designTextJobHandlers, runStressTest } from './text-handlers.ts';
 
-export { DesignTrialTimeoutError } from '../../design/analysis/trial.ts';
-
 export const designJobHandlers: readonly JobHandler[] = [
   ...designTextJobHandlers,
   defineJobHandler(designJob, async ({ runConfig, theme }, { readText, isExhausted }) => {

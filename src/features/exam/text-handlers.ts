@@ -1,5 +1,5 @@
 /** Implements the jobs of the design exam. The main thread never parses a text that a candidate wrote. */
-import { DesignTrialTimeoutError } from '../../design/analysis/trial.ts';
+import { BudgetExhaustedError } from '../../infra/workers/errors.ts';
 import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
 import { computeBudget } from './design/budget.ts';
 import { findTextErrors, judgeExamDesign } from './design/grading.ts';
@@ -12,7 +12,7 @@ export const examTextJobHandlers: readonly JobHandler[] = [
     readText(() => findTextErrors(task, text));
     const verdict = judgeExamDesign(task, text, isExhausted);
     // An interrupted search must not be cached as a verdict. The pool retries it with a longer budget.
-    if (verdict.verdict === 'not-judged' && isExhausted()) throw new DesignTrialTimeoutError();
+    if (verdict.verdict === 'not-judged' && isExhausted()) throw new BudgetExhaustedError();
     return verdict;
   }),
 ];

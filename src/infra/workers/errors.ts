@@ -10,6 +10,9 @@ export interface JobProgressAtTimeout {
   readonly suggestedSetting?: string;
 }
 
+/** A computation throws this to give up when its budget has run out. The pool then retries it with a longer one. */
+export class BudgetExhaustedError extends Error {}
+
 /** A job exceeded its time or memory budget. The message is meant for the user. */
 export class JobTimeoutError extends InvalidInputError {
   readonly suggestedSetting: string | undefined;

@@ -3,8 +3,8 @@ import { type DiagramBuilder, roundPx } from '../../../infra/render/diagram-layo
 import type { ColorRole } from '../../../infra/render/palette.ts';
 import { measureTextWidth } from '../../../infra/render/text-metrics.ts';
 import type { DiagramPoint } from '../place/index.ts';
-import type { CallArrowView } from '../view.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE } from './font-size.ts';
+import type { CallArrowView } from './view.ts';
 
 /** The dashes are short so that they are visible between two boxes in the same row. */
 export const ASYNC_ARROW_DASH = [7, 5];

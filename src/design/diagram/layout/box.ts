@@ -3,10 +3,9 @@ import { type DiagramBuilder, roundPx } from '../../../infra/render/diagram-layo
 import type { ColorRole } from '../../../infra/render/palette.ts';
 import { measureTextWidth, truncateToWidth } from '../../../infra/render/text-metrics.ts';
 import type { DiagramRect } from '../place/index.ts';
-import type { ComponentRole } from '../view/types.ts';
-import type { ComponentBoxView } from '../view.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE } from './font-size.ts';
 import { buildComponentIconPath, COMPONENT_ICON_SIZE } from './glyphs.ts';
+import type { ComponentBoxView, ComponentRole } from './view.ts';
 
 /** The padding and line height in pixels. */
 const BOX = { pad: 14, line: 28 };

@@ -7,10 +7,10 @@ import { DIAGRAM_MARGIN_PX } from '../../../infra/render/timeline/captions.ts';
 import { DIAGRAM_WIDTH_PX } from '../../../infra/render/timeline/frame.ts';
 import type { DiagramRect } from '../place/index.ts';
 import { type DiagramPlacement, type DiagramPoint, placeDiagram } from '../place/index.ts';
-import type { ArchitectureView, ComponentBoxView, GroupFrameView } from '../view.ts';
 import { layoutArrowLabel, layoutCallArrow } from './arrow.ts';
 import { layoutComponentBox, measureComponentBox } from './box.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE } from './font-size.ts';
+import type { ArchitectureView, ComponentBoxView, GroupFrameView } from './view.ts';
 
 const AVAILABLE_WIDTH = DIAGRAM_WIDTH_PX - 2 * DIAGRAM_MARGIN_PX;
 /**

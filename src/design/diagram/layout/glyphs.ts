@@ -1,7 +1,5 @@
-import type { ComponentBoxView } from '../view.ts';
-
 /** A 24 by 24 pixel icon for each component kind, as an SVG path relative to its top-left corner. */
-const GLYPHS: Readonly<Record<ComponentBoxView['kind'], string>> = {
+const GLYPHS = {
   client: 'm7.5,7a4.5,4.5 0 1 0 9,0a4.5,4.5 0 1 0 -9,0m-4.5,15c0,-11 18,-11 18,0z',
   balancer: 'm1,12h8l9,-8m-9,8h12m-12,0l9,8m-3,-16h4v4m-1,5l3,-1l-3,-3m0,6m-3,5h4v-4',
   gateway: 'm12,1l9,3v7c0,6 -4,10 -9,12c-5,-2 -9,-6 -9,-12v-7z',
@@ -28,7 +26,9 @@ const GLYPHS: Readonly<Record<ComponentBoxView['kind'], string>> = {
   collapsed: 'm2,8h14v14h-14zm3.5,0v-3.5h14v14h-3.5m-7,-14v-3h14v14h-3.5',
 };
 
+export type ComponentIcon = keyof typeof GLYPHS;
+
 export const COMPONENT_ICON_SIZE = 24;
 
-export const buildComponentIconPath = (kind: ComponentBoxView['kind'], x: number, y: number): string =>
+export const buildComponentIconPath = (kind: ComponentIcon, x: number, y: number): string =>
   `M${Math.round(x)},${Math.round(y)}${GLYPHS[kind]}`;

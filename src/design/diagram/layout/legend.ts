@@ -2,12 +2,11 @@ import { type DiagramBuilder, formatLinePath } from '../../../infra/render/diagr
 import { measureTextWidth, wrapText } from '../../../infra/render/text-metrics.ts';
 import { DIAGRAM_MARGIN_PX } from '../../../infra/render/timeline/captions.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
-import type { ComponentRole } from '../view/types.ts';
-import type { ArchitectureView, ComponentBoxView } from '../view.ts';
 import { ASYNC_ARROW_DASH } from './arrow.ts';
 import { layoutStatusIcon } from './box.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE } from './font-size.ts';
 import { buildComponentIconPath, COMPONENT_ICON_SIZE } from './glyphs.ts';
+import type { ArchitectureView, ComponentBoxView, ComponentRole } from './view.ts';
 
 const ROW_HEIGHT = 38;
 const NOTE_LINE_HEIGHT = 32;

@@ -3,9 +3,9 @@ import { sumBy } from 'es-toolkit/math';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
 import type { Design, DesignCall } from '../../model/design.ts';
 import type { DesignCallMetrics, DesignRunMetrics } from '../../simulation/metrics.ts';
+import type { CallArrowView } from '../layout/view.ts';
 import { hasNotableFailureRate } from './boxes.ts';
 import type { DiagramCollapsePlan } from './collapse.ts';
-import type { CallArrowView } from './types.ts';
 
 /** An arrow is marked as failing when at least this share of its attempts fail. */
 const FAILURE_RATE_THRESHOLD = 0.05;

@@ -12,9 +12,10 @@ import type {
   DesignComponentMetrics,
   DesignRunMetrics,
 } from '../../simulation/metrics.ts';
+import type { ComponentBoxView } from '../layout/view.ts';
 import type { ComponentsInOneBox, DiagramCollapsePlan } from './collapse.ts';
 import { getSampleIntervalMs } from './time-window.ts';
-import type { ComponentBoxView, DesignDiagramFindings } from './types.ts';
+import type { DesignDiagramFindings } from './types.ts';
 
 /** Above this failure rate, a box shows its failures instead of its utilization. */
 const FAILURE_RATE_THRESHOLD = 0.01;

@@ -3,8 +3,9 @@ import { sumBy } from 'es-toolkit/math';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
 import type { Design, DesignComponent } from '../../model/design.ts';
 import type { DesignComponentMetrics, DesignRunMetrics } from '../../simulation/metrics.ts';
+import type { GroupFrameView } from '../layout/view.ts';
 import { formatZoneLabel } from './faults.ts';
-import type { DesignDiagramFindings, GroupFrameView } from './types.ts';
+import type { DesignDiagramFindings } from './types.ts';
 
 /**
  * Above this many boxes, healthy components are collapsed, because no layout fits forty boxes into the width

@@ -2,7 +2,7 @@ import type { FaultIntervalView } from '../../../infra/render/timeline/faults.ts
 import type { ResultBadgeView } from '../../../infra/render/timeline/frame.ts';
 import type { MetricChartView } from '../../../infra/render/timeline/tracks.ts';
 import type { DesignFault } from '../../model/design.ts';
-import type { ComponentKindId } from '../../model/kinds/index.ts';
+import type { ArchitectureView } from '../layout/view.ts';
 
 /** The conclusions about a run. They are passed in because the diagram does no evaluation of its own. */
 export interface DesignDiagramFindings {
@@ -19,13 +19,6 @@ export interface DesignDiagramFindings {
   /** The names of the components that the bottleneck affected. */
   readonly affectedComponents: readonly string[];
   readonly faults: readonly DesignFault[];
-}
-
-/** The boxes, arrows and frames of the architecture. */
-export interface ArchitectureView {
-  readonly frames: readonly GroupFrameView[];
-  readonly boxes: readonly ComponentBoxView[];
-  readonly arrows: readonly CallArrowView[];
 }
 
 /** Charts that share one time axis. */
@@ -46,44 +39,4 @@ export interface DesignRunView extends ArchitectureView, DesignChartsView {
   readonly badge?: ResultBadgeView;
   /** Notes on what the diagram simplifies. */
   readonly footer: readonly string[];
-}
-
-/** The part that a component played in a failure: it failed first, or it failed as a consequence. */
-export type ComponentRole = 'bottleneck' | 'affected';
-
-/** One component, or several collapsed into one box. */
-export interface ComponentBoxView {
-  readonly name: string;
-  readonly kind: ComponentKindId | 'collapsed';
-  /** The display name of the component's kind. */
-  readonly kindTitle: string;
-  /** The peak number of instances, if there is more than one. */
-  readonly instances?: number;
-  /** The most relevant metric, such as `97 % busy`. */
-  readonly keyMetric: string;
-  /** Further lines below the metric. */
-  readonly details?: readonly string[];
-  /** It is absent for a healthy component. */
-  readonly role?: ComponentRole;
-  /** The worst loss of instances, such as `2 of 4 down` or `down for 15 s`. */
-  readonly outageLabel?: string;
-  /** The index of the enclosing frame. */
-  readonly frameIndex?: number;
-}
-
-/** An Availability Zone or a group. A group may be nested in a zone. */
-export interface GroupFrameView {
-  readonly name: string;
-  /** The index of the enclosing frame. */
-  readonly parentFrameIndex?: number;
-  readonly isLost: boolean;
-}
-
-export interface CallArrowView {
-  readonly fromBoxIndex: number;
-  readonly toBoxIndex: number;
-  readonly label: string;
-  readonly callsPerSecond: number;
-  readonly async: boolean;
-  readonly isFailing: boolean;
 }
