@@ -7,8 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { getElementOrThrow } from '@quorum/util';
 import { mean } from 'es-toolkit/math';
 import pg from 'pg';
-import { parseRunnableDesign } from '../src/design/analysis/evaluate.ts';
-import { simulateDesign } from '../src/design/simulation/index.ts';
+import { parseRunnableDesign } from '../src/load-simulator/analysis/evaluate.ts';
+import { simulateDesign } from '../src/load-simulator/simulation/index.ts';
 import { getServerFolder, postgresBinFolder, startPostgresServer } from '../tests/support/postgres-server.ts';
 import type { BenchmarkResult } from './result.ts';
 

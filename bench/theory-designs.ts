@@ -1,9 +1,9 @@
 import { parseKeyDistribution } from '@quorum/sim';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
-import { parseRunnableDesign } from '../src/design/analysis/evaluate.ts';
-import { simulateDesign } from '../src/design/simulation/index.ts';
-import type { DesignRunMetrics } from '../src/design/simulation/metrics.ts';
+import { parseRunnableDesign } from '../src/load-simulator/analysis/evaluate.ts';
+import { simulateDesign } from '../src/load-simulator/simulation/index.ts';
+import type { DesignRunMetrics } from '../src/load-simulator/simulation/metrics.ts';
 import {
   computeErlangB,
   computeJacksonNetworkLatency,

@@ -14,10 +14,10 @@ import { formatNotationError, formatVerdict, formatVerdictTitle } from '@quorum/
 import { listStressParagraphs, parseTraffic, type StressSettings } from '@quorum/judge/stress-report';
 import type { Verdict } from '@quorum/judge/verdict';
 import { listJudgedTitles, requireJudgedTarget } from '../content/problems/judged-targets.ts';
-import { buildSequenceView } from '../design/diagram/sequence.ts';
-import { layoutSequence } from '../design/diagram/sequence-layout.ts';
-import { layoutStress } from '../design/diagram/stress.ts';
 import type { DiagramLayout } from '../infra/render/diagram-layout.ts';
+import { buildSequenceView } from '../infra/render/judge/sequence.ts';
+import { layoutSequence } from '../infra/render/judge/sequence-layout.ts';
+import { layoutStress } from '../infra/render/judge/stress.ts';
 import { convertSvgToPng, renderLayoutSvg } from '../infra/render/render.ts';
 import { describeReadError, EXIT_FAILURE, parseInteger, UsageError, writeOutput } from './command-line.ts';
 

@@ -3,14 +3,14 @@ import type { Command } from '@commander-js/extra-typings';
 import { createBrief, createStarter, formatJudgeNotationHelp } from '@quorum/judge/notation';
 import { getProblemCatalog } from '../content/problems/index.ts';
 import { requireJudgedTarget } from '../content/problems/judged-targets.ts';
-import { parseAndCheckDesign } from '../design/analysis/evaluate.ts';
-import { DESIGN_FAULT_TYPES, parseDesignFault } from '../design/analysis/fault-input.ts';
-import { formatDesignReport } from '../design/analysis/report-text.ts';
-import { simulateAndBuildDesignView } from '../design/diagram/figure.ts';
-import { renderDesignSvg } from '../design/diagram/svg.ts';
 import { addComponents, formatImportedBox } from '../drawings/components.ts';
 import { importDrawing } from '../drawings/drawing.ts';
 import { convertSvgToPng } from '../infra/render/render.ts';
+import { parseAndCheckDesign } from '../load-simulator/analysis/evaluate.ts';
+import { DESIGN_FAULT_TYPES, parseDesignFault } from '../load-simulator/analysis/fault-input.ts';
+import { formatDesignReport } from '../load-simulator/analysis/report-text.ts';
+import { simulateAndBuildDesignView } from '../load-simulator/diagram/figure.ts';
+import { renderDesignSvg } from '../load-simulator/diagram/svg.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,

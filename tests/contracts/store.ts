@@ -2,7 +2,7 @@ import type { RunConfig } from '@quorum/sim';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Store } from '../../src/app/store/index.ts';
 import type { ChatUser } from '../../src/chat/index.ts';
-import type { DesignRunConfig } from '../../src/design/model/run-config.ts';
+import type { DesignRunConfig } from '../../src/load-simulator/model/run-config.ts';
 import {
   createChatUser,
   DAY_MS,

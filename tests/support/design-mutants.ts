@@ -1,15 +1,18 @@
 import { parseKeyDistribution } from '@quorum/sim';
 import { estimateLruHitRatio } from '../../bench/queueing-formulas.ts';
-import type { DesignCall, DesignComponent, DesignFault } from '../../src/design/model/design.ts';
-import type { ComponentKindId } from '../../src/design/model/kinds/index.ts';
-import { LruCacheModel } from '../../src/design/model/mechanisms/cache-models.ts';
-import { OUTCOME_OK } from '../../src/design/model/mechanisms/outcomes.ts';
-import { ReplicationLagModel } from '../../src/design/model/mechanisms/replication-lag.ts';
-import type { QueueingStationSpec } from '../../src/design/model/mechanisms/station.ts';
-import type { EngineMutation } from '../../src/design/simulation/engine/index.ts';
-import { DesignSimulation } from '../../src/design/simulation/index.ts';
-import type { DesignComponentMetrics, DesignRunMetrics } from '../../src/design/simulation/metrics.ts';
-import { compileDesignForEngine } from '../../src/design/simulation/plan.ts';
+import type { DesignCall, DesignComponent, DesignFault } from '../../src/load-simulator/model/design.ts';
+import type { ComponentKindId } from '../../src/load-simulator/model/kinds/index.ts';
+import { LruCacheModel } from '../../src/load-simulator/model/mechanisms/cache-models.ts';
+import { OUTCOME_OK } from '../../src/load-simulator/model/mechanisms/outcomes.ts';
+import { ReplicationLagModel } from '../../src/load-simulator/model/mechanisms/replication-lag.ts';
+import type { QueueingStationSpec } from '../../src/load-simulator/model/mechanisms/station.ts';
+import type { EngineMutation } from '../../src/load-simulator/simulation/engine/index.ts';
+import { DesignSimulation } from '../../src/load-simulator/simulation/index.ts';
+import type {
+  DesignComponentMetrics,
+  DesignRunMetrics,
+} from '../../src/load-simulator/simulation/metrics.ts';
+import { compileDesignForEngine } from '../../src/load-simulator/simulation/plan.ts';
 import { createCall, createComponent, createDesign } from './design.ts';
 
 /**

@@ -1,12 +1,12 @@
 /** Prints a parsed design as text, so that tests can state what the parser understood in the format's own words. */
-import type { Design, DesignCall, DesignSettingValue } from '../../src/design/model/design.ts';
-import type { ComponentSetting } from '../../src/design/model/kind.ts';
-import { isCallImplicitlyAsync } from '../../src/design/text/build.ts';
-import { DESIGN_CALL_SETTINGS } from '../../src/design/text/call.ts';
-import { formatComponentDefinition } from '../../src/design/text/component.ts';
-import { formatSettingPhrase } from '../../src/design/text/phrases.ts';
-import { parseDesignStatements } from '../../src/design/text/statements.ts';
-import { formatDesignTarget } from '../../src/design/text/targets.ts';
+import type { Design, DesignCall, DesignSettingValue } from '../../src/load-simulator/model/design.ts';
+import type { ComponentSetting } from '../../src/load-simulator/model/kind.ts';
+import { isCallImplicitlyAsync } from '../../src/load-simulator/text/build.ts';
+import { DESIGN_CALL_SETTINGS } from '../../src/load-simulator/text/call.ts';
+import { formatComponentDefinition } from '../../src/load-simulator/text/component.ts';
+import { formatSettingPhrase } from '../../src/load-simulator/text/phrases.ts';
+import { parseDesignStatements } from '../../src/load-simulator/text/statements.ts';
+import { formatDesignTarget } from '../../src/load-simulator/text/targets.ts';
 
 /**
  * Formats a design so that `parseDesign` reads it back unchanged. Components, calls, targets, comments and

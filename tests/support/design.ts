@@ -1,6 +1,6 @@
-import type { Design, DesignCall, DesignComponent } from '../../src/design/model/design.ts';
-import type { ComponentSetting } from '../../src/design/model/kind.ts';
-import { type ComponentKindId, componentKinds } from '../../src/design/model/kinds/index.ts';
+import type { Design, DesignCall, DesignComponent } from '../../src/load-simulator/model/design.ts';
+import type { ComponentSetting } from '../../src/load-simulator/model/kind.ts';
+import { type ComponentKindId, componentKinds } from '../../src/load-simulator/model/kinds/index.ts';
 
 /** Creates a component from settings in text form. Omitted settings get their defaults. */
 export function createComponent(

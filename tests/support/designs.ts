@@ -1,22 +1,22 @@
 import { formatDesignDuration } from '@quorum/util';
-import { findRootCauseBottleneck } from '../../src/design/analysis/bottleneck.ts';
-import { formatTargetResult } from '../../src/design/analysis/report-text.ts';
-import { evaluateDesignTargets } from '../../src/design/analysis/targets.ts';
-import type { MultiSeedDesignTrial } from '../../src/design/analysis/trial.ts';
+import { findRootCauseBottleneck } from '../../src/load-simulator/analysis/bottleneck.ts';
+import { formatTargetResult } from '../../src/load-simulator/analysis/report-text.ts';
+import { evaluateDesignTargets } from '../../src/load-simulator/analysis/targets.ts';
+import type { MultiSeedDesignTrial } from '../../src/load-simulator/analysis/trial.ts';
 import {
   buildDesignRunView,
   type DesignDiagramFindings,
   type DesignRunView,
-} from '../../src/design/diagram/view.ts';
+} from '../../src/load-simulator/diagram/view.ts';
 import type {
   Design,
   DesignCall,
   DesignComponent,
   DesignFault,
   DesignTarget,
-} from '../../src/design/model/design.ts';
-import { simulateDesign } from '../../src/design/simulation/index.ts';
-import type { DesignRunMetrics } from '../../src/design/simulation/metrics.ts';
+} from '../../src/load-simulator/model/design.ts';
+import { simulateDesign } from '../../src/load-simulator/simulation/index.ts';
+import type { DesignRunMetrics } from '../../src/load-simulator/simulation/metrics.ts';
 import { createCall, createComponent, createDesign } from './design.ts';
 
 /** A simulated design with its measurements and diagnosis. */

@@ -2,8 +2,6 @@ import type { ScenarioRegistry } from '@quorum/sim';
 import { chooseRunsToCompare, extendRunPastReaction, generateRunQuestion, summarizeRun } from '@quorum/sim';
 import { memoize } from 'es-toolkit';
 import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
-import { simulateAndBuildDesignView } from '../../src/design/diagram/figure.ts';
-import type { DesignRunConfig } from '../../src/design/model/run-config.ts';
 import { designJob, sequenceRenderJob, stressJob, stressPictureJob } from '../../src/features/design/jobs.ts';
 import { designTextJobHandlers } from '../../src/features/design/text-handlers.ts';
 import { examImageJob } from '../../src/features/exam/jobs.ts';
@@ -25,6 +23,8 @@ import type { ChartViews, RenderedImage } from '../../src/infra/render/index.ts'
 import { chartRenderJob, figureRenderJob, timelineViewRenderJob } from '../../src/infra/render/jobs.ts';
 import type { JobBudget, WorkerJobDescriptor } from '../../src/infra/workers/job.ts';
 import type { WorkerPool } from '../../src/infra/workers/pool.ts';
+import { simulateAndBuildDesignView } from '../../src/load-simulator/diagram/figure.ts';
+import type { DesignRunConfig } from '../../src/load-simulator/model/run-config.ts';
 
 export const PIXEL_PICTURE: RenderedImage = {
   bytes: Buffer.from(

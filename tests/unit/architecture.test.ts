@@ -126,7 +126,8 @@ describe('packages', () => {
 describe('the design layer', () => {
   /** Each folder is one stage on the way from text to diagram, and uses only the folders before it. */
   const STAGES = ['model', 'text', 'simulation', 'analysis', 'diagram', 'examples'];
-  const getStage = (file: string) => STAGES.findIndex((name) => file.startsWith(`src/design/${name}/`));
+  const getStage = (file: string) =>
+    STAGES.findIndex((name) => file.startsWith(`src/load-simulator/${name}/`));
 
   it('imports point one way', () => {
     expect(
@@ -140,7 +141,8 @@ describe('the design layer', () => {
     expect(
       findImports(
         (importer, imported) =>
-          importer.startsWith('src/design/simulation/') && imported.startsWith('src/design/text/'),
+          importer.startsWith('src/load-simulator/simulation/') &&
+          imported.startsWith('src/load-simulator/text/'),
       ),
     ).toEqual([]);
   });

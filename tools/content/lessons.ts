@@ -6,8 +6,8 @@ import type { Command } from '../../src/bot/command.ts';
 import type { Curriculum, Lesson } from '../../src/content/lessons/curriculum.ts';
 import type { LessonPage } from '../../src/content/lessons/pages.ts';
 import type { QuestionBank } from '../../src/content/questions/bank.ts';
-import { buildQuestionDesignRunConfig } from '../../src/design/examples/question-runs.ts';
 import { parseSimulateCommandLine } from '../../src/features/course/embedded-run.ts';
+import { buildQuestionDesignRunConfig } from '../../src/load-simulator/question-runs.ts';
 
 interface SimulationContext {
   readonly scenarios: ScenarioRegistry;

@@ -12,7 +12,7 @@ import {
   type RunObservations,
   resolveQuestionRunConfig,
 } from '../../src/content/questions/run-expectations.ts';
-import { simulateQuestionDesign } from '../../src/design/examples/question-runs.ts';
+import { simulateQuestionDesign } from '../../src/load-simulator/question-runs.ts';
 
 export const hasSimulationProof = ({ run, design }: Question): boolean =>
   run !== undefined || design !== undefined;

@@ -1,7 +1,7 @@
 /** The Web Worker that judges and stress-tests designs, and draws their counterexamples. It answers each `WorkerRequest` in turn. */
 
 import { judgeDesign, stressDesign } from '@quorum/judge';
-import { buildSequenceView } from '../../src/design/diagram/sequence.ts';
+import { buildSequenceView } from '../../src/infra/render/judge/sequence.ts';
 import { reportLoaded } from '../lib/workers.ts';
 import { loadSpecification } from './specification.ts';
 import type { WorkerJobs, WorkerRequest, WorkerResponse } from './worker-messages.ts';
@@ -36,7 +36,7 @@ async function draw({ verdict, theme }: WorkerJobs['draw']['input']) {
   if (!view) return undefined;
   // Vega is large, and only a race needs it.
   const [{ layoutSequence }, { renderLayoutSvg }, { expressionInterpreter }] = await Promise.all([
-    import('../../src/design/diagram/sequence-layout.ts'),
+    import('../../src/infra/render/judge/sequence-layout.ts'),
     import('../../src/infra/render/layout-svg.ts'),
     import('vega-interpreter'),
   ]);

@@ -21,7 +21,7 @@ import {
 } from '@xyflow/react';
 import { isEqual } from 'es-toolkit/predicate';
 import { type KeyboardEvent, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
-import type { DiagramPoint } from '../../src/design/diagram/place/index.ts';
+import type { DiagramPoint } from '../../src/infra/render/architecture/place/index.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import { showToast } from '../components/Toasts.tsx';
 import { useElementSize } from '../lib/element-size.ts';

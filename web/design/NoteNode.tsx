@@ -1,6 +1,6 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { createContext, use, useEffect, useRef } from 'react';
-import type { DiagramRect } from '../../src/design/diagram/place/index.ts';
+import type { DiagramRect } from '../../src/infra/render/architecture/place/index.ts';
 import { DRAFT_LIMITS, type WhiteboardNote } from '../../src/lib/drafts.ts';
 import { NODE_SIZE } from './layout.ts';
 import { wrapText } from './text-wrap.ts';

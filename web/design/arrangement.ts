@@ -1,5 +1,5 @@
 /** Places new boxes and routes arrows on a whiteboard whose other boxes must not move. `layout.ts` lays out a whole design. */
-import type { DiagramPoint, DiagramRect } from '../../src/design/diagram/place/index.ts';
+import type { DiagramPoint, DiagramRect } from '../../src/infra/render/architecture/place/index.ts';
 import { DRAFT_LIMITS, type Whiteboard } from '../../src/lib/drafts.ts';
 import {
   type CallEdgeRoute,

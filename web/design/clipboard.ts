@@ -1,6 +1,6 @@
 /** Copies components and notes through the system clipboard, so that they can be pasted into another design or tab. */
 import { type RefObject, useEffect, useEffectEvent } from 'react';
-import type { DiagramPoint } from '../../src/design/diagram/place/index.ts';
+import type { DiagramPoint } from '../../src/infra/render/architecture/place/index.ts';
 import type { WhiteboardNote } from '../../src/lib/drafts.ts';
 
 const CLIPBOARD_TYPE = 'application/x-quorum-whiteboard';

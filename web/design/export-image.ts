@@ -1,5 +1,5 @@
 /** Saves a whiteboard as an image. It is drawn in light colors, whatever the theme, so that it suits a document. */
-import type { DiagramRect } from '../../src/design/diagram/place/index.ts';
+import type { DiagramRect } from '../../src/infra/render/architecture/place/index.ts';
 import { downloadFile } from '../lib/download.ts';
 import { measureBounds, type Positions, toBox } from './arrangement.ts';
 import { type CallEdgeRoute, type DesignOutline, formatPath, measureLabel, NODE_SIZE } from './layout.ts';

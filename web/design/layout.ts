@@ -1,7 +1,11 @@
 import { Graph, layout } from '@dagrejs/dagre';
 import type { GraphArrow, GraphBox } from '@quorum/judge/notation';
 import type { BoxStress } from '@quorum/judge/stress-report';
-import { type DiagramPoint, type DiagramRect, placeDiagram } from '../../src/design/diagram/place/index.ts';
+import {
+  type DiagramPoint,
+  type DiagramRect,
+  placeDiagram,
+} from '../../src/infra/render/architecture/place/index.ts';
 
 export const NODE_SIZE = { width: 184, height: 72 } as const;
 const MAX_LABEL_LENGTH = 26;

@@ -5,10 +5,10 @@ import { UserError } from '../../bot/command.ts';
 import { isExerciseForLesson, type Lesson } from '../../content/lessons/curriculum.ts';
 import type { LessonPage } from '../../content/lessons/pages.ts';
 import { getProblemCatalog } from '../../content/problems/index.ts';
-import { TRAFFIC_FACTORS } from '../../design/model/run-config.ts';
 import { listExerciseMetadata } from '../../grader/library.ts';
 import { encodeImage } from '../../infra/render/index.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
+import { TRAFFIC_FACTORS } from '../../load-simulator/model/run-config.ts';
 import { buildRunImageBlock } from '../run-view/index.ts';
 import type {
   ArticleRun,

@@ -17,9 +17,9 @@ import { crossFeatureActions } from '../../bot/links.ts';
 import { type Button, footnote, type MessageBlock, text } from '../../chat/index.ts';
 import type { LessonDiagram } from '../../content/lessons/pages.ts';
 import type { QuestionDesignSpec } from '../../content/questions/index.ts';
-import { buildQuestionDesignRunConfig } from '../../design/examples/question-runs.ts';
-import { multiplyTraffic } from '../../design/model/run-config.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
+import { multiplyTraffic } from '../../load-simulator/model/run-config.ts';
+import { buildQuestionDesignRunConfig } from '../../load-simulator/question-runs.ts';
 import { designJob, saveDesign } from '../design/index.ts';
 import {
   buildDesignImageBlock,

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
 import { crossFeatureActions, judgedProblemArgs } from '../../bot/links.ts';
-import { TRAFFIC_FACTORS } from '../../design/model/run-config.ts';
+import { TRAFFIC_FACTORS } from '../../load-simulator/model/run-config.ts';
 
 export const designActions = {
   ...crossFeatureActions.design,

@@ -2,7 +2,7 @@
 import { LRUCache } from 'lru-cache';
 import { subscribeToFormDrafts } from '../../bot/form-drafts.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
-import type { DesignRunConfig } from '../../design/model/run-config.ts';
+import type { DesignRunConfig } from '../../load-simulator/model/run-config.ts';
 import type { DesignContext } from './services.ts';
 
 type DesignCacheContext = Pick<DesignContext, 'learner' | 'cluster'> & {

@@ -1,13 +1,13 @@
 import type { StressResult } from '@quorum/judge/stress-report';
 import type { Verdict } from '@quorum/judge/verdict';
-import type { DesignReport } from '../../design/analysis/evaluate.ts';
-import type { SequenceView } from '../../design/diagram/sequence.ts';
-import type { DesignRunConfig } from '../../design/model/run-config.ts';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { ImageWithAltText, RenderedImage } from '../../infra/render/index.ts';
 import { defineRenderJob, getImageByteCount, type Themed } from '../../infra/render/jobs.ts';
+import type { SequenceView } from '../../infra/render/judge/sequence.ts';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
+import type { DesignReport } from '../../load-simulator/analysis/evaluate.ts';
+import type { DesignRunConfig } from '../../load-simulator/model/run-config.ts';
 import type { JudgeTarget, StressRequest } from './api.ts';
 
 /** The load simulator's report, together with the rendered diagram. */

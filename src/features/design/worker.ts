@@ -1,10 +1,10 @@
-import { parseRunnableDesign } from '../../design/analysis/evaluate.ts';
-import { simulateAndBuildDesignView } from '../../design/diagram/figure.ts';
-import { layoutSequence } from '../../design/diagram/sequence-layout.ts';
-import { layoutStress } from '../../design/diagram/stress.ts';
-import { renderDesignSvg } from '../../design/diagram/svg.ts';
+import { layoutSequence } from '../../infra/render/judge/sequence-layout.ts';
+import { layoutStress } from '../../infra/render/judge/stress.ts';
 import { convertSvgToImage, convertSvgToPng, renderLayoutSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
+import { parseRunnableDesign } from '../../load-simulator/analysis/evaluate.ts';
+import { simulateAndBuildDesignView } from '../../load-simulator/diagram/figure.ts';
+import { renderDesignSvg } from '../../load-simulator/diagram/svg.ts';
 import { designJob, sequenceRenderJob, stressPictureJob } from './jobs.ts';
 import { designTextJobHandlers, runStressTest } from './text-handlers.ts';
 

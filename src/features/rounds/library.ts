@@ -5,8 +5,8 @@ import { InvalidInputError } from '@quorum/util';
 import { z } from 'zod';
 import { ContentFileError } from '../../content/body.ts';
 import { parseFrontMatter } from '../../content/front-matter.ts';
-import { designRunConfigSchema } from '../../design/model/run-config.ts';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { designRunConfigSchema } from '../../load-simulator/model/run-config.ts';
 
 const changeSchema = z.strictObject({
   label: z.string().max(100),

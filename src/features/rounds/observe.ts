@@ -13,16 +13,16 @@ import {
   getElementOrThrow,
   requireDefined,
 } from '@quorum/util';
-import { parseAndCheckDesign } from '../../design/analysis/evaluate.ts';
-import { runMultiSeedDesignTrial } from '../../design/analysis/trial.ts';
-import { buildQuestionDesignRunConfig } from '../../design/examples/question-runs.ts';
-import { describeDesignFault } from '../../design/model/fault-description.ts';
+import { parseAndCheckDesign } from '../../load-simulator/analysis/evaluate.ts';
+import { runMultiSeedDesignTrial } from '../../load-simulator/analysis/trial.ts';
+import { describeDesignFault } from '../../load-simulator/model/fault-description.ts';
+import { buildQuestionDesignRunConfig } from '../../load-simulator/question-runs.ts';
 import type {
   DesignCallMetrics,
   DesignComponentMetrics,
   DesignRunMetrics,
-} from '../../design/simulation/metrics.ts';
-import { formatComponentKind } from '../../design/text/kind-names.ts';
+} from '../../load-simulator/simulation/metrics.ts';
+import { formatComponentKind } from '../../load-simulator/text/kind-names.ts';
 import { getIncident, type IncidentDefinition } from './library.ts';
 import type { IncidentImageSpec } from './puzzle.ts';
 

@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { getMimeType } from 'hono/utils/mime';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { TRAFFIC_FACTORS } from '../../../src/design/model/run-config.ts';
+import { TRAFFIC_FACTORS } from '../../../src/load-simulator/model/run-config.ts';
 import { interceptRequests, launchBrowser } from '../../support/browser.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { auditView, VIEWPORTS } from '../../support/workspace.ts';

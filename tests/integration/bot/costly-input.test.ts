@@ -1,8 +1,8 @@
 /** Checks where untrusted text is read and how much of it. `npm run bench -- stalls` measures how long that takes. */
 import { expect, it } from 'vitest';
 import { toPlainText } from '../../../src/chat/index.ts';
-import { parseDesign } from '../../../src/design/text/parse.ts';
 import { TextTooComplexError } from '../../../src/infra/workers/errors.ts';
+import { parseDesign } from '../../../src/load-simulator/text/parse.ts';
 import { createGroupMember, TestStudyGroup } from '../../support/group.ts';
 
 const eve = createGroupMember('Eve', {}, { platform: 'page', workspaceId: 'page' });

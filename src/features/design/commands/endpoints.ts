@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { allowAll } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
-import { describeDesignFault } from '../../../design/model/fault-description.ts';
+import { describeDesignFault } from '../../../load-simulator/model/fault-description.ts';
 import type { SavedDesignsApi } from '../api.ts';
 import { listSavedDesigns } from '../saved-designs.ts';
 import type { DesignServices } from '../services.ts';

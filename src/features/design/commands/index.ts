@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../bot/command.ts';
-import { buildQuestionDesignRunConfig } from '../../../design/examples/question-runs.ts';
+import { buildQuestionDesignRunConfig } from '../../../load-simulator/question-runs.ts';
 import { designActions, judgeActions, stressActions } from '../actions.ts';
 import { saveDesign } from '../design-cache.ts';
 import type { DesignServices } from '../services.ts';

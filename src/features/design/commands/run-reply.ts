@@ -2,10 +2,14 @@
 import { formatDollars, InvalidInputError, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { buttons, footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
-import { formatTargetResult } from '../../../design/analysis/report-text.ts';
-import { describeDesignFault } from '../../../design/model/fault-description.ts';
-import { type DesignRunConfig, multiplyTraffic, TRAFFIC_FACTORS } from '../../../design/model/run-config.ts';
 import { UserQueueFullError, WorkerQueueFullError } from '../../../infra/workers/errors.ts';
+import { formatTargetResult } from '../../../load-simulator/analysis/report-text.ts';
+import { describeDesignFault } from '../../../load-simulator/model/fault-description.ts';
+import {
+  type DesignRunConfig,
+  multiplyTraffic,
+  TRAFFIC_FACTORS,
+} from '../../../load-simulator/model/run-config.ts';
 import { buildDesignImageBlock } from '../../run-view/index.ts';
 import { designActions } from '../actions.ts';
 import { loadDesign } from '../design-cache.ts';

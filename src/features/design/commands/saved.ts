@@ -11,8 +11,8 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import type { DesignRunConfig } from '../../../design/model/run-config.ts';
 import { isRetiredDraftName } from '../../../lib/drafts.ts';
+import type { DesignRunConfig } from '../../../load-simulator/model/run-config.ts';
 import { designActions } from '../actions.ts';
 import { createDesignRunConfig } from '../design-cache.ts';
 import { listSavedDesigns, MAX_LOADED_RUNS } from '../saved-designs.ts';

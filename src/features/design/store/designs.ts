@@ -1,5 +1,4 @@
 import { and, desc, eq, gt, sql } from 'drizzle-orm';
-import { type DesignRunConfig, designRunConfigSchema } from '../../../design/model/run-config.ts';
 import { reserveUniqueContentHashId, toCanonicalJson } from '../../../infra/db/content-id.ts';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -10,6 +9,7 @@ import {
   fetchFirstRow,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
+import { type DesignRunConfig, designRunConfigSchema } from '../../../load-simulator/model/run-config.ts';
 import { upgradeDesignRunConfig } from './legacy-designs.ts';
 
 export const designTables = defineTables((schema) => {

@@ -1,7 +1,7 @@
 /** The candidate's unsubmitted design, which the room and chat's form both edit. It is one of their account's drafts. */
 import { saveChatDraft } from '../../../bot/form-drafts.ts';
-import { MAX_DESIGN_TEXT_LENGTH } from '../../../design/text/parse.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
+import { MAX_DESIGN_TEXT_LENGTH } from '../../../load-simulator/text/parse.ts';
 import type { DesignDraft } from '../api.ts';
 import { isInterviewOver } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';

@@ -1,9 +1,9 @@
 /** Drives the parts of `/design` that don't submit anything. The engine is real, and each image is a single pixel. */
 import { NOTATION_HELP } from '@quorum/judge/notation';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { DesignFault } from '../../../../src/design/model/design.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
+import type { DesignFault } from '../../../../src/load-simulator/model/design.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const NOW_MS = 1_800_000_000_000;

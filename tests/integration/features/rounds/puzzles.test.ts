@@ -1,7 +1,5 @@
 import type { TraceEvent } from '@quorum/sim';
 import { expect, it } from 'vitest';
-import { parseAndCheckDesign } from '../../../../src/design/analysis/evaluate.ts';
-import { runMultiSeedDesignTrial } from '../../../../src/design/analysis/trial.ts';
 import { findLongestClientOutage } from '../../../../src/features/rounds/duel.ts';
 import { INCIDENT_SEED_COUNT } from '../../../../src/features/rounds/incident.ts';
 import { getIncidents } from '../../../../src/features/rounds/library.ts';
@@ -10,6 +8,8 @@ import { simulateIncident } from '../../../../src/features/rounds/observe.ts';
 import type { RunImageSpec } from '../../../../src/features/rounds/puzzle.ts';
 import { buildRoundImageView } from '../../../../src/features/rounds/scene.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
+import { parseAndCheckDesign } from '../../../../src/load-simulator/analysis/evaluate.ts';
+import { runMultiSeedDesignTrial } from '../../../../src/load-simulator/analysis/trial.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 
 const sims = await loadScenarios();

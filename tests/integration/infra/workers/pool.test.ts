@@ -9,8 +9,6 @@ import {
   runAsRequester,
   runWithCurrentChatEvent,
 } from '../../../../src/chat/request-context.ts';
-import { simulateAndBuildDesignView } from '../../../../src/design/diagram/figure.ts';
-import { renderDesignSvg } from '../../../../src/design/diagram/svg.ts';
 import { designJob, judgeJob, recognizeDesignJob } from '../../../../src/features/design/jobs.ts';
 import {
   chooseRunsToCompareJob,
@@ -24,6 +22,8 @@ import { convertSvgToPng, renderTimeline } from '../../../../src/infra/render/re
 import { startWorkers } from '../../../../src/infra/start-workers.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import type { WorkerPool } from '../../../../src/infra/workers/pool.ts';
+import { simulateAndBuildDesignView } from '../../../../src/load-simulator/diagram/figure.ts';
+import { renderDesignSvg } from '../../../../src/load-simulator/diagram/svg.ts';
 
 /** No job runs out of time in this pool. Its threads run compiled code from dist/, which `npm test` builds first. */
 let generousPool: WorkerPool;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { designRunConfigSchema } from '../../../../src/design/model/run-config.ts';
 import { upgradeDesignRunConfig } from '../../../../src/features/design/store/legacy-designs.ts';
+import { designRunConfigSchema } from '../../../../src/load-simulator/model/run-config.ts';
 
 const readStored = (json: string) => designRunConfigSchema.parse(upgradeDesignRunConfig(JSON.parse(json)));
 

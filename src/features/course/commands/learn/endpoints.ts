@@ -2,7 +2,7 @@ import { stripMarkdown } from '@quorum/util';
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
-import { TRAFFIC_FACTORS } from '../../../../design/model/run-config.ts';
+import { TRAFFIC_FACTORS } from '../../../../load-simulator/model/run-config.ts';
 import { toQuizItemArgs } from '../../../practice/index.ts';
 import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';
 import { buildArticle, drawFigure, summarizeLesson } from '../../article.ts';

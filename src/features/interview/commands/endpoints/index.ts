@@ -4,7 +4,7 @@ import { formatThousands } from '@quorum/util';
 import { z } from 'zod';
 import { type AuthorizationPolicy, allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
-import { MAX_DESIGN_TEXT_LENGTH } from '../../../../design/text/parse.ts';
+import { MAX_DESIGN_TEXT_LENGTH } from '../../../../load-simulator/text/parse.ts';
 import {
   enterOpenChannel,
   interviewAnswerPolicy,

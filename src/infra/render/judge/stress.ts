@@ -1,0 +1,64 @@
+/** Draws a stress test's result on the architecture of the design. */
+import type { ArchitectureGraph, GraphBox } from '@quorum/judge/notation';
+import { describeBox, describeStressBill, type StressResult } from '@quorum/judge/stress-report';
+import { layoutDesignHeader } from '../architecture/header.ts';
+import { layoutArchitecture } from '../architecture/layout.ts';
+import type { ComponentBoxView } from '../architecture/view.ts';
+import { DiagramBuilder, type DiagramLayout } from '../diagram-layout.ts';
+import { DIAGRAM_WIDTH_PX } from '../timeline/frame.ts';
+
+const ICONS: Readonly<Record<GraphBox['kind'], ComponentBoxView['kind']>> = {
+  client: 'client',
+  service: 'service',
+  postgres: 'database',
+  dynamodb: 'dynamodb',
+  redis: 'cache',
+  cassandra: 'cassandra',
+  s3: 's3',
+  opensearch: 'search',
+  cdn: 'cdn',
+  local: 'cache',
+  queue: 'queue',
+  stream: 'stream',
+  'third party': 'external',
+};
+
+/** Placing more takes too long, and the result could not be read in chat. */
+const MAX_SIZE = { components: 20, calls: 30 };
+
+/** Returns no box for a third party that the design never calls. */
+function toBoxViews({ name, kind }: GraphBox, result: StressResult): ComponentBoxView[] {
+  const common = { name, kind: ICONS[kind], kindTitle: kind };
+  if (kind === 'client') return [{ ...common, keyMetric: `${result.traffic}x the peak` }];
+  const component = result.components.find((one) => one.name === name);
+  if (!component) return [];
+  const { load, backlog, loss, isBottleneck, isOverloaded, isDown } = describeBox(result, component);
+  return [
+    {
+      ...common,
+      keyMetric: load,
+      details: [backlog ?? [], isBottleneck ? 'bottleneck' : []].flat(),
+      role: isDown || (isOverloaded && isBottleneck) ? 'bottleneck' : isOverloaded ? 'affected' : undefined,
+      outageLabel: loss,
+    },
+  ];
+}
+
+/** Returns undefined if the design is too large to draw. */
+export function layoutStress(graph: ArchitectureGraph, result: StressResult): DiagramLayout | undefined {
+  const boxes = graph.components.flatMap((box) => toBoxViews(box, result));
+  if (boxes.length > MAX_SIZE.components || graph.calls.length > MAX_SIZE.calls) return undefined;
+  const findIndex = (name: string) => boxes.findIndex((box) => box.name === name);
+  const arrows = graph.calls.map(({ from, to, label, async = false }) => ({
+    fromBoxIndex: findIndex(from),
+    toBoxIndex: findIndex(to),
+    label,
+    async,
+    callsPerSecond: 0,
+    isFailing: result.components.some(({ name, isDown }) => isDown && name === to),
+  }));
+  const draft = new DiagramBuilder(DIAGRAM_WIDTH_PX);
+  const headline = result.headline.replaceAll('`', '');
+  const top = layoutDesignHeader(draft, { headline, subtitle: describeStressBill(result) });
+  return draft.build(layoutArchitecture(draft, { boxes, arrows, frames: [] }, top + 28, 1) + 28);
+}

@@ -1,0 +1,50 @@
+import type { SequenceEvent, Verdict } from '@quorum/judge/verdict';
+import { expect, it } from 'vitest';
+import { buildSequenceView } from '../../../../src/infra/render/judge/sequence.ts';
+import { layoutSequence } from '../../../../src/infra/render/judge/sequence-layout.ts';
+import { measureTextWidth } from '../../../../src/infra/render/text-metrics.ts';
+
+const buildView = (events: readonly (SequenceEvent | undefined)[]) =>
+  buildSequenceView({
+    headline: 'Two fans hold the `seat`.',
+    counterexample: events.map((event) => ({ text: 'A step.', event })),
+  } as unknown as Verdict);
+
+it('draws nothing for a counterexample that is only arithmetic', () => {
+  expect(buildView([undefined, undefined])).toBeUndefined();
+});
+
+it('puts clients first and third parties last, and numbers the rows as the verdict does', () => {
+  const view = buildView([
+    { kind: 'request', from: 'client B', to: 'api', label: 'hold', client: 'B' },
+    undefined,
+    { kind: 'call', from: 'api', to: 'processor', label: 'charge', client: 'B' },
+    { kind: 'write', from: 'api', to: 'db', label: 'update seats', client: 'A' },
+    { kind: 'reply', from: 'api', to: 'client A', label: 'ok', client: 'A' },
+  ]);
+  expect(view?.participants).toEqual(['client A', 'client B', 'api', 'db', 'processor']);
+  expect(view?.rows.map(({ number, label }) => `${number} ${label}`)).toEqual([
+    '1 hold',
+    '3 B: charge',
+    '4 A: update seats',
+    '5 ok',
+  ]);
+});
+
+it('keeps the end of a long counterexample with long names inside an image that chat can show', () => {
+  const events = Array.from(
+    { length: 60 },
+    (_, i): SequenceEvent => ({
+      kind: 'write',
+      from: 'api',
+      to: `${'store'.repeat(9)}${i % 9}`,
+      label: 'w'.repeat(300),
+    }),
+  );
+  const view = buildView(events)!;
+  expect(view.alt).toMatch(/^Sequence diagram of steps 37 to 60/);
+  const { width, height, texts } = layoutSequence(view);
+  expect(height).toBeLessThanOrEqual(2000);
+  for (const { x, text, size, weight } of texts.filter(({ align }) => align === 'center'))
+    expect(Math.abs(x - width / 2) + measureTextWidth(text, size, weight) / 2).toBeLessThan(width / 2);
+});
