@@ -185,7 +185,7 @@ async function measureCpuMs(root: string, command: string): Promise<number> {
 }
 
 /** @param commands The arguments of each run, separated by spaces. */
-export async function runBatch(
+async function runBatch(
   root: string,
   subcommand: Subcommand,
   commands: readonly string[],

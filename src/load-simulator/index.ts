@@ -9,7 +9,8 @@
  *   simulation/  Follows requests through a design (`index.ts`) and measures the run (`metrics.ts`).
  *   analysis/    `evaluate.ts` checks the targets and finds the bottleneck. `report-text.ts` puts the result into words.
  *   diagram/     `figure.ts` runs a design and decides what its diagram shows, and `svg.ts` renders it.
- *   examples/    Runs the design of a lesson or a question (`question-runs.ts`).
+ *
+ * `question-runs.ts` runs the design of a lesson or a question.
  *
  * Import each module directly, so that a worker thread loads only what it needs.
  */

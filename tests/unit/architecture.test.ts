@@ -51,7 +51,7 @@ describe('layers', () => {
     ['app'],
     ['features', 'lab'],
     ['bot'],
-    ['design'],
+    ['load-simulator'],
     ['drawings'],
     ['grader'],
     ['history-files'],
@@ -82,7 +82,7 @@ describe('layers', () => {
     expect(
       findImports(
         (importer, imported) =>
-          /^src\/(design|drawings|grader|history-files|content)\//.test(importer) &&
+          /^src\/(load-simulator|drawings|grader|history-files|content)\//.test(importer) &&
           /^src\/(chat|infra\/(db|cluster))\//.test(imported),
       ),
     ).toEqual([]);
@@ -123,9 +123,9 @@ describe('packages', () => {
   });
 });
 
-describe('the design layer', () => {
+describe('the load simulator', () => {
   /** Each folder is one stage on the way from text to diagram, and uses only the folders before it. */
-  const STAGES = ['model', 'text', 'simulation', 'analysis', 'diagram', 'examples'];
+  const STAGES = ['model', 'text', 'simulation', 'analysis', 'diagram'];
   const getStage = (file: string) =>
     STAGES.findIndex((name) => file.startsWith(`src/load-simulator/${name}/`));
 
@@ -303,7 +303,7 @@ describe('deterministic simulation', () => {
   it('simulations use no I/O, wall clock or Math.random', () => {
     expect(
       findCode({
-        in: /^(packages|src\/design\/(model|simulation)|scenarios)\//,
+        in: /^(packages|src\/load-simulator\/(model|simulation)|scenarios)\//,
         forbidden:
           /Date\.now|new Date\(|Math\.random|performance\.now|\bprocess\.(?:env|argv|cwd|exit|hrtime|std|on)\b|setTimeout|from 'node:/,
       }),
@@ -332,7 +332,7 @@ describe('deterministic simulation', () => {
   it('simulations take no random values from a package', () => {
     expect(
       findCode({
-        in: /^(packages|src\/design\/(model|simulation)|scenarios)\//,
+        in: /^(packages|src\/load-simulator\/(model|simulation)|scenarios)\//,
         forbidden: /import \{[^}]*\b(?:random\w*|sample\w*|shuffle)\b[^}]*\} from '(?!\.|@quorum\/)/,
       }),
     ).toEqual([]);

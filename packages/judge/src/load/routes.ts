@@ -14,7 +14,7 @@ import type { Delay } from './queue.ts';
 const NORMAL_P99 = 2.326;
 
 /** A delay, with the line of the design that causes it. */
-export interface RouteDelay extends Delay {
+interface RouteDelay extends Delay {
   /** The start of a sentence, such as "`call charge`". */
   readonly subject: string;
   /** How long it takes, as the rest of that sentence. */
