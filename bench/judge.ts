@@ -143,7 +143,7 @@ const listCases = (problems: readonly JudgedProblem[]) =>
 /** Loads the judge and the listed designs of a checkout. Version 1.0 has no packages. */
 async function importJudge(root: string) {
   const load = (path: string) => import(pathToFileURL(resolve(root, path)).href);
-  const folder = existsSync(join(root, 'packages')) ? 'packages/judge/src' : 'src/load-simulator/judge';
+  const folder = existsSync(join(root, 'packages')) ? 'packages/judge/src' : 'src/design/judge';
   const judge: typeof judgeDesign = (await load(`${folder}/judge.ts`)).judgeDesign;
   return { judge, cases: listCases(await (await load('tests/support/judge.ts')).loadAllJudgedProblems()) };
 }
