@@ -44,9 +44,7 @@ export function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: (
     });
   design
     .command('stress')
-    .description(
-      'Show a design at more traffic, or with components killed. The exit status is 0 whatever gives way.',
-    )
+    .description('Show a design at more traffic, or with components killed')
     .argument('<problem>', PROBLEM_DESCRIPTION)
     .argument('<file>', 'the design, or - for standard input')
     .option('--traffic <multiple>', "a multiple of the problem's peak, from 1x to 100x", '1x')

@@ -25,8 +25,8 @@ import {
 import { addJudgeCommands } from './design-judge.ts';
 
 const DETAILS = `
-Exit status: 0 accepted, or all SLOs were met; 1 rejected or not judged, or an SLO was missed or is
-undetermined; 2 bad input.`;
+Exit status: 2 for bad input. judge exits with 0 only if the design is accepted, and run only if every SLO
+is met; otherwise they exit with 1. The other subcommands exit with 0.`;
 
 const STRESS_ADVICE = 'Use `quorum design stress PROBLEM FILE --traffic 10x --kill NAME`.';
 const ADVICE_BY_REMOVED_SUBCOMMAND = {

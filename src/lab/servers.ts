@@ -29,7 +29,7 @@ export interface InstalledServer {
   readonly refusesRoot: boolean;
 }
 
-const VERSION_TIMEOUT_MS = 20_000;
+const VERSION_TIMEOUT_MS = 60_000;
 
 /**
  * Finds the first installation that meets the requirement and asks it for its version.

@@ -94,5 +94,7 @@ const formatComponent = ({ name, description, monthlyCost, utilization }: Compon
 export function formatHeadroom(headroom: NonNullable<Verdict['headroom']>): string {
   // The catalog's figures are approximate, so more digits would claim too much.
   const factor = Number(headroom.factor.toPrecision(2)).toLocaleString('en-US');
-  return `about ${factor} times the peak load, limited by ${headroom.limitedBy}`;
+  const services = (headroom.growingServices ?? []).map((name) => `\`${name}\``);
+  const condition = services.length > 0 ? `, if you add instances of ${joinWithAnd(services)}` : '';
+  return `about ${factor} times the peak load, limited by ${headroom.limitedBy}${condition}`;
 }

@@ -62,7 +62,12 @@ export interface Verdict {
    * The multiple of the peak load at which the first component is full. It is null if the Capacity test did not run, or
    * if nothing is full at 100 times the peak, as when every component scales by itself.
    */
-  readonly headroom: { readonly factor: number; readonly limitedBy: string } | null;
+  readonly headroom: {
+    readonly factor: number;
+    readonly limitedBy: string;
+    /** The services that state no size, which the factor assumes to grow. Older stored verdicts have no list. */
+    readonly growingServices?: readonly string[];
+  } | null;
   /** The components with their sizes and costs. It is empty if the Capacity test did not run. */
   readonly components: readonly ComponentUsage[];
   /** The parts of the problem that this verdict says nothing about. */

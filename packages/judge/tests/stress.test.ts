@@ -110,6 +110,9 @@ describe('a kill', () => {
   it('stops a service that has one instance', () => {
     const result = stress(`api: service, 1 instance\n${storeIn('dynamodb')}`, 1, 'api');
     expect(findComponent(result, 'api')).toMatchObject({ isDown: true, utilization: null });
+    expect(
+      findComponent(stress(`api: service, 1 instance\n${QUEUED_CALL}`, 1, 'api'), 'worker').utilization,
+    ).toBe(0);
     expect(result.flows[0]!.status).toBe('failing');
   });
 

@@ -82,7 +82,7 @@ it('stress-tests the design in the editor', async () => {
   await findNode(page, 'db')
     .getByText(/^backlog \+[\d,]+\/s$/)
     .waitFor();
-  expect(await auditView(page, 'stress')).toEqual([]);
+  expect(await auditViewOn('desktop', page, 'stress')).toEqual([]);
 
   await slider.press('Home');
   await click(page, 'Kill db');

@@ -69,6 +69,8 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
   },
   channel: { 'mock/behavioral-room': { roundId: 1 }, 'mock/room': interview },
   anyone: {
+    // This comes before the exam, during which it is refused.
+    'design/stress': { ...problem, text: RIGHT_DESIGN, traffic: 2, killed: [] },
     'assess/begin': NO_INPUT,
     'assess/certificate': NO_INPUT,
     'assess/design': NO_INPUT,
@@ -83,7 +85,6 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'design/open': { id: '<sandbox>' },
     'design/problem': problem,
     'design/problems': NO_INPUT,
-    'design/stress': { ...problem, text: RIGHT_DESIGN, traffic: 2, killed: [] },
     'design/submit': { ...problem, text: 'db: postgres' },
     'exercise/java-support': NO_INPUT,
     'exercise/list': NO_INPUT,

@@ -16,6 +16,7 @@ import {
   getComponentUtilization,
   getUtilization,
   listResources,
+  listUnsizedServices,
   type Resource,
 } from './resources.ts';
 
@@ -135,7 +136,11 @@ export function testCapacity(program: Program, demand: Demand, catalog: Catalog)
     getUtilization,
   );
   const headroom = busiest
-    ? { factor: Number((1 / getUtilization(busiest)).toPrecision(2)), limitedBy: busiest.name }
+    ? {
+        factor: Number((1 / getUtilization(busiest)).toPrecision(2)),
+        limitedBy: busiest.name,
+        growingServices: listUnsizedServices(design),
+      }
     : null;
 
   const fullest = maxBy(resources, getUtilization);

@@ -372,6 +372,10 @@ function getRunCpuMs({ steps, runsPerSecond, isBulk }: FlowDemand, catalog: Cata
   return (isBulk ? catalog.serviceBatchedRunCpuMs : catalog.serviceRunCpuMs) + tasksMs;
 }
 
+/** Returns the names of the services that leave their number of instances to the judge. */
+export const listUnsizedServices = ({ components }: FlowDesign): string[] =>
+  components.filter(({ type, size }) => type === 'service' && !size.instances).map(({ name }) => name);
+
 /** Returns the stated number of instances, or else the number that the judge gives the service. */
 export function countInstances(demand: Demand, service: Component, catalog: Catalog): number {
   const needed = Math.max(...listServiceResources(demand, service, 1, catalog).map(getUtilization));

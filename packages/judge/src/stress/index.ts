@@ -22,6 +22,7 @@ import {
   getComponentUtilization,
   getUtilization,
   listResources,
+  listUnsizedServices,
   type Resource,
   TARGET_UTILIZATION,
 } from '../capacity/resources.ts';
@@ -172,6 +173,7 @@ function listNotes(program: Program, autoSized: readonly string[], killed: reado
         : 'This problem doesn’t require the design to survive the loss of a server.'),
     cacheFlow &&
       `\`${cacheFlow.text}\` seems to fill a cache by hand. The judge can’t derive a hit rate for it, so this shows the load without any hits.`,
+    'A stress test doesn’t look for races, so only a verdict says whether the design is right.',
   ].flatMap((note) => note || []);
 }
 
@@ -204,15 +206,20 @@ export function stressDesign(
     ...visit,
     traffic: { ...visit.traffic, perSecond: visit.traffic.perSecond * traffic },
   }));
-  const estimate = (design: FlowDesign) =>
-    estimateDemand({ ...program, design }, lineage, scaledVisits, catalog);
-  const demand = estimate(survivors);
+  const estimate = (design: FlowDesign, samples: readonly VisitSample[]) =>
+    estimateDemand({ ...program, design }, lineage, samples, catalog);
+  // A visit whose requests all go to a service that is down causes no work anywhere.
+  const isServiceDown = (name: string) =>
+    killedComponents.some((one) => one.name === name && isSinglePointOfFailure(sized, one));
+  const arrivingVisits = scaledVisits.filter(({ flows }) => {
+    const requests = flows.filter(({ flow }) => flow.trigger.kind === 'operation');
+    return requests.length === 0 || requests.some(({ flow }) => !isServiceDown(flow.service));
+  });
+  const demand = estimate(survivors, arrivingVisits);
   const resources = listResources(survivors, demand, catalog);
 
   // A verdict counts no waits at a service that the judge has sized, so they count here only once it is too small.
-  const autoSized = program.design.components
-    .filter(({ type, size }) => type === 'service' && !size.instances)
-    .map(({ name }) => name);
+  const autoSized = listUnsizedServices(program.design);
   const isRoomy = (name = '') =>
     autoSized.includes(name) && (getComponentUtilization(resources, name) ?? 0) <= TARGET_UTILIZATION;
   const tested = survivors.components.map((one) => (isRoomy(one.name) ? { ...one, size: {} } : one));
@@ -226,7 +233,7 @@ export function stressDesign(
   });
 
   // A lost server is still paid for.
-  const billed = killedComponents.length > 0 ? estimate(sized) : demand;
+  const billed = killedComponents.length > 0 ? estimate(sized, scaledVisits) : demand;
   const components = [
     ...sized.components.map((component): ComponentStress => {
       const isKilled = killedComponents.includes(component);

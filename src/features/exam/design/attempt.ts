@@ -24,6 +24,7 @@ const RULES = [
   `One design is graded per attempt, and the judge must accept it. If it doesn’t, you get a new task after ${formatApproximateDuration(DESIGN_WAITING_PERIOD_MS)}. There is no time limit.`,
   'A design with a notation mistake, or one that fails the Paths test, is returned to you ungraded.',
   'State the instances of every service. The budget is enough to keep everything about two-thirds busy at the peak.',
+  'The stress test of the practice problems is unavailable until your design is graded, or for a day at most.',
 ];
 
 export const DESIGN_EXAM_CHANGED_NOTICE =
