@@ -97,11 +97,11 @@ class Replay {
   }
 
   async #createTables(): Promise<void> {
-    const { program, initialState } = this.#machine;
+    const { program, layout, initialState } = this.#machine;
     await this.#admin.connect();
     await this.#admin.query('DROP SCHEMA public CASCADE; CREATE SCHEMA public');
     for (const table of program.design.tables) {
-      const rows = Object.entries(initialState.world.value.rows).flatMap(([address, row]) =>
+      const rows = Object.entries(layout.describe(initialState.world).rows).flatMap(([address, row]) =>
         getTableName(address) === table.name ? [row] : [],
       );
       await this.#admin.query(translateTable(program.design, table, rows));
@@ -197,8 +197,22 @@ class Replay {
       const { fields } = requireDefined(environment.specification.calls?.[statement.name], 'the call');
       const known = Object.fromEntries(fields.map((field) => [field, names[field] ?? null]));
       const key = statement.idempotencyKey?.map((part) => evaluate(part, scope)).join(', ') ?? null;
-      const result = environment.call(this.#observations, statement.name, known, key, START_TIME);
-      this.#observations = result.observations;
+      const result = environment.call(
+        {
+          now: START_TIME,
+          history: environment.createHistory(this.#observations),
+          findCall: (id) => this.#observations.calls[id],
+          recordCall: (id, call) => {
+            this.#observations = {
+              ...this.#observations,
+              calls: { ...this.#observations.calls, [id]: call },
+            };
+          },
+        },
+        statement.name,
+        known,
+        key,
+      );
       this.#log(session, `calls ${statement.name}${key ? ` with the key ${key}` : ''}: ${result.outcome}`);
       return result.isAccepted;
     }
@@ -240,7 +254,7 @@ class Replay {
         if (
           trigger.kind === 'change' &&
           trigger.table === table &&
-          isTrue(trigger.where, { now: START_TIME, names: row, row })
+          isTrue(trigger.where, { now: START_TIME, names: row }, row)
         )
           await this.#start(createRun(program, index, row));
   }

@@ -152,7 +152,7 @@ export class RowEstimator {
       .find(Boolean);
     if (!shares) return 1;
     return sumBy(Object.entries(shares), ([value, share]) =>
-      isTrue(condition, { now: 0, names: {}, row: { [column]: value } }) ? share : 0,
+      isTrue(condition, { now: 0, names: {} }, { [column]: value }) ? share : 0,
     );
   }
 

@@ -85,6 +85,6 @@ export function sampleVisit(program: Program, traffic: Traffic, budget: SearchBu
     traffic,
     flows: countEvents(program, moves).flatMap((sample) => subtractSetup(sample, setupFlows)),
     endlessTicks: ticks.map(({ state }) => countEvents(program, finishRuns(machine, state))),
-    filledTables: new Set(Object.keys(end.world.value.rows).map(getTableName)),
+    filledTables: new Set(Object.keys(machine.layout.describe(end.world).rows).map(getTableName)),
   };
 }

@@ -11,9 +11,10 @@ import { findCache, findStore } from '../notation/names.ts';
 import { type Flow, isTableStatement, LEASES_TABLE } from '../notation/syntax.ts';
 import type { Fields, Rule } from '../problem/specification.ts';
 import type { CounterexampleStep, DesignMistake, SequenceEvent, TestFailure } from '../verdict.ts';
+import type { StoredData } from './layout.ts';
 import type { Machine, Move } from './machine.ts';
 import type { Violation } from './search.ts';
-import type { Run, World } from './state.ts';
+import type { Run } from './state.ts';
 import { type Event, findClient } from './step.ts';
 import { listCacheChain } from './storage.ts';
 import { addRowChanges, formatValue } from './stored-values.ts';
@@ -50,7 +51,7 @@ interface Actor {
 class Narrator {
   readonly #machine: Machine;
   /** The world after a step, for the steps that have been told and at which it is known. */
-  readonly worldAfter = new Map<CounterexampleStep, World>();
+  readonly worldAfter = new Map<CounterexampleStep, StoredData>();
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -300,12 +301,12 @@ class Narrator {
 
   /** Tells the moves, and joins consecutive waits. With `kinds`, it tells only those kinds of diagram event, and outdated reads. */
   describeAll(moves: readonly Move[], kinds?: readonly SequenceEvent['kind'][]): CounterexampleStep[] {
-    const events: { event: Event; world?: World }[] = [];
+    const events: { event: Event; world?: StoredData }[] = [];
     for (const move of moves) {
       // A move is atomic, so its effect appears from its last write on, and not at the request that leads to it.
       const writeIndex = move.events.findLastIndex(isWrite);
       for (const [index, event] of move.events.entries()) {
-        const world = index >= writeIndex ? move.state.world.value : undefined;
+        const world = index >= writeIndex ? this.#machine.layout.describe(move.state.world) : undefined;
         const previous = events.at(-1)?.event;
         if (event.kind === 'time' && previous?.kind === 'time')
           events[events.length - 1] = {
@@ -315,7 +316,7 @@ class Narrator {
         else events.push({ event, world });
       }
     }
-    let latestWorld: World | undefined;
+    let latestWorld: StoredData | undefined;
     return events.flatMap(({ event, world }) => {
       latestWorld = world ?? latestWorld;
       const step = this.describe(event);
@@ -346,8 +347,12 @@ export function describeViolation({
     ...narrator.describeAll(broken ? narrator.omitRepeats(moves) : moves),
     ...laterSteps,
   ];
-  const steps = addRowChanges(told, machine.initialState.world.value, narrator.worldAfter).map(
-    (step, index) => (told[index] === laterSteps[0] ? { ...step, text: `${laterTime}, ${step.text}` } : step),
+  const steps = addRowChanges(
+    told,
+    machine.layout.describe(machine.initialState.world),
+    narrator.worldAfter,
+  ).map((step, index) =>
+    told[index] === laterSteps[0] ? { ...step, text: `${laterTime}, ${step.text}` } : step,
   );
   if (broken)
     return {

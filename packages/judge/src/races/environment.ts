@@ -17,6 +17,14 @@ const MAX_CALL_COUNT = 3;
 
 export type ScriptPhase = 'before' | 'clients' | 'later';
 
+/** What a third party knows of the calls so far. `now` and `history` may be getters that record the read. */
+export interface CallLog {
+  readonly now: number;
+  readonly history: History;
+  findCall(id: string): ThirdPartyCall | undefined;
+  recordCall(id: string, call: ThirdPartyCall): void;
+}
+
 export class Environment {
   readonly specification: Specification;
   readonly situation: Situation;
@@ -88,44 +96,29 @@ export class Environment {
    * @param key The idempotency key, or null.
    */
   call(
-    observations: Observations,
+    log: CallLog,
     name: string,
     known: Fields,
     key: Value,
-    now: number,
-  ): {
-    observations: Observations;
-    outcome: 'accepted' | 'refused' | 'repeated' | 'ignored';
-    isAccepted: boolean;
-  } {
+  ): { outcome: 'accepted' | 'refused' | 'repeated' | 'ignored'; isAccepted: boolean } {
     const call = requireDefined(this.specification.calls?.[name], `the call ${name}`);
     const [subjectField = ''] = call.fields;
     const subject = known[subjectField] ?? null;
     const isKeyed = call.deduplicates === 'always' || (call.deduplicates === 'by key' && key !== null);
-    const at = call.isTimed ? now : undefined;
+    const at = call.isTimed ? log.now : undefined;
     const id = `${name} ${call.deduplicates === 'by key' && isKeyed ? `key ${key}` : Object.values(known)} ${isKeyed ? '' : (at ?? '')}`;
-    const earlier = observations.calls[id];
+    const earlier = log.findCall(id);
     if (earlier && isKeyed)
-      return {
-        observations,
-        outcome: earlier.isAccepted ? 'repeated' : 'refused',
-        isAccepted: earlier.isAccepted,
-      };
+      return { outcome: earlier.isAccepted ? 'repeated' : 'refused', isAccepted: earlier.isAccepted };
 
     const isDeclined = this.situation.refusedCalls?.[name]?.some(
       (client) => this.getFields(client)[subjectField] === subject,
     );
-    const outcome = isDeclined
-      ? 'refused'
-      : (call.answer?.(this.createHistory(observations), known) ?? 'accepted');
+    const outcome = isDeclined ? 'refused' : (call.answer?.(log.history, known) ?? 'accepted');
     const isAccepted = outcome !== 'refused';
-    if (outcome === 'ignored' || (!isAccepted && !isKeyed)) return { observations, outcome, isAccepted };
+    if (outcome === 'ignored' || (!isAccepted && !isKeyed)) return { outcome, isAccepted };
     const count = Math.min(MAX_CALL_COUNT, (earlier?.count ?? 0) + 1);
-    const record: ThirdPartyCall = { name, subject, fields: known, isAccepted, count, at };
-    return {
-      observations: { ...observations, calls: { ...observations.calls, [id]: record } },
-      outcome,
-      isAccepted,
-    };
+    log.recordCall(id, { name, subject, fields: known, isAccepted, count, at });
+    return { outcome, isAccepted };
   }
 }

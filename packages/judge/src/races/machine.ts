@@ -1,25 +1,28 @@
 /** Lists what can happen next in a state: a step of a run, a timer's tick, the passing of time or a fault. */
 
 import { getElementOrThrow } from '@quorum/util';
-import { pickBy, range, uniq } from 'es-toolkit';
+import { range } from 'es-toolkit';
 import { COPY_NUMBER_COLUMN, findStore, getTable } from '../notation/names.ts';
 import { listReferences } from '../notation/syntax.ts';
-import type { Observations } from '../problem/history.ts';
+import type { History } from '../problem/history.ts';
 import { type Fields, type Situation, START_TIME } from '../problem/specification.ts';
+import { type Location, ReadMemo, WorldAccess } from './access.ts';
 import { Environment } from './environment.ts';
+import { EXPIRES, WorldLayout } from './layout.ts';
 import { getInstruction, type Program } from './program.ts';
-import {
-  EXPIRES,
-  type Interned,
-  Interner,
-  type Run,
-  type SearchBudget,
-  type State,
-  type World,
-} from './state.ts';
+import { type InternedRun, RunStore, type SearchBudget } from './state.ts';
 import { createRequestRun, createRun, type Event, type RedisFault, type RunFault, Step } from './step.ts';
-import { applyChanges, getAddress, getTableName, listRows } from './storage.ts';
+import { getAddress, getTableName, listRows } from './storage.ts';
 import { evaluate, evaluateAssignments } from './values.ts';
+import {
+  type Contents,
+  type Entry,
+  getContents,
+  type Part,
+  toRecord,
+  type World,
+  WorldStore,
+} from './world.ts';
 
 /** A pause is at most this long, so a design may rely on undoing something again an hour later. */
 const MAX_PAUSE_SECONDS = 15 * 60;
@@ -31,19 +34,56 @@ const SHORT_WAITS = 'short waits';
 /** Three clients cannot use up more copies of a row than this. */
 const MAX_COPIES = 8;
 
+const REDIS_FAULTS: readonly RedisFault[] = ['lose last write', 'lose all writes'];
+
+const BYTES_PER_TRANSITION = 900;
+
+/** A design in the middle of a scenario. */
+export interface State {
+  readonly world: World;
+  /** The runs that have not finished, oldest first. */
+  readonly runs: readonly InternedRun[];
+}
+
 export interface Move {
   readonly state: State;
   readonly events: readonly Event[];
 }
 
-/** The effect of a step. It depends only on the acting run, the world and the observations, so it is computed once. */
-interface Transition {
-  readonly world: Interned<World>;
-  /** This is absent if the step observed nothing, in which case the transition holds for any observations. */
-  readonly observations?: Interned<Observations>;
-  readonly runs: readonly Interned<Run>[];
+/** What a run can do in every world that agrees on `reads`. It has no effects if the run is blocked. */
+export interface Transition {
+  readonly reads: readonly Location[];
+  readonly effects: readonly Effect[];
+}
+
+interface Effect {
+  readonly changes: readonly Entry[];
+  /** The runs that take the acting run's place. */
+  readonly runs: readonly InternedRun[];
+  readonly events: readonly Event[];
+  readonly hasCreatedWork: boolean;
+}
+
+type Action = 'step' | 'deadlock' | RunFault;
+
+/** What has been worked out about one run. */
+interface RunRecord {
+  readonly memos: Partial<Record<Action, ReadMemo<Transition>>>;
+  /** Every step that it has been seen to take or to try. */
+  readonly steps: Transition[];
+  /** The call that must have been accepted before its client sends the request. */
+  readonly awaitedCall: string | undefined;
+  /** The run after time has passed and any wait has ended. */
+  woken: InternedRun | undefined;
+}
+
+/** A run that a timer would start. Many states begin with the same tick, so they share its events. */
+interface Tick {
+  readonly run: InternedRun;
   readonly events: readonly Event[];
 }
+
+const hasExpired = (row: Fields, now: number): boolean => Number(row[EXPIRES]) <= now;
 
 function getOrCompute<Key, Value>(map: Map<Key, Value>, key: Key, compute: () => Value): Value {
   let value = map.get(key);
@@ -57,44 +97,47 @@ function getOrCompute<Key, Value>(map: Map<Key, Value>, key: Key, compute: () =>
 export class Machine {
   readonly program: Program;
   readonly environment: Environment;
-  readonly interner: Interner;
+  readonly worlds: WorldStore;
+  readonly runs: RunStore;
+  readonly layout: WorldLayout;
   readonly initialState: State;
   readonly budget: SearchBudget;
-  readonly #transitions = new Map<string, readonly Transition[]>();
-  readonly #ticks = new Map<Interned<World>, readonly Interned<Run>[]>();
-  /** Many states begin with the same tick, so they share its events. */
-  readonly #tickEvents = new Map<Interned<Run>, readonly Event[]>();
-  readonly #deadlines = new Map<Interned<World>, readonly number[]>();
-  readonly #changedWorlds = new Map<string, Interned<World>>();
+  readonly #records: RunRecord[] = [];
+  readonly #dueTicks = new ReadMemo<readonly Tick[]>();
+  readonly #redisLosses: Record<RedisFault, ReadMemo<readonly Entry[]>> = {
+    'lose last write': new ReadMemo(),
+    'lose all writes': new ReadMemo(),
+  };
+  readonly #deadlines = new Map<Contents, readonly number[]>();
+  readonly #histories = new Map<Contents, Map<Contents, History>>();
+  /** The parts that hold something with a time in it. */
+  readonly #timedParts: readonly Part[];
 
   /** @param canFail Whether faults will be injected, in which case the world must remember what Redis could lose. */
   constructor(program: Program, situation: Situation, budget: SearchBudget, canFail: boolean) {
     this.program = program;
     this.budget = budget;
     this.environment = new Environment(program.specification, situation);
-    this.interner = new Interner(budget);
+    this.worlds = new WorldStore(budget);
+    this.runs = new RunStore(budget);
+    this.layout = new WorldLayout(program.design, this.worlds);
+    this.#timedParts = [...this.layout.tables.values(), this.layout.cached];
     const usesRedis = program.design.components.some(({ type }) => type === 'redis');
-    const world = {
-      now: START_TIME,
-      rows: this.#createInitialRows(),
-      locked: {},
-      lagging: {},
-      cached: {},
-      lanes: {},
-      counters: {},
-    };
-    this.initialState = {
-      world: this.interner.intern<World>({
-        ...world,
-        beforeLastRedisWrite: canFail && usesRedis ? {} : null,
-      }),
-      observations: this.interner.intern<Observations>({ replies: {}, calls: {} }),
-      runs: [],
-    };
+    const world = this.#changeWorld(this.worlds.createWorld([]), (access) => {
+      access.set(this.layout.clock, '', START_TIME);
+      if (canFail && usesRedis) access.set(this.layout.beforeLastRedisWrite, '', {});
+      this.#insertInitialRows(access);
+    });
+    this.initialState = { world, runs: [] };
   }
 
-  #createInitialRows(): World['rows'] {
-    const rows: Record<string, Fields> = {};
+  #changeWorld(world: World, change: (access: WorldAccess) => void): World {
+    const access = new WorldAccess(this.worlds, world);
+    change(access);
+    return this.worlds.write(world, access.listChanges());
+  }
+
+  #insertInitialRows(access: WorldAccess): void {
     for (const table of this.program.design.tables) {
       if (!table.initialRows) continue;
       const { copies, values } = table.initialRows;
@@ -109,11 +152,39 @@ export class Machine {
             ...evaluateAssignments(values, scope),
             ...(copies && { [COPY_NUMBER_COLUMN]: copy + 1 }),
           };
-          rows[getAddress(table, row)] = row;
+          access.set(this.layout.getRows(table.name), getAddress(table, row), row);
         }
       }
     }
-    return rows;
+  }
+
+  /** Returns what can be observed from outside. Worlds that agree on that share one object. */
+  getHistory(world: World): History {
+    const [replies, calls] = [getContents(world, this.layout.replies), getContents(world, this.layout.calls)];
+    return getOrCompute(
+      getOrCompute(this.#histories, replies, () => new Map()),
+      calls,
+      () =>
+        this.environment.createHistory({
+          replies: toRecord(replies.entries),
+          calls: toRecord(calls.entries),
+        }),
+    );
+  }
+
+  /** Returns the same state with clients A and B exchanged. */
+  getMirror({ world, runs }: State): State {
+    return { world: this.worlds.getMirrorWorld(world), runs: runs.map((run) => this.runs.getMirror(run)) };
+  }
+
+  #getRecord(run: InternedRun): RunRecord {
+    while (this.#records.length <= run.id) {
+      const { request, hasStarted } = this.runs.get(this.#records.length).value;
+      const awaitedCall =
+        request && !hasStarted ? this.environment.findRequest(request)?.afterCall : undefined;
+      this.#records.push({ memos: {}, steps: [], awaitedCall, woken: undefined });
+    }
+    return getElementOrThrow(this.#records, run.id);
   }
 
   /** Has the clients of these scripts send their first requests. */
@@ -121,168 +192,191 @@ export class Machine {
     const runs = scripts.flatMap(
       (script) => createRequestRun(this.program, this.environment, { script, index: 0 }) ?? [],
     );
-    return { ...state, runs: [...state.runs, ...runs.map((run) => this.interner.intern(run))] };
+    return { ...state, runs: [...state.runs, ...runs.map((run) => this.runs.intern(run))] };
   }
 
   /** Lists the runs that wait neither for a time nor for a call. Equal runs are listed once. */
-  listReadyRuns({ runs, world, observations }: State): Interned<Run>[] {
+  listReadyRuns({ runs, world }: State): InternedRun[] {
+    const now = this.layout.getTime(world);
     return runs.filter((run, index) => {
-      const { wakesAt = 0, request, hasStarted } = run.value;
-      if (wakesAt > world.value.now || runs.indexOf(run) < index) return false;
-      const awaited = request && !hasStarted ? this.environment.findRequest(request)?.afterCall : undefined;
-      return !awaited || this.environment.createHistory(observations.value).countCalls(awaited) > 0;
+      if ((run.value.wakesAt ?? 0) > now || runs.indexOf(run) < index) return false;
+      const { awaitedCall } = this.#getRecord(run);
+      return !awaitedCall || this.getHistory(world).countCalls(awaitedCall) > 0;
     });
   }
 
-  #move(state: State, run: Interned<Run>, action: string, act: (createStep: () => Step) => Step[]): Move[] {
-    const computeTransitions = (): Transition[] =>
-      act(
-        () =>
-          new Step(this.program, this.environment, state.world.value, state.observations.value, run.value),
-      ).map((step) => {
-        this.budget.spend(600);
-        return {
-          world: step.world === state.world.value ? state.world : this.interner.intern(step.world),
-          observations: step.hasObserved ? this.interner.intern(step.observations) : undefined,
-          runs: step.runs.map((one) => this.interner.intern(one)),
-          // A copy has no spare capacity.
-          events: step.events.slice(),
-        };
-      });
-    const key = `${action} ${run.id} ${state.world.id}`;
-    let transitions = this.#transitions.get(key) ?? this.#transitions.get(`${key} ${state.observations.id}`);
-    if (!transitions) {
-      transitions = computeTransitions();
-      this.#transitions.set(
-        transitions.some((one) => one.observations) ? `${key} ${state.observations.id}` : key,
-        transitions,
-      );
+  /** Returns what an action does to a run in a world. It is computed only if no earlier result applies. */
+  getTransition(world: World, run: InternedRun, action: Action): Transition {
+    const { memos, steps } = this.#getRecord(run);
+    memos[action] ??= new ReadMemo();
+    const known = memos[action].find(world);
+    if (known) return known;
+    this.budget.spend(BYTES_PER_TRANSITION);
+    const reads: Location[] = [];
+    const effects = this.#act(
+      action,
+      () => new Step(this, new WorldAccess(this.worlds, world, reads), run.value),
+    ).map(
+      // A copy of a list has no spare capacity.
+      (step): Effect => ({
+        changes: step.world.listChanges().slice(),
+        runs: step.runs.map((one) => this.runs.intern(one)),
+        events: step.events.slice(),
+        hasCreatedWork: step.hasCreatedWork,
+      }),
+    );
+    const transition = { reads: reads.slice(), effects };
+    if (action === 'step') steps.push(transition);
+    return memos[action].add(world, reads, transition);
+  }
+
+  #act(action: Action, createStep: () => Step): Step[] {
+    const step = createStep();
+    if (action === 'deadlock') step.breakDeadlock();
+    else if (action !== 'step') step.injectFault(action);
+    else if (!step.advance(false)) return [];
+    const stale = step.couldBeStale ? createStep() : undefined;
+    return stale?.advance(true) ? [step, stale] : [step];
+  }
+
+  /** Lists the transitions that a run's next step has had in any world so far. */
+  listKnownSteps(run: InternedRun): readonly Transition[] {
+    return this.#getRecord(run).steps;
+  }
+
+  #addMoves(moves: Move[], state: State, run: InternedRun, action: Action): void {
+    const index = state.runs.indexOf(run);
+    for (const { changes, runs: replacements, events } of this.getTransition(state.world, run, action)
+      .effects) {
+      const runs = state.runs.filter((_, i) => i !== index);
+      for (const replacement of replacements) runs.push(replacement);
+      moves.push({ state: { world: this.worlds.write(state.world, changes), runs }, events });
     }
-    return transitions.map(({ world, observations = state.observations, runs, events }) => ({
-      state: { world, observations, runs: state.runs.toSpliced(state.runs.indexOf(run), 1).concat(runs) },
-      events,
-    }));
   }
 
-  /** Lists the ways in which a run can take its next step. There are none if it is blocked, and two if it can read stale rows. */
-  listSteps(state: State, run: Interned<Run>): Move[] {
-    return this.#move(state, run, 'step', (createStep) => {
-      const fresh = createStep();
-      if (!fresh.advance(false)) return [];
-      const stale = createStep();
-      return fresh.couldBeStale && stale.advance(true) ? [fresh, stale] : [fresh];
-    });
+  /** Lists the ways in which these runs can take their next steps. A run has none if it is blocked, and two if it can read stale rows. */
+  listSteps(state: State, runs: readonly InternedRun[]): Move[] {
+    const moves: Move[] = [];
+    for (const run of runs) this.#addMoves(moves, state, run, 'step');
+    return moves;
   }
 
   /** When every ready run is blocked, PostgreSQL aborts one of the transactions. */
   listDeadlockBreaks(state: State): Move[] {
-    return this.listReadyRuns(state)
-      .filter(({ value }) => value.locks)
-      .flatMap((run) =>
-        this.#move(state, run, 'deadlock', (createStep) => {
-          const step = createStep();
-          step.breakDeadlock();
-          return [step];
-        }),
-      );
+    const moves: Move[] = [];
+    for (const run of this.listReadyRuns(state))
+      if (run.value.locks) this.#addMoves(moves, state, run, 'deadlock');
+    return moves;
   }
 
   /** Lists the runs that the timers would start now, one for each matching row. */
-  listDueTicks(world: Interned<World>): readonly Interned<Run>[] {
-    return getOrCompute(this.#ticks, world, () =>
-      this.program.flows.flatMap(({ flow: { trigger, forEachRow } }, flow) => {
-        // A timer can fire at any moment, because its phase is unknown, but one that outlasts the scenario may never.
-        if (
-          trigger.kind !== 'timer' ||
-          trigger.periodSeconds > (this.environment.situation.withinSeconds ?? Infinity)
-        )
-          return [];
-        const table = forEachRow && getTable(this.program.design, forEachRow.table);
-        const { rows, now } = world.value;
-        return (table ? listRows(rows, table, forEachRow.where, { now, names: {} }) : [{}]).map((row) =>
-          this.interner.intern<Run>({
-            ...createRun(this.program, flow, row),
-            tick: `${flow}|${table ? getAddress(table, row) : ''}`,
-          }),
-        );
-      }),
-    );
+  listDueTicks(world: World): readonly Tick[] {
+    const known = this.#dueTicks.find(world);
+    if (known) return known;
+    const access = new WorldAccess(this.worlds, world);
+    const ticks = this.program.flows.flatMap(({ flow: { trigger, forEachRow } }, flow) => {
+      // A timer can fire at any moment, because its phase is unknown, but one that outlasts the scenario may never.
+      if (
+        trigger.kind !== 'timer' ||
+        trigger.periodSeconds > (this.environment.situation.withinSeconds ?? Infinity)
+      )
+        return [];
+      const table = forEachRow && getTable(this.program.design, forEachRow.table);
+      const scope = { now: access.get(this.layout.clock) ?? 0, names: {} };
+      const rows = table
+        ? listRows(access.list(this.layout.getRows(table.name)).values(), table, forEachRow.where, scope)
+        : [{}];
+      return rows.map((row): Tick => {
+        const tick = `${flow}|${table ? getAddress(table, row) : ''}`;
+        const run = this.runs.intern({ ...createRun(this.program, flow, row), tick });
+        return { run, events: [{ kind: 'tick', run: run.value }] };
+      });
+    });
+    return this.#dueTicks.add(world, access.reads, ticks);
   }
 
   /** A timer doesn't overlap itself on a row unless it pauses, and two of its messages show what more would. */
-  listTicks(state: State): Move[] {
-    return this.listDueTicks(state.world).flatMap((run) => {
+  listTicks({ world, runs }: State): Move[] {
+    const moves: Move[] = [];
+    for (const { run, events } of this.listDueTicks(world)) {
       const { tick, flow } = run.value;
-      const all = [...state.runs.map(({ value }) => value), ...Object.values(state.world.value.lanes).flat()];
-      const related = all.filter((other) => other.tick === tick);
-      if (related.length > 1 || related[0]?.flow === flow) return [];
-      return {
-        state: { world: state.world, observations: state.observations, runs: state.runs.concat(run) },
-        events: getOrCompute(this.#tickEvents, run, (): Event[] => [{ kind: 'tick', run: run.value }]),
-      };
-    });
+      const related = runs.map(({ value }) => value).filter((other) => other.tick === tick);
+      for (const { value: waiting = [] } of getContents(world, this.layout.lanes).entries)
+        related.push(...waiting.filter((other) => other.tick === tick));
+      if (related.length <= 1 && related[0]?.flow !== flow)
+        moves.push({ state: { world, runs: [...runs, run] }, events });
+    }
+    return moves;
+  }
+
+  #listStoredDeadlines(world: World, part: Part): readonly number[] {
+    const contents = getContents(world, part);
+    return getOrCompute(this.#deadlines, contents, () =>
+      part === this.layout.cached
+        ? getContents(world, this.layout.cached).entries.map(({ value }) => value?.expires ?? 0)
+        : contents.entries
+            .flatMap(({ value }) => Object.values(value as Fields))
+            .filter((value): value is number => typeof value === 'number' && value > START_TIME / 2)
+            .flatMap((time) => this.program.timeOffsets.map((offset) => time + offset)),
+    );
   }
 
   /** Lists the future times at which something is due, earliest first. */
   #listDeadlines({ world, runs }: State): number[] {
-    const { rows, cached, now } = world.value;
-    const stored = getOrCompute(this.#deadlines, world, () => [
-      ...Object.values(rows)
-        .flatMap(Object.values)
-        .filter((value) => typeof value === 'number' && value > START_TIME / 2)
-        .flatMap((time) => this.program.timeOffsets.map((offset) => time + offset)),
-      ...Object.values(cached).map(({ expires }) => expires),
-    ]);
-    return uniq([...stored, ...runs.map(({ value }) => value.wakesAt ?? 0)])
-      .filter((time) => time > now)
-      .sort((a, b) => a - b);
-  }
-
-  #changeWorld(
-    world: Interned<World>,
-    change: string,
-    apply: (world: World) => Partial<World>,
-  ): Interned<World> {
-    return getOrCompute(this.#changedWorlds, `${change} ${world.id}`, () =>
-      this.interner.intern({ ...world.value, ...apply(world.value) }),
-    );
+    const now = this.layout.getTime(world);
+    const deadlines: number[] = [];
+    const add = (time: number) => time > now && !deadlines.includes(time) && deadlines.push(time);
+    for (const part of this.#timedParts) for (const time of this.#listStoredDeadlines(world, part)) add(time);
+    for (const { value } of runs) add(value.wakesAt ?? 0);
+    return deadlines.sort((a, b) => a - b);
   }
 
   #passTime(state: State, now: number, wait: 'pause' | 'short' | 'long'): Move {
-    const world = this.#changeWorld(state.world, `${now} ${wait}`, ({ rows, cached, counters }) => ({
-      now,
-      rows: pickBy(rows, (row) => !(Number(row[EXPIRES]) <= now)) as World['rows'],
-      cached: pickBy(cached, ({ expires }) => expires > now) as World['cached'],
-      lagging: {},
-      // The replicas have caught up, so a failover can no longer lose just the last write.
-      beforeLastRedisWrite: state.world.value.beforeLastRedisWrite && {},
-      counters:
-        wait === 'short' ? { ...counters, [SHORT_WAITS]: (counters[SHORT_WAITS] ?? 0) + 1 } : counters,
-    }));
-    const runs = state.runs.map((run) => {
-      const { wakesAt = Infinity, flow, tick } = run.value;
-      const isTimer = getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer';
-      if (wakesAt > now && !isTimer) return run;
-      return this.interner.intern<Run>({
-        ...run.value,
-        wakesAt: undefined,
-        tick: isTimer ? undefined : tick,
-      });
-    });
-    return {
-      state: { ...state, world, runs },
-      events: [{ kind: 'time', seconds: now - state.world.value.now, isPause: wait === 'pause' }],
+    const { worlds, layout } = this;
+    const changes: Entry[] = [worlds.getEntry(worlds.getCell(layout.clock, ''), now)];
+    const change = <Value>(part: Part<Value>, shouldChange: (value: Value) => boolean, newValue?: Value) => {
+      for (const { cell, value } of getContents(state.world, part).entries)
+        if (shouldChange(value as Value)) changes.push(worlds.getEntry(cell, newValue));
     };
+    for (const rows of layout.tables.values()) change(rows, (row) => hasExpired(row, now));
+    change(layout.cached, ({ expires }) => expires <= now);
+    change(layout.lagging, () => true);
+    // The replicas have caught up, so a failover can no longer lose just the last write.
+    change(layout.beforeLastRedisWrite, () => true, {});
+    if (wait === 'short')
+      changes.push(
+        worlds.getEntry(worlds.getCell(layout.counters, SHORT_WAITS), this.#countShortWaits(state.world) + 1),
+      );
+    return {
+      state: {
+        world: worlds.write(state.world, changes),
+        runs: state.runs.map((run) => this.#wake(run, now)),
+      },
+      events: [{ kind: 'time', seconds: now - layout.getTime(state.world), isPause: wait === 'pause' }],
+    };
+  }
+
+  #wake(run: InternedRun, now: number): InternedRun {
+    const { wakesAt = Infinity, flow, tick } = run.value;
+    const isTimer = getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer';
+    if (wakesAt > now && !isTimer) return run;
+    const record = this.#getRecord(run);
+    record.woken ??= this.runs.intern({ ...run.value, wakesAt: undefined, tick: isTimer ? undefined : tick });
+    return record.woken;
+  }
+
+  #countShortWaits(world: World): number {
+    return new WorldAccess(this.worlds, world).get(this.layout.counters, SHORT_WAITS) ?? 0;
   }
 
   /** Lets time pass until the next deadline, if one comes by `endTime`. This is for a state in which nothing else can happen. */
   waitForDeadline(state: State, endTime: number): Move | undefined {
-    const { now, counters } = state.world.value;
+    const now = this.layout.getTime(state.world);
     const [deadline = Infinity] = this.#listDeadlines(state);
     if (deadline > endTime) return undefined;
     const doubled = now + (now - START_TIME);
     if (deadline > doubled) return this.#passTime(state, deadline, 'long');
-    return (counters[SHORT_WAITS] ?? 0) < MAX_SHORT_WAITS
+    return this.#countShortWaits(state.world) < MAX_SHORT_WAITS
       ? this.#passTime(state, deadline, 'short')
       : this.#passTime(state, Math.min(doubled, endTime), 'long');
   }
@@ -290,60 +384,68 @@ export class Machine {
   /** Lists the pauses in which a deadline passes while work is in progress. */
   listPauses(state: State): Move[] {
     return this.#listDeadlines(state)
-      .filter((deadline) => deadline - state.world.value.now <= MAX_PAUSE_SECONDS)
+      .filter((deadline) => deadline - this.layout.getTime(state.world) <= MAX_PAUSE_SECONDS)
       .map((deadline) => this.#passTime(state, deadline, 'pause'));
   }
 
-  listRunFaults(state: State, run: Interned<Run>): Move[] {
-    const { hasStarted, hasReplied, request, lease, flow } = run.value;
-    const isTimer = getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer';
-    const faults: RunFault[] = [];
-    if (!hasStarted) faults.push('duplicate');
-    if (hasStarted && !isTimer && !hasReplied) faults.push('crash and retry');
-    if (hasStarted && (isTimer || request)) faults.push('crash');
-    if (lease && !(lease in state.world.value.locked)) faults.push('lose lease');
-    return faults.flatMap((fault) =>
-      this.#move(state, run, fault, (createStep) => {
-        const step = createStep();
-        step.injectFault(fault);
-        step.world = { ...step.world, beforeLastRedisWrite: null };
-        return [step];
-      }),
-    );
+  listRunFaults(state: State, runs: readonly InternedRun[]): Move[] {
+    const moves: Move[] = [];
+    for (const run of runs) {
+      const { hasStarted, hasReplied, request, lease, flow } = run.value;
+      const isTimer = getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer';
+      if (!hasStarted) this.#addMoves(moves, state, run, 'duplicate');
+      if (hasStarted && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'crash and retry');
+      if (hasStarted && (isTimer || request)) this.#addMoves(moves, state, run, 'crash');
+      if (
+        lease &&
+        !getContents(state.world, this.layout.locked).entries.some(({ cell }) => cell.key === lease)
+      )
+        this.#addMoves(moves, state, run, 'lose lease');
+    }
+    return moves;
   }
 
   /** Redis replicates asynchronously, so a failover can lose the last write, or all of them if there was no replica. */
-  listRedisFaults(state: State): Move[] {
-    if (!state.world.value.beforeLastRedisWrite) return [];
+  listRedisFaults({ world, runs }: State): Move[] {
+    if (getContents(world, this.layout.beforeLastRedisWrite).entries.length === 0) return [];
+    return REDIS_FAULTS.map((kind) => {
+      const memo = this.#redisLosses[kind];
+      let changes = memo.find(world);
+      if (!changes) {
+        const access = new WorldAccess(this.worlds, world);
+        if (kind === 'lose last write') this.#loseLastRedisWrite(access);
+        else this.#loseAllRedisWrites(access);
+        access.set(this.layout.beforeLastRedisWrite, '', undefined);
+        changes = memo.add(world, access.reads, access.listChanges());
+      }
+      return { state: { world: this.worlds.write(world, changes), runs }, events: [{ kind }] };
+    });
+  }
+
+  #loseLastRedisWrite(access: WorldAccess): void {
+    const now = access.get(this.layout.clock) ?? 0;
+    for (const [address, row] of Object.entries(access.get(this.layout.beforeLastRedisWrite) ?? {}))
+      access.set(
+        this.layout.getRows(getTableName(address)),
+        address,
+        row && !hasExpired(row, now) ? row : undefined,
+      );
+  }
+
+  #loseAllRedisWrites(access: WorldAccess): void {
     const isInRedis = (table: string) => findStore(this.program.design, table)?.type === 'redis';
-    const keep = (rows: World['rows'], inRedis: boolean) =>
-      pickBy(rows, (_, address) => isInRedis(getTableName(address)) === inRedis) as World['rows'];
-    const losses: Record<RedisFault, (world: World) => Partial<World>> = {
-      'lose last write': ({ rows, beforeLastRedisWrite, now }) => ({
-        rows: pickBy(
-          applyChanges(rows, beforeLastRedisWrite ?? {}),
-          (row) => !(Number(row[EXPIRES]) <= now),
-        ) as World['rows'],
-      }),
-      'lose all writes': ({ rows, cached }) => ({
-        rows: { ...keep(rows, false), ...keep(this.initialState.world.value.rows, true) },
-        cached: pickBy(cached, ({ cache }) => !isInRedis(cache)) as World['cached'],
-      }),
-    };
-    return (Object.keys(losses) as RedisFault[]).map((kind) => ({
-      state: {
-        ...state,
-        world: this.#changeWorld(state.world, kind, (world) => ({
-          ...losses[kind](world),
-          beforeLastRedisWrite: null,
-        })),
-      },
-      events: [{ kind }],
-    }));
+    for (const [table, rows] of this.layout.tables) {
+      if (!isInRedis(table)) continue;
+      for (const address of access.list(rows).keys()) access.set(rows, address, undefined);
+      for (const { cell, value } of getContents(this.initialState.world, rows).entries)
+        access.set(rows, cell.key, value);
+    }
+    for (const [id, { cache }] of access.list(this.layout.cached))
+      if (isInRedis(cache)) access.set(this.layout.cached, id, undefined);
   }
 
   /** Whether a run's next step commutes with everything that the others can do, so that it may as well come first. */
-  isIndependent(state: State, run: Interned<Run>): boolean {
+  isIndependent(state: State, run: InternedRun): boolean {
     const instruction = getInstruction(this.program, run.value);
     if (instruction.kind !== 'statement' || !instruction.isIndependent) return false;
     // Of two copies of a request, the first to reply is the one that the client hears.

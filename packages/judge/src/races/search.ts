@@ -8,12 +8,12 @@
  * - Subsumption: a state is skipped if it was already searched with more faults or pauses to spare.
  */
 
-import { getElementOrThrow } from '@quorum/util';
+import { getOrThrow, requireDefined } from '@quorum/util';
 import { isEqual, sumBy } from 'es-toolkit';
 import { listStatements } from '../notation/names.ts';
-import type { Observations } from '../problem/history.ts';
+import type { History } from '../problem/history.ts';
 import type { Rule, Scenario, Script } from '../problem/specification.ts';
-import { Machine, type Move } from './machine.ts';
+import { Machine, type Move, type State } from './machine.ts';
 import type { Program } from './program.ts';
 import {
   EndlessWorkError,
@@ -23,7 +23,8 @@ import {
   runScripts,
   runUntilQuiet,
 } from './sequential.ts';
-import { CLIENT_SUFFIX, type Interned, type Run, type SearchBudget, type State } from './state.ts';
+import { CLIENT_SUFFIX, type InternedRun, type SearchBudget } from './state.ts';
+import { IntList, StateSet } from './state-set.ts';
 
 /** The disturbances that a run has had, as bits. */
 const FAULT = 1;
@@ -32,9 +33,10 @@ const PAUSE = 2;
 /** The order in which the sets of disturbances are searched. Each comes after its subsets. */
 const DISTURBANCE_ORDER = [0, PAUSE, FAULT, FAULT | PAUSE];
 
-const BYTES_PER_NODE = 400;
+const BYTES_PER_NODE = 100;
 
-const NO_NODES: readonly Node[] = [];
+/** The parent of the first node. */
+const NO_NODE = -1;
 
 export interface Violation {
   readonly scenario: Scenario;
@@ -46,20 +48,13 @@ export interface Violation {
   readonly later: readonly Move[];
 }
 
-interface Node extends Move {
-  readonly parent?: Node;
-  readonly depth: number;
-  /** The nodes with the same disturbances from which one move leads here. */
-  predecessors: readonly Node[];
-  canFinish: boolean;
-  /** Nothing can happen until time passes. */
-  isQuiet: boolean;
-}
-
-/** The states that have been reached with one set of disturbances. */
+/**
+ * A node is the number of a state in the `StateSet`, whose label is the disturbances. Those that have the same label are
+ * a layer. They are numbered consecutively, in order of depth.
+ */
 interface Layer {
-  readonly nodes: Map<string, Node>;
-  readonly byDepth: Node[][];
+  readonly start: number;
+  readonly end: number;
 }
 
 /** Whether exchanging A and B maps the scenario onto itself, and the design cannot tell them apart. */
@@ -83,57 +78,79 @@ function isSymmetric(
 }
 
 class ScenarioSearch {
-  stateCount = 0;
   readonly #scenario: Scenario;
   readonly #machine: Machine;
   readonly #isReduced: boolean;
   readonly #allowedDisturbances: number;
-  readonly #layers = DISTURBANCE_ORDER.map((): Layer => ({ nodes: new Map(), byDepth: [] }));
-  readonly #brokenRules = new Map<string, Violation['broken']>();
-  #isSymmetric = false;
+  readonly #states: StateSet;
+  readonly #parents = new IntList();
+  readonly #depths = new IntList();
+  readonly #layers = new Map<number, Layer>();
+  /** The nodes in which nothing can happen until time passes. */
+  readonly #quietNodes = new Set<number>();
+  /** The moves within the current layer, as pairs of nodes. A node that is known to finish leads to `NO_NODE`. */
+  #edges = new IntList();
+  /** For the current layer: the rule that each history breaks, if it breaks any. */
+  #brokenRules = {
+    'at every step': new Map<History, Violation['broken']>(),
+    'at the end': new Map<History, Violation['broken']>(),
+  };
+  #disturbances = 0;
   #before: readonly Move[] = [];
 
   constructor(program: Program, scenario: Scenario, budget: SearchBudget, isReduced: boolean) {
     const canFail = scenario.rules.some(({ holds }) => holds === 'always');
     this.#scenario = scenario;
     this.#machine = new Machine(program, scenario, budget, canFail);
+    this.#states = new StateSet(this.#machine);
     this.#isReduced = isReduced;
     // A deadline can't be kept during a pause of any length, so a scenario that has one gets no pause.
     this.#allowedDisturbances = canFail ? FAULT | (scenario.withinSeconds === undefined ? PAUSE : 0) : 0;
   }
 
+  get stateCount(): number {
+    return this.#states.size;
+  }
+
   /** Searches the runs that have exactly these disturbances. The sets that come earlier must have been searched. */
   search(disturbances: number): Violation | undefined {
-    let current: Node | undefined;
+    if (disturbances & ~this.#allowedDisturbances) return undefined;
+    // Only the first layer has further rules, so the others can share their results.
+    if (this.#disturbances === 0) for (const results of Object.values(this.#brokenRules)) results.clear();
+    this.#disturbances = disturbances;
+    const start = this.#states.size;
+    let current = NO_NODE;
     try {
       if (disturbances === 0) this.#start();
-      const { nodes, byDepth } = this.#getLayer(disturbances);
-      const added = [PAUSE, FAULT].filter((bit) => bit & disturbances & this.#allowedDisturbances);
-      const sources = added.map((bit) => ({ bit, byDepth: this.#getLayer(disturbances & ~bit).byDepth }));
+      const sources = [PAUSE, FAULT]
+        .filter((bit) => bit & disturbances)
+        .map((bit) => ({ bit, ...getOrThrow(this.#layers, disturbances & ~bit) }));
+      let next = start;
       for (
         let depth = 0;
-        [byDepth, ...sources.map((source) => source.byDepth)].some(({ length }) => depth < length);
+        next < this.#states.size || sources.some((source) => source.start < source.end);
         depth++
       ) {
-        for (current of byDepth[depth] ?? []) {
-          const violation = this.#expand(current, disturbances);
+        for (; next < this.#states.size && this.#depths.get(next) <= depth; next++) {
+          current = next;
+          const violation = this.#expand(current);
           if (violation) return violation;
         }
         for (const source of sources)
-          for (const node of source.byDepth[depth] ?? [])
-            for (const move of this.#listDisturbances(node, source.bit)) this.#add(move, disturbances, node);
+          for (; source.start < source.end && this.#depths.get(source.start) <= depth; source.start++)
+            for (const { state } of this.#listDisturbances(source.start, source.bit))
+              this.#add(state, source.start);
       }
-      const trapped = findTrappedNode([...nodes.values()]);
-      for (const node of nodes.values()) node.predecessors = NO_NODES;
-      return trapped && this.#report(trapped);
+      const layer = { start, end: this.#states.size };
+      this.#layers.set(disturbances, layer);
+      const trapped = findTrappedNode(layer, this.#edges);
+      this.#edges = new IntList();
+      return trapped === undefined ? undefined : this.#report(trapped);
     } catch (error) {
       if (!(error instanceof EndlessWorkError)) throw error;
-      return { ...this.#report(current), moves: [...listMoves(current), ...error.moves] };
+      const violation = this.#report(current);
+      return { ...violation, moves: [...violation.moves, ...error.moves] };
     }
-  }
-
-  #getLayer(disturbances: number): Layer {
-    return getElementOrThrow(this.#layers, disturbances);
   }
 
   #start(): void {
@@ -145,154 +162,151 @@ class ScenarioSearch {
     );
     // Work that feeds itself can make new states forever, so one run in a fixed order looks for it first.
     runUntilQuiet(machine, state, getEndTime(machine));
-    this.#isSymmetric =
-      this.#isReduced &&
-      isSymmetric(machine.program, this.#scenario) &&
-      this.#getKey(state, false) === this.#getKey(state, true);
-    this.#add({ state, events: [] }, 0);
+    this.#states.isSymmetric =
+      this.#isReduced && isSymmetric(machine.program, this.#scenario) && isOwnMirror(machine, state);
+    this.#add(state, NO_NODE);
   }
 
-  #getKey({ world, observations, runs }: State, isMirrored: boolean): string {
-    const getId = <Value>(part: Interned<Value>) =>
-      (isMirrored ? this.#machine.interner.getMirror(part) : part).id;
-    return `${getId(world)} ${getId(observations)} ${runs.map(getId).sort((a, b) => a - b)}`;
-  }
-
-  /** Returns the node of a move's state, or undefined if a node with fewer disturbances covers it. */
-  #add(move: Move, disturbances: number, parent?: Node): Node | undefined {
-    const ownKey = this.#getKey(move.state, false);
-    const mirrorKey = this.#isSymmetric ? this.#getKey(move.state, true) : ownKey;
-    const key = ownKey < mirrorKey ? ownKey : mirrorKey;
-    const { nodes, byDepth } = this.#getLayer(disturbances);
-    const existing = nodes.get(key);
-    if (existing) return existing;
-    if (
-      this.#isReduced &&
-      DISTURBANCE_ORDER.some(
-        (fewer) => (fewer & disturbances) === fewer && this.#getLayer(fewer).nodes.has(key),
-      )
-    )
-      return undefined;
-    this.#machine.budget.spend(BYTES_PER_NODE);
-    this.stateCount++;
-    const depth = parent ? parent.depth + 1 : 0;
-    const node = {
-      state: move.state,
-      events: move.events,
-      parent,
-      depth,
-      predecessors: NO_NODES,
-      canFinish: false,
-      isQuiet: false,
-    };
-    nodes.set(key, node);
-    byDepth[depth] ??= [];
-    byDepth[depth].push(node);
+  /** Returns the node of a state, which is in an earlier layer if one with fewer disturbances covers it. */
+  #add(state: State, parent: number): number {
+    const node = this.#states.add(state, this.#disturbances, this.#isReduced ? this.#disturbances : 0);
+    if (node === this.#parents.length) {
+      this.#machine.budget.spend(BYTES_PER_NODE);
+      this.#parents.push(parent);
+      this.#depths.push(parent === NO_NODE ? 0 : this.#depths.get(parent) + 1);
+    }
     return node;
   }
 
-  #expand(node: Node, disturbances: number): Violation | undefined {
+  #addEdge(from: number, to: number): void {
+    this.#edges.push(from);
+    this.#edges.push(to);
+  }
+
+  #expand(node: number): Violation | undefined {
     const machine = this.#machine;
-    const { state } = node;
-    const broken = this.#findBrokenRule(state.observations, disturbances, 'at every step');
+    const state = this.#states.getState(node);
+    const broken = this.#findBrokenRule(state, 'at every step');
     if (broken) return { ...this.#report(node), broken };
 
     const ready = machine.listReadyRuns(state);
     const independent = this.#findIndependentRun(state, ready);
-    node.isQuiet = ready.length === 0 && !findUsefulTick(machine, state);
-    const moves = (independent ? [independent] : ready).flatMap((run) => machine.listSteps(state, run));
+    const moves = machine.listSteps(state, independent ? [independent] : ready);
     if (moves.length === 0) moves.push(...machine.listDeadlockBreaks(state));
-    if (node.isQuiet) {
+    if (ready.length === 0 && !findUsefulTick(machine, state)) {
+      this.#quietNodes.add(node);
       const wait = machine.waitForDeadline(state, getEndTime(machine));
-      const violation = wait ? undefined : this.#finish(node, disturbances);
-      if (violation) return violation;
-      if (wait) moves.push(wait);
+      if (!wait) return this.#finish(node, state);
+      moves.push(wait);
     } else if (!independent) moves.push(...machine.listTicks(state));
 
-    for (const move of moves) {
-      const successor = this.#add(move, disturbances, node);
-      // Unlike `push`, which reserves room for 16 more, `concat` allocates only what it needs.
-      if (successor && !successor.canFinish) successor.predecessors = successor.predecessors.concat(node);
-      else node.canFinish = true;
-    }
+    for (const move of moves) this.#addEdge(node, this.#add(move.state, node));
     return undefined;
   }
 
-  #findIndependentRun(state: State, ready: readonly Interned<Run>[]): Interned<Run> | undefined {
+  #findIndependentRun(state: State, ready: readonly InternedRun[]): InternedRun | undefined {
     return this.#isReduced ? ready.find((run) => this.#machine.isIndependent(state, run)) : undefined;
   }
 
-  #listDisturbances({ state, isQuiet }: Node, bit: number): Move[] {
+  #listDisturbances(node: number, bit: number): Move[] {
     const machine = this.#machine;
+    const state = this.#states.getState(node);
     const ready = machine.listReadyRuns(state);
     // Any other disturbance can just as well come after the independent step.
     const independent = this.#findIndependentRun(state, ready);
-    if (bit === PAUSE) return independent || isQuiet ? [] : machine.listPauses(state);
-    if (independent) return machine.listRunFaults(state, independent);
-    return [...ready.flatMap((run) => machine.listRunFaults(state, run)), ...machine.listRedisFaults(state)];
+    if (bit === PAUSE) return independent || this.#quietNodes.has(node) ? [] : machine.listPauses(state);
+    if (independent) return machine.listRunFaults(state, [independent]);
+    return [...machine.listRunFaults(state, ready), ...machine.listRedisFaults(state)];
   }
 
   /** Makes the later requests in a state in which all is quiet, and checks the result. */
-  #finish(node: Node, disturbances: number): Violation | undefined {
-    node.canFinish = true;
-    const later = runScripts(this.#machine, node.state, 'later');
+  #finish(node: number, quiet: State): Violation | undefined {
+    this.#addEdge(node, NO_NODE);
+    const later = runScripts(this.#machine, quiet, 'later');
     for (const [index, { state }] of later.entries()) {
-      const broken = this.#findBrokenRule(state.observations, disturbances, 'at every step');
+      const broken = this.#findBrokenRule(state, 'at every step');
       if (broken) return { ...this.#report(node), broken, later: later.slice(0, index + 1) };
     }
-    const { observations, runs } = getLastState(node.state, later);
-    const broken = this.#findBrokenRule(observations, disturbances, 'at the end');
+    const last = getLastState(quiet, later);
+    const broken = this.#findBrokenRule(last, 'at the end');
     if (broken) return { ...this.#report(node), broken, later };
     const isStillRetrying =
-      this.#scenario.withinSeconds === undefined && runs.some(({ value }) => value.isRetry);
+      this.#scenario.withinSeconds === undefined && last.runs.some(({ value }) => value.isRetry);
     return isStillRetrying ? { ...this.#report(node), later } : undefined;
   }
 
-  #findBrokenRule(
-    observations: Interned<Observations>,
-    disturbances: number,
-    checked: Rule['checked'],
-  ): Violation['broken'] {
-    const key = `${observations.id} ${disturbances === 0} ${checked}`;
-    if (this.#brokenRules.has(key)) return this.#brokenRules.get(key);
-    const history = this.#machine.environment.createHistory(observations.value);
-    const [broken] = this.#scenario.rules.flatMap((rule) => {
-      const message =
-        rule.checked === checked &&
-        (rule.holds === 'always' || disturbances === 0) &&
-        rule.findViolation(history);
-      return message ? { rule, message } : [];
-    });
-    this.#brokenRules.set(key, broken);
-    return broken;
+  #findBrokenRule({ world }: State, checked: Rule['checked']): Violation['broken'] {
+    const history = this.#machine.getHistory(world);
+    const results = this.#brokenRules[checked];
+    if (!results.has(history)) {
+      const [broken] = this.#scenario.rules.flatMap((rule) => {
+        const message =
+          rule.checked === checked &&
+          (rule.holds === 'always' || this.#disturbances === 0) &&
+          rule.findViolation(history);
+        return message ? { rule, message } : [];
+      });
+      results.set(history, broken);
+    }
+    return results.get(history);
   }
 
-  #report(node: Node | undefined): Violation {
+  #report(last: number): Violation {
+    const moves: Move[] = [];
+    for (let node = last; node !== NO_NODE; node = this.#parents.get(node))
+      moves.push(this.#findMoveTo(node));
     return {
       scenario: this.#scenario,
       machine: this.#machine,
       before: this.#before,
-      moves: listMoves(node),
+      moves: moves.reverse(),
       later: [],
     };
   }
+
+  /** Only states are stored, so the move that first led to a node is found again among those of its parent. */
+  #findMoveTo(node: number): Move {
+    const machine = this.#machine;
+    const parent = this.#parents.get(node);
+    if (parent === NO_NODE) return { state: this.#states.getState(node), events: [] };
+    const state = this.#states.getState(parent);
+    const bit = this.#states.getLabel(node) & ~this.#states.getLabel(parent);
+    const moves = bit
+      ? this.#listDisturbances(parent, bit)
+      : this.#quietNodes.has(parent)
+        ? [machine.waitForDeadline(state, getEndTime(machine))]
+        : [
+            ...machine.listSteps(state, machine.listReadyRuns(state)),
+            ...machine.listDeadlockBreaks(state),
+            ...machine.listTicks(state),
+          ];
+    return requireDefined(
+      moves.find((move) => move && this.#states.isEqual(node, move.state)),
+      'the move to a state that was reached',
+    );
+  }
 }
 
-function listMoves(last: Node | undefined): Move[] {
-  const moves: Move[] = [];
-  for (let node = last; node; node = node.parent) moves.push(node);
-  return moves.reverse();
+function isOwnMirror(machine: Machine, state: State): boolean {
+  const listIds = ({ world, runs }: State) => [world.id, runs.map(({ id }) => id).sort()];
+  return isEqual(listIds(state), listIds(machine.getMirror(state)));
 }
 
-/** Finds a state from which no sequence of moves reaches the end. */
-function findTrappedNode(nodes: readonly Node[]): Node | undefined {
-  const finishing = nodes.filter((node) => node.canFinish);
-  for (const node of finishing)
-    for (const predecessor of node.predecessors) {
-      if (!predecessor.canFinish) finishing.push(predecessor);
-      predecessor.canFinish = true;
+/** Finds a node from which no sequence of moves reaches the end. The nodes of earlier layers all do. */
+function findTrappedNode({ start, end }: Layer, edges: IntList): number | undefined {
+  const canFinish = new Uint8Array(end - start);
+  // Most moves lead to a later node, so a pass from the back settles nearly all of them.
+  for (let hasChanged = true; hasChanged; ) {
+    hasChanged = false;
+    for (let i = edges.length - 2; i >= 0; i -= 2) {
+      const [from, to] = [edges.get(i) - start, edges.get(i + 1) - start];
+      if (canFinish[from] || (to >= 0 && !canFinish[to])) continue;
+      canFinish[from] = 1;
+      hasChanged = true;
     }
-  return nodes.find((node) => !node.canFinish);
+  }
+  const index = canFinish.indexOf(0);
+  return index === -1 ? undefined : start + index;
 }
 
 /**

@@ -1,8 +1,8 @@
 /** Runs a design in one fixed order, without faults. This sets a scenario up, observes its result and measures traffic. */
 import { DAY_MS } from '@quorum/util';
 import { START_TIME } from '../problem/specification.ts';
-import type { Machine, Move } from './machine.ts';
-import { SearchLimitError, type State } from './state.ts';
+import type { Machine, Move, State } from './machine.ts';
+import { SearchLimitError } from './state.ts';
 
 const DEFAULT_HORIZON_SECONDS = (3 * DAY_MS) / 1000;
 
@@ -49,7 +49,7 @@ function runUntilStuck(
 
 function findFirstStep(machine: Machine, state: State): Move | undefined {
   for (const run of machine.listReadyRuns(state)) {
-    const [move] = machine.listSteps(state, run);
+    const [move] = machine.listSteps(state, [run]);
     if (move) return move;
   }
   return undefined;
@@ -61,8 +61,8 @@ export const finishRuns = (machine: Machine, state: State): Move[] => runUntilSt
 /** Finds a tick that would change something. A timer that only polls, or copies the same rows again, has none. */
 export const findUsefulTick = (machine: Machine, state: State): Move | undefined =>
   machine.listTicks(state).find((tick) => {
-    const { world, observations, runs } = getLastState(tick.state, finishRuns(machine, tick.state));
-    return world !== state.world || observations !== state.observations || runs.length !== state.runs.length;
+    const { world, runs } = getLastState(tick.state, finishRuns(machine, tick.state));
+    return world !== state.world || runs.length !== state.runs.length;
   });
 
 /**
@@ -82,7 +82,7 @@ export function runScripts(machine: Machine, start: State, phase: 'before' | 'la
   const moves: Move[] = [];
   for (const script of machine.environment.listScripts(phase)) {
     const state = machine.startScripts(getLastState(start, moves), [script]);
-    const { now } = state.world.value;
+    const now = machine.layout.getTime(state.world);
     moves.push(...runUntilQuiet(machine, state, phase === 'before' ? now : getEndTime(machine, now)));
   }
   return moves;

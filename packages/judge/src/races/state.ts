@@ -1,45 +1,6 @@
-/**
- * The state of a design in the middle of a scenario. Every part is immutable JSON, and is interned: equal parts are
- * one object with a small id. The search then compares ids, and computes each step only once.
- */
-import type { Observations } from '../problem/history.ts';
+/** The runs of flows, which are a state together with the world that they share, and the limits of a search. */
+import { getElementOrThrow } from '@quorum/util';
 import type { Fields } from '../problem/specification.ts';
-
-/** The column that holds the time at which a row with a TTL disappears. */
-export const EXPIRES = '$expires';
-
-/** Rows by address. Null stands for a row that is absent. */
-export type RowChanges = Readonly<Record<string, Fields | null>>;
-
-/** Everything that the runs of flows share. */
-export interface World {
-  /** The time in seconds. */
-  readonly now: number;
-  /** The committed rows of all tables, by address. */
-  readonly rows: Readonly<Record<string, Fields>>;
-  /** The rows that open transactions have locked, as those transactions see them. */
-  readonly locked: RowChanges;
-  /** The older versions that a replica or an index may still return. */
-  readonly lagging: RowChanges;
-  /** The entries of all caches. Each holds the result of one query. */
-  readonly cached: Readonly<Record<string, CacheEntry>>;
-  /** What Redis held before its last write. It is null if no failover can happen anymore. */
-  readonly beforeLastRedisWrite: RowChanges | null;
-  /** For each ordered lane that has a run in progress, the messages that wait behind it. */
-  readonly lanes: Readonly<Record<string, readonly Run[]>>;
-  /** The sources of `uuid()` and `:offset`, and the count of short waits. */
-  readonly counters: Readonly<Record<string, number>>;
-}
-
-export interface CacheEntry {
-  readonly cache: string;
-  /** The values that the query looked up, which a `delete` can match. */
-  readonly key: Fields;
-  readonly rows: readonly Fields[];
-  readonly expires: number;
-  /** Its table has been written since it was filled. */
-  readonly isOutdated?: true;
-}
 
 /** One run of a flow: a request, a message, a change or a timer's tick. */
 export interface Run {
@@ -61,46 +22,35 @@ export interface Run {
   readonly lane?: string;
   /** The address of the lease that it holds. */
   readonly lease?: string;
-  /** The addresses that its open transaction has locked. */
-  readonly locks?: Readonly<Record<string, true>>;
+  /** The addresses that its open transaction has locked, in the order in which it locked them. */
+  readonly locks?: readonly string[];
   /** The rows that its statement had matched when it began to wait for a lock. It will see no others. */
-  readonly awaitedRows?: Readonly<Record<string, true>>;
+  readonly awaitedRows?: readonly string[];
   /** The rows that it has read after a cache miss, and not yet cached. */
   readonly loaded?: readonly Fields[];
   /** The timer and row that it descends from. This keeps a timer from piling up copies of the same work. */
   readonly tick?: string;
 }
 
-export interface Interned<Value> {
+/** Equal runs are one object, so the search compares them by identity and computes each of their steps only once. */
+export interface InternedRun {
   readonly id: number;
-  readonly value: Value;
-  /** The same value with clients A and B exchanged. It is computed on first use. */
-  mirror?: Interned<Value>;
+  readonly hash: number;
+  readonly value: Run;
+  mirror: InternedRun | undefined;
 }
 
-export interface State {
-  readonly world: Interned<World>;
-  readonly observations: Interned<Observations>;
-  /** The runs that have not finished, oldest first. */
-  readonly runs: readonly Interned<Run>[];
-}
-
-/** Like `JSON.stringify`, but equal objects give equal text whatever the order of their keys. */
-function toCanonicalJson(value: unknown): string {
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  if (Array.isArray(value)) return `[${value.map(toCanonicalJson).join()}]`;
-  let text = '';
-  for (const key of Object.keys(value).sort()) {
-    const property = (value as Record<string, unknown>)[key];
-    if (property !== undefined) text += `${text && ','}${JSON.stringify(key)}:${toCanonicalJson(property)}`;
-  }
-  return `{${text}}`;
+/** Scatters the bits of an integer, as the finalizer of MurmurHash3 does. The result has 30 bits, which V8 needn't box. */
+export function mixBits(value: number): number {
+  let bits = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
+  bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
+  return (bits ^ (bits >>> 16)) >>> 2;
 }
 
 /** Every value that belongs to a client ends in its letter, as `seat-A` does, and nothing else can. */
 export const CLIENT_SUFFIX = /-([ABC])\b/g;
 
-const swapClients = (text: string): string =>
+export const swapClients = (text: string): string =>
   text.replace(CLIENT_SUFFIX, (suffix, client) => (client === 'C' ? suffix : client === 'A' ? '-B' : '-A'));
 
 /** Counts what a search has stored, and ends it when that is too much. */
@@ -130,30 +80,61 @@ export function createSearchBudget(shouldStop?: () => boolean): SearchBudget {
   };
 }
 
-export class Interner {
-  readonly #byJson = new Map<string, Interned<unknown>>();
+/** Gives a run every property in one order, so that equal runs have equal JSON and all runs have the same shape. */
+export const normalizeRun = (run: Run): Run & Record<keyof Run, unknown> => ({
+  flow: run.flow,
+  next: run.next,
+  names: run.names,
+  start: run.start,
+  hasStarted: run.hasStarted,
+  request: run.request,
+  hasReplied: run.hasReplied,
+  wakesAt: run.wakesAt,
+  isRetry: run.isRetry,
+  lane: run.lane,
+  lease: run.lease,
+  locks: run.locks,
+  awaitedRows: run.awaitedRows,
+  loaded: run.loaded,
+  tick: run.tick,
+});
+
+const BYTES_PER_RUN = 400;
+
+/** Interns the runs of one search. */
+export class RunStore {
+  readonly #byJson = new Map<string, InternedRun>();
+  readonly #byId: InternedRun[] = [];
   readonly #budget: SearchBudget;
 
   constructor(budget: SearchBudget) {
     this.#budget = budget;
   }
 
-  intern<Value>(value: Value): Interned<Value> {
-    const json = toCanonicalJson(value);
-    let interned = this.#byJson.get(json);
-    if (!interned) {
-      this.#budget.spend(2 * json.length);
-      interned = { id: this.#byJson.size, value };
-      this.#byJson.set(json, interned);
-    }
-    return interned as Interned<Value>;
+  get(id: number): InternedRun {
+    return getElementOrThrow(this.#byId, id);
   }
 
-  getMirror<Value>(interned: Interned<Value>): Interned<Value> {
-    if (!interned.mirror) {
-      interned.mirror = this.intern<Value>(JSON.parse(swapClients(JSON.stringify(interned.value))));
-      interned.mirror.mirror = interned;
+  intern(run: Run): InternedRun {
+    const value = normalizeRun(run);
+    const json = JSON.stringify(value);
+    let interned = this.#byJson.get(json);
+    if (!interned) {
+      this.#budget.spend(BYTES_PER_RUN + json.length);
+      const id = this.#byId.length;
+      interned = { id, hash: mixBits(~id), value, mirror: undefined };
+      this.#byJson.set(json, interned);
+      this.#byId.push(interned);
     }
-    return interned.mirror;
+    return interned;
+  }
+
+  /** Returns the same run with clients A and B exchanged. */
+  getMirror(run: InternedRun): InternedRun {
+    if (!run.mirror) {
+      run.mirror = this.intern(JSON.parse(swapClients(JSON.stringify(run.value))));
+      run.mirror.mirror = run;
+    }
+    return run.mirror;
   }
 }

@@ -1,7 +1,7 @@
 /** Executes one atomic step of one run, and describes it for a counterexample. */
 
 import { getElementOrThrow, requireDefined } from '@quorum/util';
-import { omit, pick, pickBy } from 'es-toolkit';
+import { isEqual, pick } from 'es-toolkit';
 import { findStatementPath } from '../notation/access.ts';
 import { findCache, findStore, getComponent, getTable, isOrdered } from '../notation/names.ts';
 import {
@@ -12,26 +12,28 @@ import {
   receivesFrom,
   type Statement,
   type StatementOf,
+  type Table,
   type TableStatement,
 } from '../notation/syntax.ts';
-import { getReplyKey, NO_REPLY, type Observations, type Reply } from '../problem/history.ts';
+import { getReplyKey, type History, NO_REPLY, type Reply, type ThirdPartyCall } from '../problem/history.ts';
 import type { Fields, Value } from '../problem/specification.ts';
-import type { Environment } from './environment.ts';
+import type { WorldAccess } from './access.ts';
+import type { CallLog, Environment } from './environment.ts';
+import type { RowChanges, WorldLayout } from './layout.ts';
 import { END, getInstruction, type Instruction, type Program } from './program.ts';
-import { CLIENT_SUFFIX, type RowChanges, type Run, type World } from './state.ts';
+import { CLIENT_SUFFIX, normalizeRun, type Run } from './state.ts';
 import {
-  applyChanges,
   assumeLatestFill,
+  createCacheEntry,
   executeStatement,
-  fillCaches,
   getAddress,
   getEntryId,
   getTableName,
-  invalidateCache,
+  isInvalidated,
   listCacheChain,
   listRows,
-  omitUnchanged,
   readOutputs,
+  type View,
 } from './storage.ts';
 import { CLOCK_TICK_SECONDS, evaluate, FOUND, isTrue, type Scope, toSingle } from './values.ts';
 
@@ -82,8 +84,15 @@ export function findClient({ request, start }: Run): string | undefined {
   return letters.size === 1 ? [...letters][0] : undefined;
 }
 
+/** The names always come in the instruction's order, so that equal runs have equal JSON. */
+function keepLiveNames(known: Fields, { liveNames }: Instruction): Fields {
+  const names: Record<string, Value> = {};
+  for (const name of liveNames) if (Object.hasOwn(known, name)) names[name] = known[name] ?? null;
+  return names;
+}
+
 export function createRun(program: Program, flow: number, known: Fields, next = 0): Run {
-  const names = pick(known, [...getInstruction(program, { flow, next }).liveNames]);
+  const names = keepLiveNames(known, getInstruction(program, { flow, next }));
   return { flow, next, names, start: { next, names } };
 }
 
@@ -119,65 +128,98 @@ const restart = ({ flow, start, request, lane, tick }: Run): Run => ({
   tick,
 });
 
-/** A step in progress. Its methods replace `world` and `observations`, and never change the values that it was given. */
-export class Step {
-  world: World;
-  observations: Observations;
+/** What stays the same for all the steps of a search. */
+export interface StepContext {
+  readonly program: Program;
+  readonly environment: Environment;
+  readonly layout: WorldLayout;
+}
+
+/** A step in progress. All that it does to the world goes through the access that it was given. */
+export class Step implements Scope, CallLog {
   /** The runs that take the acting run's place: itself unless it has ended, and those that it started. */
   readonly runs: Run[] = [];
   readonly events: Event[] = [];
   /** The step made a read that could also have returned older rows. */
   couldBeStale = false;
-  /** The step read or changed the observations. */
-  hasObserved = false;
+  /** The step sent a message, caused a change or asked for a retry. */
+  hasCreatedWork = false;
+  readonly world: WorldAccess;
   readonly #program: Program;
   readonly #environment: Environment;
+  readonly #layout: WorldLayout;
   readonly #before: Run;
   readonly #flow: Flow;
-  #run: Run;
+  readonly #run: { -readonly [Key in keyof Run]: Run[Key] };
   #isStale = false;
 
-  constructor(
-    program: Program,
-    environment: Environment,
-    world: World,
-    observations: Observations,
-    run: Run,
-  ) {
+  constructor({ program, environment, layout }: StepContext, world: WorldAccess, run: Run) {
     this.#program = program;
     this.#environment = environment;
+    this.#layout = layout;
     this.world = world;
-    this.observations = observations;
     this.#before = run;
-    this.#run = run;
+    this.#run = normalizeRun(run);
     this.#flow = getElementOrThrow(program.flows, run.flow).flow;
+  }
+
+  get now(): number {
+    return this.world.get(this.#layout.clock) ?? 0;
+  }
+
+  get names(): Fields {
+    return this.#run.names;
+  }
+
+  createUuid(): string {
+    const client = findClient(this.#run);
+    const suffix = client ? `-${client}` : '';
+    return `uuid${this.#count(`uuid${suffix}`)}${suffix}`;
+  }
+
+  get history(): History {
+    const { replies, calls } = this.#layout;
+    return this.#environment.createHistory({
+      replies: Object.fromEntries(this.world.list(replies)),
+      calls: Object.fromEntries(this.world.list(calls)),
+    });
+  }
+
+  findCall(id: string): ThirdPartyCall | undefined {
+    return this.world.get(this.#layout.calls, id);
+  }
+
+  recordCall(id: string, call: ThirdPartyCall): void {
+    this.world.set(this.#layout.calls, id, call);
   }
 
   /** Runs the next instruction and those joined to it. Returns false if the run must wait for a lock or a lease. */
   advance(isStale: boolean): boolean {
     this.#isStale = isStale;
     if (!this.#run.hasStarted) this.events.push({ kind: 'start', run: this.#before });
-    this.#update({ hasStarted: true, isRetry: undefined });
+    this.#run.hasStarted = true;
+    this.#run.isRetry = undefined;
     do {
       const next = this.#execute(getInstruction(this.#program, this.#run));
       if (next === 'blocked' && this.#run.awaitedRows === this.#before.awaitedRows) return false;
       // Beginning to wait is a step of its own, because it fixes the rows that the statement can match.
       if (next === 'blocked') break;
-      this.#update({ next });
+      this.#run.next = next;
     } while (this.#run.next !== END && getInstruction(this.#program, this.#run).isJoined);
 
     if (this.#run.next === END) this.#finish();
-    else
-      this.runs.unshift({
-        ...this.#run,
-        names: pick(this.#run.names, [...getInstruction(this.#program, this.#run).liveNames]),
-      });
+    else {
+      this.#run.names = keepLiveNames(this.#run.names, getInstruction(this.#program, this.#run));
+      this.runs.unshift(this.#run);
+    }
     return true;
   }
 
   injectFault(kind: RunFault): void {
-    const run = this.#run;
+    const run = this.#before;
     this.events.push({ kind, run });
+    // There is only one fault, so Redis can no longer fail over.
+    this.world.set(this.#layout.beforeLastRedisWrite, '', undefined);
     if (kind === 'duplicate') {
       // The copy of an ordered message belongs to a consumer that has lost its partition, so it holds up no other.
       this.runs.push(run, { ...run, lane: undefined });
@@ -187,8 +229,7 @@ export class Step {
     } else {
       this.#rollBack();
       // Otherwise the clock stands still between steps, which spares the search many states.
-      if (this.#program.hasTimeInKey)
-        this.world = { ...this.world, now: this.world.now + CLOCK_TICK_SECONDS };
+      if (this.#program.hasTimeInKey) this.world.set(this.#layout.clock, '', this.now + CLOCK_TICK_SECONDS);
       if (kind === 'crash and retry') this.#startAgain(restart(run));
       else this.#reply({ status: NO_REPLY, values: [] });
       this.#finish();
@@ -203,23 +244,10 @@ export class Step {
     this.runs.push({ ...this.#run, next: transaction });
   }
 
-  #update(changes: Partial<Run>): void {
-    this.#run = { ...this.#run, ...changes };
-  }
-
   #count(counter: string): number {
-    const count = (this.world.counters[counter] ?? 0) + 1;
-    this.world = { ...this.world, counters: { ...this.world.counters, [counter]: count } };
+    const count = (this.world.get(this.#layout.counters, counter) ?? 0) + 1;
+    this.world.set(this.#layout.counters, counter, count);
     return count;
-  }
-
-  get #scope(): Scope {
-    const createUuid = () => {
-      const client = findClient(this.#run);
-      const suffix = client ? `-${client}` : '';
-      return `uuid${this.#count(`uuid${suffix}`)}${suffix}`;
-    };
-    return { now: this.world.now, names: this.#run.names, createUuid };
   }
 
   /** Returns the index of the next instruction. */
@@ -227,8 +255,9 @@ export class Step {
     const run = this.#before;
     switch (instruction.kind) {
       case 'for each row': {
-        const { table, where } = requireDefined(this.#flow.forEachRow, 'the rows of the flow');
-        const rows = listRows(this.world.rows, getTable(this.#program.design, table), where, this.#scope);
+        const { table: name, where } = requireDefined(this.#flow.forEachRow, 'the rows of the flow');
+        const table = getTable(this.#program.design, name);
+        const rows = listRows(this.world.list(this.#layout.getRows(table.name)).values(), table, where, this);
         this.runs.push(
           ...rows.map((row) =>
             createRun(this.#program, run.flow, { ...this.#run.names, ...row }, instruction.next),
@@ -240,7 +269,12 @@ export class Step {
       case 'acquire lease':
         return this.#acquireLease() ? instruction.next : 'blocked';
       case 'commit': {
-        const changes = pick(this.world.locked, Object.keys(this.#run.locks ?? {}));
+        const changes = Object.fromEntries(
+          (this.#run.locks ?? []).map((address) => [
+            address,
+            this.world.get(this.#layout.locked, address) ?? null,
+          ]),
+        );
         this.#rollBack();
         this.#commit(changes);
         this.events.push({ kind: 'commit', run });
@@ -249,7 +283,7 @@ export class Step {
       case 'fill cache': {
         const { statement } = instruction;
         this.#fill(statement, this.#run.loaded ?? []);
-        this.#update({ loaded: undefined });
+        this.#run.loaded = undefined;
         this.events.push({ kind: 'fill cache', run, statement });
         return instruction.next;
       }
@@ -259,26 +293,25 @@ export class Step {
   }
 
   #executeStatement(instruction: Instruction, statement: Statement): number | 'blocked' {
-    if (statement.verb === 'transaction') this.#update({ locks: {} });
+    if (statement.verb === 'transaction') this.#run.locks = [];
     else if (statement.verb === 'send') this.#send(statement);
     else if (statement.verb === 'return') return this.#return(statement) ? instruction.next : END;
     else {
-      const result = isTableStatement(statement)
+      const result: Outcome | 'blocked' = isTableStatement(statement)
         ? this.#access(statement)
         : statement.verb === 'call'
           ? this.#call(statement)
-          : { isFound: isTrue(statement.condition, this.#scope) };
+          : { isFound: isTrue(statement.condition, this) };
       if (result === 'blocked') return result;
-      const { outputs, ...description } = { outputs: {}, ...result };
-      this.events.push({ kind: 'statement', run: this.#before, statement, ...description });
-      if (instruction.exit !== undefined && result.isFound === (statement.verb === 'if')) {
-        if (Object.keys(this.#run.locks ?? {}).length > 0)
-          this.events.push({ kind: 'rollback', run: this.#before });
+      const { isFound, values, note, outputs } = result;
+      this.events.push({ kind: 'statement', run: this.#before, statement, isFound, values, note });
+      if (instruction.exit !== undefined && isFound === (statement.verb === 'if')) {
+        if (this.#run.locks?.length) this.events.push({ kind: 'rollback', run: this.#before });
         this.#rollBack();
         return instruction.exit;
       }
       if (statement.verb !== 'if')
-        this.#update({ names: { ...this.#run.names, ...outputs, [FOUND]: Number(result.isFound) } });
+        this.#run.names = { ...this.#run.names, ...outputs, [FOUND]: Number(isFound) };
       const following = getInstruction(this.#program, { flow: this.#run.flow, next: instruction.next });
       if (following.kind === 'fill cache' && !this.#run.loaded) return following.next;
     }
@@ -292,69 +325,89 @@ export class Step {
       if (outcome) return outcome;
     }
     const table = getTable(design, statement.table);
-    const lagging = laggingReads.has(statement)
-      ? pickBy(this.world.lagging, (_, address) => getTableName(address) === table.name)
-      : {};
-    const isLagging = Object.keys(lagging).length > 0;
-    this.couldBeStale ||= isLagging;
-    if (isLagging && !this.#isStale)
-      this.world = { ...this.world, lagging: omit(this.world.lagging, Object.keys(lagging)) };
-
-    const { rows, locked, counters } = this.world;
-    const { awaitedRows } = this.#run;
-    const ownLocks = Object.keys(this.#run.locks ?? {});
-    const view = {
-      candidates: awaitedRows,
-      rows: { ...rows, ...(this.#isStale && (lagging as RowChanges)), ...pick(locked, ownLocks) },
-      locked: omit(locked, ownLocks),
-    };
-    const result = executeStatement(view, table, statement, this.#scope);
+    const lagging = laggingReads.has(statement) ? this.#readLagging(table) : undefined;
+    const view = this.#createView(table, lagging);
+    const rollBackToSavepoint = this.world.createSavepoint();
+    const result = executeStatement(view, table, statement, this);
     if (result === 'blocked') {
-      if (!awaitedRows && !findStatementPath(table, statement).isUnique)
-        this.#beginWaiting(
-          statement,
-          listRows(view.rows, table, statement.where, this.#scope).map((row) => getAddress(table, row)),
-        );
+      if (!view.candidates && !findStatementPath(table, statement).isUnique) {
+        const matched = listRows(view.listRows(), table, statement.where, this);
+        this.#run.awaitedRows = matched.map((row) => getAddress(table, row));
+        this.events.push({ kind: 'wait', run: this.#before, statement });
+      }
       return result;
     }
-    this.#update({ awaitedRows: undefined });
+    this.#run.awaitedRows = undefined;
     // An id that was never stored must not make this state differ from the one before.
-    if (result.rows.length === 0) this.world = { ...this.world, counters };
+    if (result.rows.length === 0) rollBackToSavepoint();
     const outcome = describeRows(statement, result.rows);
     // A count of 0 is a result like any other, so a cache stores it.
-    if (outcome.isFound && findCache(design, statement.table)) this.#update({ loaded: result.rows });
+    if (outcome.isFound && findCache(design, statement.table)) this.#run.loaded = result.rows;
 
     if (this.#run.locks) {
-      this.world = { ...this.world, locked: { ...locked, ...result.changes } };
-      this.#update({
-        locks: Object.fromEntries(
-          [...ownLocks, ...Object.keys(result.changes)].map((address) => [address, true]),
-        ),
-      });
+      for (const [address, row] of Object.entries(result.changes)) {
+        this.world.set(this.#layout.locked, address, row);
+        if (!this.#run.locks.includes(address)) this.#run.locks = [...this.#run.locks, address];
+      }
     } else this.#commit(result.changes);
-    return {
-      ...outcome,
-      note: isLagging && this.#isStale ? 'stale' : undefined,
-    };
+    return lagging ? { ...outcome, note: 'stale' } : outcome;
   }
 
-  #beginWaiting(statement: TableStatement, addresses: readonly string[]): void {
-    this.#update({ awaitedRows: Object.fromEntries(addresses.map((address) => [address, true])) });
-    this.events.push({ kind: 'wait', run: this.#before, statement });
+  /** Returns the older versions of a table's rows if this step sees them. If it doesn't, the copy has caught up. */
+  #readLagging(table: Table): RowChanges | undefined {
+    const older = [...this.world.list(this.#layout.lagging)].filter(
+      ([address]) => getTableName(address) === table.name,
+    );
+    if (older.length === 0) return undefined;
+    this.couldBeStale = true;
+    if (this.#isStale) return Object.fromEntries(older);
+    for (const [address] of older) this.world.set(this.#layout.lagging, address, undefined);
+    return undefined;
+  }
+
+  #createView(table: Table, lagging: RowChanges = {}): View {
+    const { world } = this;
+    const { locked } = this.#layout;
+    const committed = this.#layout.getRows(table.name);
+    const ownLocks = this.#run.locks ?? [];
+    function findRow(address: string): Fields | undefined {
+      if (ownLocks.includes(address)) return world.get(locked, address) ?? undefined;
+      return (address in lagging ? lagging[address] : world.get(committed, address)) ?? undefined;
+    }
+    return {
+      candidates: this.#run.awaitedRows,
+      findRow,
+      listRows() {
+        const rows = world.list(committed);
+        for (const address of [...Object.keys(lagging), ...ownLocks]) {
+          const row = getTableName(address) === table.name ? findRow(address) : undefined;
+          if (row) rows.set(address, row);
+          else rows.delete(address);
+        }
+        return rows.values();
+      },
+      isLocked: (address) => !ownLocks.includes(address) && world.get(locked, address) !== undefined,
+      listLockedRows: () =>
+        [...world.list(locked)].flatMap(([address, row]) =>
+          row && getTableName(address) === table.name && !ownLocks.includes(address) ? [row] : [],
+        ),
+    };
   }
 
   /** Returns undefined after a miss in every cache of the chain. */
   #accessCache(statement: TableStatement): Outcome | undefined {
     if (statement.verb === 'delete') {
-      const cached = invalidateCache(this.world.cached, statement, this.#scope);
-      const isFound = Object.keys(cached).length < Object.keys(this.world.cached).length;
-      this.world = { ...this.world, cached };
+      const { cached } = this.#layout;
+      const removed = [...this.world.list(cached)].filter(([, entry]) =>
+        isInvalidated(entry, statement, this),
+      );
+      for (const [id] of removed) this.world.set(cached, id, undefined);
       this.#ageCaches(statement.table);
-      return { isFound };
+      return { isFound: removed.length > 0 };
     }
     if (statement.verb !== 'select') return undefined;
     for (const [level, cache] of listCacheChain(this.#program.design, statement.table).entries()) {
-      const entry = this.world.cached[getEntryId(cache, statement, this.#scope)];
+      const entry = this.world.get(this.#layout.cached, getEntryId(cache, statement, this));
       if (!entry) continue;
       this.#fill(statement, entry.rows, level);
       return {
@@ -367,62 +420,66 @@ export class Step {
 
   #fill(statement: StatementOf<'select'>, rows: readonly Fields[], levels?: number): void {
     const { design } = this.#program;
-    const caches = listCacheChain(design, statement.table).slice(0, levels);
-    this.world = {
-      ...this.world,
-      cached: fillCaches(design, this.world.cached, caches, statement, rows, this.#scope),
-    };
+    for (const cache of listCacheChain(design, statement.table).slice(0, levels))
+      this.world.set(
+        this.#layout.cached,
+        getEntryId(cache, statement, this),
+        createCacheEntry(design, cache, statement, rows, this),
+      );
   }
 
   #commit(writes: RowChanges): void {
     const { design, laggingReads } = this.#program;
-    const { rows, lagging, beforeLastRedisWrite } = this.world;
-    const changes = omitUnchanged(rows, writes);
-    const listOldRows = (isIncluded: (table: string) => boolean): RowChanges =>
-      Object.fromEntries(
-        Object.keys(changes).flatMap((address) =>
-          isIncluded(getTableName(address)) ? [[address, rows[address] ?? null]] : [],
-        ),
-      );
-    const oldInRedis = listOldRows((table) => findStore(design, table)?.type === 'redis');
-    this.world = {
-      ...this.world,
-      rows: applyChanges(rows, changes),
-      lagging: {
-        ...listOldRows((table) =>
-          [...laggingReads].some((read) => isTableStatement(read) && read.table === table),
-        ),
-        ...lagging,
+    const { lagging, beforeLastRedisWrite } = this.#layout;
+    const oldInRedis: Record<string, Fields | null> = {};
+    for (const [address, row] of Object.entries(writes)) {
+      const table = getTableName(address);
+      const rows = this.#layout.getRows(table);
+      const old = this.world.get(rows, address) ?? null;
+      // A write that changes nothing appears in no change stream.
+      if (isEqual(row, old)) continue;
+      this.world.set(rows, address, row ?? undefined);
+      const canLag = [...laggingReads].some((read) => isTableStatement(read) && read.table === table);
+      if (canLag && this.world.get(lagging, address) === undefined) this.world.set(lagging, address, old);
+      if (findStore(design, table)?.type === 'redis') oldInRedis[address] = old;
+      this.#ageCaches(table);
+      if (row) this.#publishChange(table, address, row);
+    }
+    if (Object.keys(oldInRedis).length > 0 && this.world.get(beforeLastRedisWrite))
+      this.world.set(beforeLastRedisWrite, '', oldInRedis);
+  }
+
+  #publishChange(table: string, address: string, row: Fields): void {
+    const step = this;
+    const scope = {
+      get now() {
+        return step.now;
       },
-      beforeLastRedisWrite:
-        beforeLastRedisWrite && Object.keys(oldInRedis).length > 0 ? oldInRedis : beforeLastRedisWrite,
+      names: row,
     };
-    for (const address of Object.keys(changes)) this.#ageCaches(getTableName(address));
-    for (const [address, row] of Object.entries(changes))
-      for (const [index, { trigger }] of design.flows.entries())
-        if (
-          row &&
-          trigger.kind === 'change' &&
-          trigger.table === getTableName(address) &&
-          isTrue(trigger.where, { now: this.world.now, names: row, row })
-        )
-          this.#deliver(index, row, address);
+    for (const [index, { trigger }] of this.#program.design.flows.entries())
+      if (trigger.kind === 'change' && trigger.table === table && isTrue(trigger.where, scope, row))
+        this.#deliver(index, row, address);
   }
 
   /** This matters only to a scenario with a deadline. A batch or a timer could have made the change a whole period later. */
   #ageCaches(source: string): void {
-    if (this.#environment.situation.withinSeconds === undefined) return;
+    const { design } = this.#program;
+    if (this.#environment.situation.withinSeconds === undefined || design.caches.length === 0) return;
     const { trigger, batchSeconds = 0 } = this.#flow;
-    const changedAt = this.world.now + batchSeconds + (trigger.kind === 'timer' ? trigger.periodSeconds : 0);
-    this.world = {
-      ...this.world,
-      cached: assumeLatestFill(this.#program.design, this.world.cached, source, changedAt),
-    };
+    const delaySeconds = batchSeconds + (trigger.kind === 'timer' ? trigger.periodSeconds : 0);
+    for (const [id, entry] of this.world.list(this.#layout.cached))
+      this.world.set(
+        this.#layout.cached,
+        id,
+        assumeLatestFill(design, entry, source, this.now + delaySeconds),
+      );
   }
 
   #rollBack(): void {
-    this.world = { ...this.world, locked: omit(this.world.locked, Object.keys(this.#run.locks ?? {})) };
-    this.#update({ locks: undefined, awaitedRows: undefined });
+    for (const address of this.#run.locks ?? []) this.world.set(this.#layout.locked, address, undefined);
+    this.#run.locks = undefined;
+    this.#run.awaitedRows = undefined;
   }
 
   #send(statement: StatementOf<'send'>): void {
@@ -450,15 +507,12 @@ export class Step {
     const run = {
       ...createRun(this.#program, index, { ...names, ...offset }),
       lane,
-      wakesAt: waitSeconds > 0 ? this.world.now + waitSeconds : undefined,
+      wakesAt: waitSeconds > 0 ? this.now + waitSeconds : undefined,
       tick: flow.trigger.kind === 'message' ? this.#run.tick : undefined,
     };
-    const waiting = lane === undefined ? undefined : this.world.lanes[lane];
-    if (lane)
-      this.world = {
-        ...this.world,
-        lanes: { ...this.world.lanes, [lane]: waiting ? [...waiting, run] : [] },
-      };
+    const waiting = lane === undefined ? undefined : this.world.get(this.#layout.lanes, lane);
+    if (lane) this.world.set(this.#layout.lanes, lane, waiting ? [...waiting, run] : []);
+    this.hasCreatedWork = true;
     if (!waiting) this.runs.push(run);
   }
 
@@ -469,17 +523,9 @@ export class Step {
       `the call ${name}`,
     );
     const known = Object.fromEntries(fields.map((field) => [field, toSingle(this.#run.names[field])]));
-    const parts = idempotencyKey?.map((part) => evaluate(part, this.#scope));
+    const parts = idempotencyKey?.map((part) => evaluate(part, this));
     const key = !parts || parts.includes(null) ? null : parts.join(', ');
-    const { observations, outcome, isAccepted } = this.#environment.call(
-      this.observations,
-      name,
-      known,
-      key,
-      this.world.now,
-    );
-    this.observations = observations;
-    this.hasObserved = true;
+    const { outcome, isAccepted } = this.#environment.call(this, name, known, key);
     const outputs = Object.fromEntries(
       returns.map((output) => [output, isAccepted ? `${output} of ${Object.values(known)[0]}` : null]),
     );
@@ -495,7 +541,7 @@ export class Step {
   #return(statement: StatementOf<'return'>): boolean {
     const { status, values } = statement;
     if (status !== RETRY_STATUS) {
-      const reply = { status, values: values.map((value) => evaluate(value, this.#scope)) };
+      const reply = { status, values: values.map((value) => evaluate(value, this)) };
       if (this.#reply(reply)) this.events.push({ kind: 'reply', run: this.#before, statement, reply });
       return this.#run.request !== undefined;
     }
@@ -503,7 +549,7 @@ export class Step {
     if (this.#flow.trigger.kind !== 'timer' && !this.#run.hasReplied) {
       this.#startAgain({
         ...restart(this.#run),
-        wakesAt: this.world.now + RETRY_DELAY_SECONDS,
+        wakesAt: this.now + RETRY_DELAY_SECONDS,
         isRetry: true,
       });
       this.events.push({ kind: 'retry', run: this.#before });
@@ -514,7 +560,8 @@ export class Step {
   /** The new run takes over the lane, so that later messages stay behind it. */
   #startAgain(run: Run): void {
     this.runs.push(run);
-    this.#update({ lane: undefined });
+    this.hasCreatedWork = true;
+    this.#run.lane = undefined;
   }
 
   /** A client acts on the first reply that it gets. Returns whether this is that reply. */
@@ -522,11 +569,10 @@ export class Step {
     const position = this.#run.request;
     const request = position && this.#environment.findRequest(position);
     if (!request) return false;
-    this.#update({ hasReplied: true });
-    this.hasObserved = true;
+    this.#run.hasReplied = true;
     const key = getReplyKey(request.client, request.as);
-    if (key in this.observations.replies) return false;
-    this.observations = { ...this.observations, replies: { ...this.observations.replies, [key]: reply } };
+    if (this.world.get(this.#layout.replies, key)) return false;
+    this.world.set(this.#layout.replies, key, reply);
     const next =
       reply.status === 'ok' &&
       createRequestRun(
@@ -542,10 +588,12 @@ export class Step {
   #acquireLease(): boolean {
     const name = toSingle(this.#run.names[this.#flow.lease ?? '']);
     const address = getAddress(getTable(this.#program.design, LEASES_TABLE), { name });
-    const { token = 1, isHeld } = this.world.rows[address] ?? {};
-    if (isHeld || address in this.world.locked) return false;
-    this.world = { ...this.world, rows: { ...this.world.rows, [address]: { name, token, isHeld: 1 } } };
-    this.#update({ lease: address, names: { ...this.#run.names, token } });
+    const leases = this.#layout.getRows(LEASES_TABLE);
+    const { token = 1, isHeld } = this.world.get(leases, address) ?? {};
+    if (isHeld || this.world.get(this.#layout.locked, address) !== undefined) return false;
+    this.world.set(leases, address, { name, token, isHeld: 1 });
+    this.#run.lease = address;
+    this.#run.names = { ...this.#run.names, token };
     this.events.push({ kind: 'acquire lease', run: this.#before });
     return true;
   }
@@ -554,23 +602,18 @@ export class Step {
   #releaseLease(tokenIncrease = 0): void {
     const { lease } = this.#run;
     if (!lease) return;
-    const { name = null, token } = this.world.rows[lease] ?? {};
-    this.world = {
-      ...this.world,
-      rows: { ...this.world.rows, [lease]: { name, token: Number(token) + tokenIncrease } },
-    };
-    this.#update({ lease: undefined });
+    const leases = this.#layout.getRows(LEASES_TABLE);
+    const { name = null, token } = this.world.get(leases, lease) ?? {};
+    this.world.set(leases, lease, { name, token: Number(token) + tokenIncrease });
+    this.#run.lease = undefined;
   }
 
   #finish(): void {
     this.#releaseLease();
     const { lane } = this.#run;
     if (!lane) return;
-    const [next, ...waiting] = this.world.lanes[lane] ?? [];
-    this.world = {
-      ...this.world,
-      lanes: next ? { ...this.world.lanes, [lane]: waiting } : omit(this.world.lanes, [lane]),
-    };
+    const [next, ...waiting] = this.world.get(this.#layout.lanes, lane) ?? [];
+    this.world.set(this.#layout.lanes, lane, next ? waiting : undefined);
     if (next) this.runs.push(next);
   }
 }

@@ -2,7 +2,7 @@
  * What the stores do. Each statement is atomic. A transaction runs at read committed: its writes and `for update`
  * lock their rows, and others wait for the lock and then evaluate their condition on the committed row.
  */
-import { isEqual, mapValues, omit, pickBy, sumBy } from 'es-toolkit';
+import { sumBy } from 'es-toolkit';
 import { findStatementPath } from '../notation/access.ts';
 import { findCache, getTable } from '../notation/names.ts';
 import {
@@ -17,39 +17,48 @@ import {
   type TableStatement,
 } from '../notation/syntax.ts';
 import type { Fields, Value } from '../problem/specification.ts';
-import { type CacheEntry, EXPIRES, type RowChanges, SearchLimitError, type World } from './state.ts';
-import { compareForSorting, evaluate, evaluateAssignments, isTrue, type Scope, toSingle } from './values.ts';
+import { type CacheEntry, EXPIRES, type RowChanges } from './layout.ts';
+import { SearchLimitError } from './state.ts';
+import {
+  compareForSorting,
+  evaluate,
+  evaluateAssignments,
+  isList,
+  isTrue,
+  type Scope,
+  toSingle,
+} from './values.ts';
 
-export const getAddress = (table: Pick<Table, 'name' | 'key'>, row: Fields): string =>
-  [table.name, ...table.key.map((column) => toSingle(row[column]))].join('|');
+export function getAddress(table: Pick<Table, 'name' | 'key'>, row: Fields): string {
+  let address = table.name;
+  for (const column of table.key) address += `|${toSingle(row[column]) ?? ''}`;
+  return address;
+}
 
 export const getTableName = (address: string): string => address.slice(0, address.indexOf('|'));
 
-export const applyChanges = (rows: World['rows'], changes: RowChanges): World['rows'] =>
-  pickBy({ ...rows, ...changes }, (row) => row !== null) as World['rows'];
-
 /** Lists the matching rows in the order of their keys. */
 export function listRows(
-  rows: RowChanges,
+  rows: Iterable<Fields>,
   table: Table,
   where: Condition | undefined,
   scope: Scope,
 ): Fields[] {
-  return Object.entries(rows)
-    .flatMap(([address, row]) =>
-      row && getTableName(address) === table.name && isTrue(where, { ...scope, row }) ? [row] : [],
-    )
+  return [...rows]
+    .filter((row) => isTrue(where, scope, row))
     .sort((a, b) => table.key.reduce((order, column) => order || compareForSorting(a[column], b[column]), 0));
 }
 
-/** What one run sees of the stores. */
+/** What one run sees of a table. It should be asked for as little as possible, since whatever is read can conflict. */
 export interface View {
-  /** The committed rows, and the run's own uncommitted writes. */
-  readonly rows: RowChanges;
+  /** These two return committed rows, and the run's own uncommitted writes. */
+  findRow(address: string): Fields | undefined;
+  listRows(): Iterable<Fields>;
+  /** These two concern the rows that other runs have locked. */
+  isLocked(address: string): boolean;
+  listLockedRows(): Iterable<Fields>;
   /** If the statement has been waiting for a lock, it can match only the rows that it matched when it began. */
-  readonly candidates?: Readonly<Record<string, true>>;
-  /** The rows that other runs have locked. */
-  readonly locked: RowChanges;
+  readonly candidates?: readonly string[];
 }
 
 export interface StatementResult {
@@ -59,14 +68,32 @@ export interface StatementResult {
   readonly changes: RowChanges;
 }
 
+/** Returns the address of the only row that can match, if the condition sets each key column equal to one value. */
+function findOnlyAddress(table: Table, where: Condition | undefined, scope: Scope): string | undefined {
+  const key: Record<string, Value> = {};
+  for (const condition of where?.kind === 'and' ? where.operands : [where]) {
+    if (condition?.kind !== 'comparison' || condition.operator !== '=') continue;
+    const { left, right } = condition;
+    const [only] = right;
+    if (left.kind !== 'column' || right.length > 1 || (only?.kind !== 'name' && only?.kind !== 'literal'))
+      continue;
+    const value = evaluate(only, scope);
+    if (!isList(value)) key[left.name] = value;
+  }
+  return table.key.every((column) => column in key) ? getAddress(table, key) : undefined;
+}
+
 function selectRows(
   view: View,
   table: Table,
   statement: Exclude<TableStatement, { verb: 'insert' }>,
   scope: Scope,
 ): Fields[] {
-  const rows = listRows(view.rows, table, statement.where, scope).filter(
-    (row) => view.candidates?.[getAddress(table, row)] ?? !view.candidates,
+  const address = findOnlyAddress(table, statement.where, scope);
+  const found = address === undefined ? undefined : view.findRow(address);
+  const examined = address === undefined ? view.listRows() : found ? [found] : [];
+  const rows = listRows(examined, table, statement.where, scope).filter(
+    (row) => view.candidates?.includes(getAddress(table, row)) ?? true,
   );
   if (statement.verb === 'delete') return rows;
   const order = statement.verb === 'select' ? statement.orderBy : undefined;
@@ -74,7 +101,7 @@ function selectRows(
   // As when an index is read backward, ties come in the reverse order of their keys.
   if (order?.isDescending) rows.reverse();
   return rows
-    .filter((row) => !(statement.skipsLocked && getAddress(table, row) in view.locked))
+    .filter((row) => !(statement.skipsLocked && view.isLocked(getAddress(table, row))))
     .slice(0, statement.limit);
 }
 
@@ -90,26 +117,24 @@ function insertRow(
     ...(ttlSeconds && { [EXPIRES]: scope.now + ttlSeconds }),
   };
   const address = getAddress(table, row);
-  if (address in view.locked) return 'blocked';
-  const existing = view.rows[address];
+  if (view.isLocked(address)) return 'blocked';
+  const existing = view.findRow(address);
   if (!existing) return [row];
-  if (typeof onConflict !== 'object' || !isTrue(where, { ...scope, row: existing })) return [];
+  if (typeof onConflict !== 'object' || !isTrue(where, scope, existing)) return [];
   return [
     {
       ...existing,
-      ...(onConflict.set ? evaluateAssignments(onConflict.set, { ...scope, row: existing }) : row),
+      ...(onConflict.set ? evaluateAssignments(onConflict.set, scope, existing) : row),
     },
   ];
 }
 
-function violatesUniqueKey(rows: RowChanges, table: Table, row: Fields): boolean {
+function violatesUniqueKey(others: readonly Fields[], table: Table, row: Fields): boolean {
   const address = getAddress(table, row);
   return table.uniqueKeys.some((columns) =>
-    Object.entries(rows).some(
-      ([otherAddress, other]) =>
-        other &&
-        otherAddress !== address &&
-        getTableName(otherAddress) === table.name &&
+    others.some(
+      (other) =>
+        getAddress(table, other) !== address &&
         columns.every((column) => (row[column] ?? null) !== null && row[column] === other[column]),
     ),
   );
@@ -128,25 +153,26 @@ export function executeStatement(
       : selectRows(view, table, statement, scope);
   if (matched === 'blocked') return matched;
   if (statement.verb === 'select' && !statement.isForUpdate) return { rows: matched, changes: {} };
-  if (matched.some((row) => getAddress(table, row) in view.locked)) return 'blocked';
+  if (matched.some((row) => view.isLocked(getAddress(table, row)))) return 'blocked';
   const rows =
     statement.verb === 'update'
-      ? matched.map((row) => ({ ...row, ...evaluateAssignments(statement.values, { ...scope, row }) }))
+      ? matched.map((row) => ({ ...row, ...evaluateAssignments(statement.values, scope, row) }))
       : matched;
   const changes = Object.fromEntries(
     rows.map((row) => [getAddress(table, row), statement.verb === 'delete' ? null : row]),
   );
-  if (statement.verb === 'insert' || statement.verb === 'update') {
-    if (rows.some((row) => violatesUniqueKey(view.locked, table, row))) return 'blocked';
-    if (rows.some((row) => violatesUniqueKey({ ...view.rows, ...changes }, table, row)))
-      return { rows: [], changes: {} };
+  if (
+    table.uniqueKeys.length > 0 &&
+    rows.length > 0 &&
+    (statement.verb === 'insert' || statement.verb === 'update')
+  ) {
+    const locked = [...view.listLockedRows()];
+    if (rows.some((row) => violatesUniqueKey(locked, table, row))) return 'blocked';
+    const after = [...[...view.listRows()].filter((row) => !(getAddress(table, row) in changes)), ...rows];
+    if (rows.some((row) => violatesUniqueKey(after, table, row))) return { rows: [], changes: {} };
   }
   return { rows, changes };
 }
-
-/** Leaves out the writes that would change nothing, which appear in no change stream. */
-export const omitUnchanged = (rows: World['rows'], changes: RowChanges): RowChanges =>
-  pickBy(changes, (row, address) => !isEqual(row, rows[address] ?? null)) as RowChanges;
 
 /** Lists that are stored and read again can double with each statement, which is faster than the search's budget can notice. */
 const MAX_LIST_LENGTH = 1000;
@@ -186,59 +212,43 @@ export const getEntryId = (cache: Cache, statement: StatementOf<'select'>, scope
     ...listReferences('name', listOperands(statement.where)).map((name) => scope.names[name]),
   ].join('|');
 
-export function fillCaches(
+export function createCacheEntry(
   design: FlowDesign,
-  cached: World['cached'],
-  caches: readonly Cache[],
+  cache: Cache,
   statement: StatementOf<'select'>,
   rows: readonly Fields[],
   scope: Scope,
-): World['cached'] {
+): CacheEntry {
   const { equalities } = findStatementPath(getTable(design, statement.table), statement);
   const key = Object.fromEntries(
     equalities.map(({ column, values }) => [column, values.flatMap((value) => evaluate(value, scope))]),
   );
-  const entries = caches.map((cache): [string, CacheEntry] => [
-    getEntryId(cache, statement, scope),
-    { cache: cache.name, key, rows, expires: scope.now + cache.ttlSeconds },
-  ]);
-  return { ...cached, ...Object.fromEntries(entries) };
+  return { cache: cache.name, key, rows, expires: scope.now + cache.ttlSeconds };
 }
 
-/** Removes the entries whose key or rows match the condition. */
-export function invalidateCache(
-  cached: World['cached'],
+/** Whether a `delete` from a cache removes an entry, which it does if the entry's key or rows match the condition. */
+export const isInvalidated = (
+  { cache, key, rows }: CacheEntry,
   statement: StatementOf<'delete'>,
   scope: Scope,
-): World['cached'] {
-  const matching = Object.entries(cached).filter(
-    ([, { cache, key, rows }]) =>
-      cache === statement.table && [key, ...rows].some((row) => isTrue(statement.where, { ...scope, row })),
-  );
-  return omit(
-    cached,
-    matching.map(([id]) => id),
-  );
-}
+): boolean => cache === statement.table && [key, ...rows].some((row) => isTrue(statement.where, scope, row));
 
 /**
- * Other readers can refill a cache at the worst moment, just before its source changes. This gives the entries above
- * `source` the expiry that they would then have, so that staleness adds up along a chain.
+ * Other readers can refill a cache at the worst moment, just before its source changes. This gives an entry above
+ * `source` the expiry that it would then have, so that staleness adds up along a chain.
  *
  * @param source A table that was written, or a cache that was invalidated.
  * @param changedAt The latest time at which that could have happened, in seconds.
  */
 export function assumeLatestFill(
   design: FlowDesign,
-  cached: World['cached'],
+  entry: CacheEntry,
   source: string,
   changedAt: number,
-): World['cached'] {
-  return mapValues(cached, (entry): CacheEntry => {
-    const chain = listCacheChain(design, entry.cache);
-    const above = chain.slice(0, chain.findIndex((cache) => cache.source === source) + 1);
-    // A second write doesn't make an entry older, but an invalidation can end its wait for the cache below.
-    if (above.length === 0 || (entry.isOutdated && !findCache(design, source))) return entry;
-    return { ...entry, expires: changedAt + sumBy(above, ({ ttlSeconds }) => ttlSeconds), isOutdated: true };
-  });
+): CacheEntry {
+  const chain = listCacheChain(design, entry.cache);
+  const above = chain.slice(0, chain.findIndex((cache) => cache.source === source) + 1);
+  // A second write doesn't make an entry older, but an invalidation can end its wait for the cache below.
+  if (above.length === 0 || (entry.isOutdated && !findCache(design, source))) return entry;
+  return { ...entry, expires: changedAt + sumBy(above, ({ ttlSeconds }) => ttlSeconds), isOutdated: true };
 }

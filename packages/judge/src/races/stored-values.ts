@@ -4,7 +4,7 @@ import { formatDesignSeconds } from '@quorum/util';
 import { isEqual } from 'es-toolkit';
 import { type Fields, START_TIME, type Value } from '../problem/specification.ts';
 import type { CounterexampleStep, RowChange } from '../verdict.ts';
-import { EXPIRES, type World } from './state.ts';
+import { EXPIRES, type StoredData } from './layout.ts';
 import { getTableName } from './storage.ts';
 import { isList } from './values.ts';
 
@@ -26,7 +26,7 @@ const formatRow = (row: Fields) =>
 type StoredRow = Omit<RowChange, 'id'>;
 
 /** Lists the rows of all tables and caches, by address. */
-function listStoredRows({ now, rows, locked, cached }: World): Map<string, StoredRow> {
+function listStoredRows({ now, rows, locked, cached }: StoredData): Map<string, StoredRow> {
   const stored = new Map<string, StoredRow>();
   const add = (table: string, address: string, row: Fields, pending?: RowChange['pending']) => {
     if (Number(row[EXPIRES] ?? Number.POSITIVE_INFINITY) > now)
@@ -46,8 +46,8 @@ function listStoredRows({ now, rows, locked, cached }: World): Map<string, Store
 /** @param worldAfter A step that it doesn't have leaves the world as it was. */
 export function addRowChanges(
   steps: readonly CounterexampleStep[],
-  initialWorld: World,
-  worldAfter: ReadonlyMap<CounterexampleStep, World>,
+  initialWorld: StoredData,
+  worldAfter: ReadonlyMap<CounterexampleStep, StoredData>,
 ): CounterexampleStep[] {
   let world = initialWorld;
   let before = new Map<string, StoredRow>();

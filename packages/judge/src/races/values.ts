@@ -5,36 +5,43 @@ import type { Fields, Value } from '../problem/specification.ts';
 /** The name under which a run remembers whether its last read, write or call succeeded. */
 export const FOUND = '$found';
 
+/** `now` may be a getter that records the read, so it must be read only when it is needed, and a scope never copied. */
 export interface Scope {
   readonly now: number;
   readonly names: Fields;
-  /** The row whose columns are in scope. */
-  readonly row?: Fields;
-  readonly createUuid?: () => string;
+  createUuid?(): string;
 }
 
 export const isList = (value: Value): value is readonly Value[] => Array.isArray(value);
+
+const NO_VALUES: readonly Value[] = [];
+
+const toList = (value: Value): readonly Value[] => (isList(value) ? value : [value]);
 
 /** Where one value is needed, such as in a key, a list stands for its first. */
 export const toSingle = (value: Value | undefined): Value =>
   value !== undefined && isList(value) ? toSingle(value[0]) : (value ?? null);
 
-export function evaluate(expression: Expression, scope: Scope): Value {
+/**
+ * @param row The row whose columns are in scope.
+ * @param elapsedSeconds This is added to `now`.
+ */
+export function evaluate(expression: Expression, scope: Scope, row?: Fields, elapsedSeconds = 0): Value {
   switch (expression.kind) {
     case 'name':
       return scope.names[expression.name] ?? null;
     case 'column':
-      return scope.row?.[expression.name] ?? null;
+      return row?.[expression.name] ?? null;
     case 'literal':
       return expression.value;
     case 'now':
-      return scope.now;
+      return scope.now + elapsedSeconds;
     case 'uuid':
       return scope.createUuid?.() ?? null;
     default: {
       // A counter that doesn't exist yet counts as 0, as it does in DynamoDB and Redis.
       const [left, right] = [expression.left, expression.right].map(
-        (one) => toSingle(evaluate(one, scope)) ?? 0,
+        (one) => toSingle(evaluate(one, scope, row, elapsedSeconds)) ?? 0,
       );
       if (typeof left !== 'number' || typeof right !== 'number') return null;
       return expression.kind === '+' ? left + right : left - right;
@@ -42,8 +49,11 @@ export function evaluate(expression: Expression, scope: Scope): Value {
   }
 }
 
-export const evaluateAssignments = (assignments: readonly Assignment[], scope: Scope): Fields =>
-  Object.fromEntries(assignments.map(({ column, value }) => [column, evaluate(value, scope)]));
+export function evaluateAssignments(assignments: readonly Assignment[], scope: Scope, row?: Fields): Fields {
+  const values: Record<string, Value> = {};
+  for (const { column, value } of assignments) values[column] = evaluate(value, scope, row);
+  return values;
+}
 
 /** As in SQL, nothing compares to null. Ids are opaque, so only numbers and times have an order. */
 function compare(left: Value, operator: ComparisonOperator, right: Value): boolean {
@@ -56,21 +66,22 @@ function compare(left: Value, operator: ComparisonOperator, right: Value): boole
 /** A real clock has moved on by the time a stored time is compared, so a deadline of `now` has already passed. */
 export const CLOCK_TICK_SECONDS = 0.0001;
 
-export function isTrue(condition: Condition | undefined, scope: Scope): boolean {
+export function isTrue(condition: Condition | undefined, scope: Scope, row?: Fields): boolean {
   if (!condition) return true;
   switch (condition.kind) {
     case 'and':
-      return condition.operands.every((operand) => isTrue(operand, scope));
+      return condition.operands.every((operand) => isTrue(operand, scope, row));
     case 'or':
-      return condition.operands.some((operand) => isTrue(operand, scope));
+      return condition.operands.some((operand) => isTrue(operand, scope, row));
     case 'found':
       return (scope.names[FOUND] === 1) !== condition.isNegated;
     case 'null':
-      return (evaluate(condition.value, scope) === null) !== condition.isNegated;
+      return (evaluate(condition.value, scope, row) === null) !== condition.isNegated;
     default: {
-      const later = { ...scope, now: scope.now + CLOCK_TICK_SECONDS };
-      const lefts = [evaluate(condition.left, later)].flat();
-      const rights = condition.right.flatMap((expression) => evaluate(expression, later));
+      const listValues = (expression: Expression) =>
+        toList(evaluate(expression, scope, row, CLOCK_TICK_SECONDS));
+      const lefts = listValues(condition.left);
+      const rights = NO_VALUES.concat(...condition.right.map(listValues));
       const { operator } = condition;
       // With several values, `!=` means that none is equal, and any other operator needs only one match.
       return operator === '!='

@@ -1,0 +1,127 @@
+/**
+ * A step reaches the world only through a `WorldAccess`, which records what it reads and writes. Its result then holds
+ * in every world that agrees on what was read, and two steps commute if neither changes what the other reads. That
+ * covers predicates, absent rows, locks, the clock, replies and calls alike, with no rule for any of them.
+ */
+import {
+  type Cell,
+  type Contents,
+  type Entry,
+  findEntry,
+  getContents,
+  type Part,
+  type World,
+  type WorldStore,
+} from './world.ts';
+
+/** What can be read: one key, or a whole part, as a scan does. */
+export type Location = Cell | Part;
+
+export const isCell = (location: Location): location is Cell => 'key' in location;
+
+const findVersion = (world: World, location: Location): Entry | Contents | undefined =>
+  isCell(location) ? findEntry(world, location) : getContents(world, location);
+
+export class WorldAccess {
+  /** In the order of their first reads. */
+  readonly reads: Location[];
+  readonly #store: WorldStore;
+  readonly #world: World;
+  readonly #log: Entry[] = [];
+
+  /** @param reads Several attempts at one step can share this list. */
+  constructor(store: WorldStore, world: World, reads: Location[] = []) {
+    this.#store = store;
+    this.#world = world;
+    this.reads = reads;
+  }
+
+  #recordRead(location: Location): void {
+    if (!this.reads.includes(location)) this.reads.push(location);
+  }
+
+  get<Value>(part: Part<Value>, key = ''): Value | undefined {
+    const cell = this.#store.getCell(part, key);
+    this.#recordRead(cell);
+    const written = this.#log.findLast((entry) => entry.cell === cell) as Entry<Value> | undefined;
+    return (written ?? findEntry(this.#world, cell))?.value;
+  }
+
+  /** Returns all keys and values of a part, in no particular order. */
+  list<Value>(part: Part<Value>): Map<string, Value> {
+    this.#recordRead(part);
+    const values = new Map<string, Value>();
+    for (const { cell, value } of [...getContents(this.#world, part).entries, ...this.#log]) {
+      if (cell.part !== part) continue;
+      if (value === undefined) values.delete(cell.key);
+      else values.set(cell.key, value as Value);
+    }
+    return values;
+  }
+
+  /** Undefined removes the key. A write also counts as a read, because whether it changes anything depends on the world. */
+  set<Value>(part: Part<Value>, key: string, value: Value | undefined): void {
+    const cell = this.#store.getCell(part, key);
+    this.#recordRead(cell);
+    this.#log.push(this.#store.getEntry(cell, value));
+  }
+
+  /** Returns a function that takes back the writes that come after this call. */
+  createSavepoint(): () => void {
+    const { length } = this.#log;
+    return () => {
+      this.#log.length = length;
+    };
+  }
+
+  /** Lists the entries that now differ from the world's. */
+  listChanges(): Entry[] {
+    return this.#log.filter(
+      (entry, index) =>
+        this.#log.findLastIndex(({ cell }) => cell === entry.cell) === index &&
+        findEntry(this.#world, entry.cell) !== (entry.value === undefined ? undefined : entry),
+    );
+  }
+}
+
+/**
+ * Remembers the results of a computation that depends only on what it reads from the world. It is a decision tree: each
+ * node names the next location that was read, and has a branch for each version that was found there.
+ */
+export class ReadMemo<Result> {
+  #location: Location | undefined;
+  #result: Result | undefined;
+  /** Most nodes have one branch, which needs no map. */
+  #firstVersion: Entry | Contents | undefined;
+  #firstBranch: ReadMemo<Result> | undefined;
+  #otherBranches: Map<Entry | Contents | undefined, ReadMemo<Result>> | undefined;
+
+  #findBranch(version: Entry | Contents | undefined): ReadMemo<Result> | undefined {
+    return version === this.#firstVersion ? this.#firstBranch : this.#otherBranches?.get(version);
+  }
+
+  find(world: World): Result | undefined {
+    let node: ReadMemo<Result> | undefined = this;
+    while (node && node.#location) node = node.#findBranch(findVersion(world, node.#location));
+    return node && node.#result;
+  }
+
+  /** Stores the result of a computation that made these reads in this world, and returns it. */
+  add(world: World, reads: readonly Location[], result: Result): Result {
+    let node: ReadMemo<Result> = this;
+    for (const location of reads) {
+      const version = findVersion(world, location);
+      let branch: ReadMemo<Result> | undefined = node.#findBranch(version);
+      if (!branch) {
+        branch = new ReadMemo();
+        if (node.#location) {
+          node.#otherBranches ??= new Map();
+          node.#otherBranches.set(version, branch);
+        } else [node.#location, node.#firstVersion, node.#firstBranch] = [location, version, branch];
+      }
+      node = branch;
+    }
+    node.#result = result;
+    return result;
+  }
+}

@@ -1,0 +1,86 @@
+/** The parts that a design's world has. */
+import { getOrThrow } from '@quorum/util';
+import { type FlowDesign, LEASES_TABLE } from '../notation/syntax.ts';
+import type { Reply, ThirdPartyCall } from '../problem/history.ts';
+import type { Fields } from '../problem/specification.ts';
+import type { Run } from './state.ts';
+import { getContents, type Part, toRecord, type World, type WorldStore } from './world.ts';
+
+/** The column that holds the time at which a row with a TTL disappears. */
+export const EXPIRES = '$expires';
+
+/** Rows by address. Null stands for a row that is absent. */
+export type RowChanges = Readonly<Record<string, Fields | null>>;
+
+export interface CacheEntry {
+  readonly cache: string;
+  /** The values that the query looked up, which a `delete` can match. */
+  readonly key: Fields;
+  readonly rows: readonly Fields[];
+  readonly expires: number;
+  /** Its table has been written since it was filled. */
+  readonly isOutdated?: true;
+}
+
+/** A part that holds a single value has it under the empty key. */
+export class WorldLayout {
+  /** The time in seconds, as a single value. */
+  readonly clock: Part<number>;
+  /** The committed rows of each table, by address. */
+  readonly tables: ReadonlyMap<string, Part<Fields>>;
+  /** The rows that open transactions have locked, as those transactions see them. Null is a row that they have deleted. */
+  readonly locked: Part<Fields | null>;
+  /** The older versions that a replica or an index may still return. Null is a row that it doesn't have yet. */
+  readonly lagging: Part<Fields | null>;
+  /** The entries of all caches. Each holds the result of one query. */
+  readonly cached: Part<CacheEntry>;
+  /** What Redis held before its last write, as a single value. It is absent if no failover can happen anymore. */
+  readonly beforeLastRedisWrite: Part<RowChanges>;
+  /** For each ordered lane that has a run in progress, the messages that wait behind it. */
+  readonly lanes: Part<readonly Run[]>;
+  /** The sources of `uuid()` and `:offset`, and the count of short waits. */
+  readonly counters: Part<number>;
+  /** What the problem's rules can observe. */
+  readonly replies: Part<Reply>;
+  readonly calls: Part<ThirdPartyCall>;
+
+  constructor(design: FlowDesign, store: WorldStore) {
+    this.clock = store.addPart();
+    this.tables = new Map(
+      [...design.tables.map(({ name }) => name), LEASES_TABLE].map((name) => [name, store.addPart()]),
+    );
+    this.locked = store.addPart();
+    this.lagging = store.addPart();
+    this.cached = store.addPart();
+    this.beforeLastRedisWrite = store.addPart();
+    this.lanes = store.addPart();
+    this.counters = store.addPart();
+    this.replies = store.addPart();
+    this.calls = store.addPart();
+  }
+
+  getRows(table: string): Part<Fields> {
+    return getOrThrow(this.tables, table);
+  }
+
+  getTime(world: World): number {
+    return getContents(world, this.clock).entries[0]?.value ?? 0;
+  }
+
+  /** Returns what the stores hold, as plain data for code that is not part of the search. */
+  describe(world: World): StoredData {
+    return {
+      now: this.getTime(world),
+      rows: toRecord([...this.tables.values()].flatMap((part) => getContents(world, part).entries)),
+      locked: toRecord(getContents(world, this.locked).entries),
+      cached: toRecord(getContents(world, this.cached).entries),
+    };
+  }
+}
+
+export interface StoredData {
+  readonly now: number;
+  readonly rows: Readonly<Record<string, Fields>>;
+  readonly locked: RowChanges;
+  readonly cached: Readonly<Record<string, CacheEntry>>;
+}
