@@ -106,6 +106,15 @@ program
   });
 
 program
+  .command('judge-search')
+  .description("Compares the CPU time and memory of the judge's ten largest searches with those of another checkout.")
+  .argument('<folder>', 'the other checkout, already built')
+  .action(async (folder) => {
+    const { compareLargestSearches } = await import('./judge-search.ts');
+    reportAndExit(await compareLargestSearches(folder), program.opts().json);
+  });
+
+program
   .command('footprint')
   .description('Compares idle memory, and the first reply after a quiet period, with another checkout.')
   .argument('<folder>', 'the other checkout, already built')

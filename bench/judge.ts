@@ -123,7 +123,7 @@ export async function benchmarkSearchReductions(): Promise<BenchmarkResult[]> {
 
 const SPEED_ROUNDS = 3;
 
-function measureCpuMs(run: () => unknown): number {
+export function measureCpuMs(run: () => unknown): number {
   const before = process.cpuUsage();
   run();
   const { user, system } = process.cpuUsage(before);
@@ -140,12 +140,24 @@ const listCases = (problems: readonly JudgedProblem[]) =>
     })),
   );
 
+export type JudgeCase = ReturnType<typeof listCases>[number];
+
 /** Loads the judge and the listed designs of a checkout. Version 1.0 has no packages. */
-async function importJudge(root: string) {
+export async function importJudge(root: string) {
   const load = (path: string) => import(pathToFileURL(resolve(root, path)).href);
   const folder = existsSync(join(root, 'packages')) ? 'packages/judge/src' : 'src/design/judge';
-  const judge: typeof judgeDesign = (await load(`${folder}/judge.ts`)).judgeDesign;
-  return { judge, cases: listCases(await (await load('tests/support/judge.ts')).loadAllJudgedProblems()) };
+  const names = ['judge', 'notation/read', 'problem/brief', 'races/program', 'races/search'];
+  const api: typeof import('@quorum/judge') & typeof import('@quorum/judge/notation') & typeof import('@quorum/judge/races') =
+    Object.assign({}, ...(await Promise.all(names.map((name) => load(`${folder}/${name}.ts`)))));
+  return {
+    judge: api.judgeDesign,
+    /** Runs only the Races test, without a limit. `onProgress` is called whenever the search stores something. */
+    search({ specification, text }: JudgeCase, onProgress: () => void = () => {}) {
+      const { design } = api.readFlowDesign(api.createBrief(specification), text);
+      return api.searchForViolation(api.compileProgram(specification, design), specification.scenarios, { spend: onProgress });
+    },
+    cases: listCases(await (await load('tests/support/judge.ts')).loadAllJudgedProblems()),
+  };
 }
 
 /**

@@ -101,9 +101,13 @@ export class ReadMemo<Result> {
   }
 
   find(world: World): Result | undefined {
-    let node: ReadMemo<Result> | undefined = this;
-    while (node && node.#location) node = node.#findBranch(findVersion(world, node.#location));
-    return node && node.#result;
+    let node: ReadMemo<Result> = this;
+    while (node.#location) {
+      const branch = node.#findBranch(findVersion(world, node.#location));
+      if (!branch) return undefined;
+      node = branch;
+    }
+    return node.#result;
   }
 
   /** Stores the result of a computation that made these reads in this world, and returns it. */
