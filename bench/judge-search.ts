@@ -39,7 +39,10 @@ export async function compareLargestSearches(baseline: string): Promise<Benchmar
   const rows = orderBy(sized, ['stateCount'], ['desc'])
     .slice(0, SEARCH_COUNT)
     .map(({ design, stateCount }) => {
-      const own = requireDefined(current.cases.find(({ path }) => path === design.path), design.path);
+      const own = requireDefined(
+        current.cases.find(({ path }) => path === design.path),
+        design.path,
+      );
       const rounds = range(ROUNDS).map(() => ({
         before: measureCpuMs(() => old.search(design)),
         after: measureCpuMs(() => current.search(own)),
@@ -63,6 +66,12 @@ export async function compareLargestSearches(baseline: string): Promise<Benchmar
     { name: 'CPU time in the baseline', value: total('beforeMs'), unit: 'ms' },
     { name: 'CPU time, relative to the baseline', value: cpu, unit: 'x', target: '<= 0.1', ok: cpu <= 0.1 },
     { name: 'memory in the baseline', value: total('beforeBytes') / 1e6, unit: 'MB' },
-    { name: 'memory, relative to the baseline', value: memory, unit: 'x', target: '<= 0.2', ok: memory <= 0.2 },
+    {
+      name: 'memory, relative to the baseline',
+      value: memory,
+      unit: 'x',
+      target: '<= 0.2',
+      ok: memory <= 0.2,
+    },
   ];
 }

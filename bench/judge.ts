@@ -147,14 +147,20 @@ export async function importJudge(root: string) {
   const load = (path: string) => import(pathToFileURL(resolve(root, path)).href);
   const folder = existsSync(join(root, 'packages')) ? 'packages/judge/src' : 'src/design/judge';
   const names = ['judge', 'notation/read', 'problem/brief', 'races/program', 'races/search'];
-  const api: typeof import('@quorum/judge') & typeof import('@quorum/judge/notation') & typeof import('@quorum/judge/races') =
-    Object.assign({}, ...(await Promise.all(names.map((name) => load(`${folder}/${name}.ts`)))));
+  const api: typeof import('@quorum/judge') &
+    typeof import('@quorum/judge/notation') &
+    typeof import('@quorum/judge/races') = Object.assign(
+    {},
+    ...(await Promise.all(names.map((name) => load(`${folder}/${name}.ts`)))),
+  );
   return {
     judge: api.judgeDesign,
     /** Runs only the Races test, without a limit. `onProgress` is called whenever the search stores something. */
     search({ specification, text }: JudgeCase, onProgress: () => void = () => {}) {
       const { design } = api.readFlowDesign(api.createBrief(specification), text);
-      return api.searchForViolation(api.compileProgram(specification, design), specification.scenarios, { spend: onProgress });
+      return api.searchForViolation(api.compileProgram(specification, design), specification.scenarios, {
+        spend: onProgress,
+      });
     },
     cases: listCases(await (await load('tests/support/judge.ts')).loadAllJudgedProblems()),
   };

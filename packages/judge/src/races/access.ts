@@ -17,10 +17,8 @@ import {
 /** What can be read: one key, or a whole part, as a scan does. */
 export type Location = Cell | Part;
 
-export const isCell = (location: Location): location is Cell => 'key' in location;
-
 const findVersion = (world: World, location: Location): Entry | Contents | undefined =>
-  isCell(location) ? findEntry(world, location) : getContents(world, location);
+  location.kind === 'cell' ? findEntry(world, location) : getContents(world, location);
 
 export class WorldAccess {
   /** In the order of their first reads. */

@@ -3,14 +3,14 @@
 import { getElementOrThrow } from '@quorum/util';
 import { range } from 'es-toolkit';
 import { COPY_NUMBER_COLUMN, findStore, getTable } from '../notation/names.ts';
-import { listReferences } from '../notation/syntax.ts';
+import { listReferences, type Statement } from '../notation/syntax.ts';
 import type { History } from '../problem/history.ts';
 import { type Fields, type Situation, START_TIME } from '../problem/specification.ts';
 import { type Location, ReadMemo, WorldAccess } from './access.ts';
 import { Environment } from './environment.ts';
 import { EXPIRES, WorldLayout } from './layout.ts';
 import { getInstruction, type Program } from './program.ts';
-import { type InternedRun, RunStore, type SearchBudget } from './state.ts';
+import { type InternedRun, type Run, RunStore, type SearchBudget } from './state.ts';
 import { createRequestRun, createRun, type Event, type RedisFault, type RunFault, Step } from './step.ts';
 import { getAddress, getTableName, listRows } from './storage.ts';
 import { evaluate, evaluateAssignments } from './values.ts';
@@ -50,27 +50,24 @@ export interface Move {
   readonly events: readonly Event[];
 }
 
-/** What a run can do in every world that agrees on `reads`. It has no effects if the run is blocked. */
-export interface Transition {
-  readonly reads: readonly Location[];
-  readonly effects: readonly Effect[];
-}
-
+/** One way in which an action can turn out. It holds in every world that agrees on what the action read. */
 interface Effect {
   readonly changes: readonly Entry[];
   /** The runs that take the acting run's place. */
   readonly runs: readonly InternedRun[];
   readonly events: readonly Event[];
-  readonly hasCreatedWork: boolean;
 }
 
 type Action = 'step' | 'deadlock' | RunFault;
 
 /** What has been worked out about one run. */
 interface RunRecord {
-  readonly memos: Partial<Record<Action, ReadMemo<Transition>>>;
-  /** Every step that it has been seen to take or to try. */
-  readonly steps: Transition[];
+  readonly stepMemo: ReadMemo<readonly Effect[]>;
+  /** The memos of the other actions, which many runs never need. */
+  otherMemos: Map<Action, ReadMemo<readonly Effect[]>> | undefined;
+  readonly isTimer: boolean;
+  /** Its next instruction, if that touches nothing that another run can change. */
+  readonly independentStatement: Statement | undefined;
   /** The call that must have been accepted before its client sends the request. */
   readonly awaitedCall: string | undefined;
   /** The run after time has passed and any wait has ended. */
@@ -84,6 +81,22 @@ interface Tick {
 }
 
 const hasExpired = (row: Fields, now: number): boolean => Number(row[EXPIRES]) <= now;
+
+/** The replacements come last, as the newest. This runs for every move, so it allocates one list of the right size. */
+function replaceRun(
+  runs: readonly InternedRun[],
+  run: InternedRun,
+  replacements: readonly InternedRun[],
+): InternedRun[] {
+  const replaced = new Array<InternedRun>(runs.length - 1 + replacements.length);
+  let length = 0;
+  let isRemoved = false;
+  for (const other of runs)
+    if (other === run && !isRemoved) isRemoved = true;
+    else replaced[length++] = other;
+  for (const replacement of replacements) replaced[length++] = replacement;
+  return replaced;
+}
 
 function getOrCompute<Key, Value>(map: Map<Key, Value>, key: Key, compute: () => Value): Value {
   let value = map.get(key);
@@ -103,6 +116,7 @@ export class Machine {
   readonly initialState: State;
   readonly budget: SearchBudget;
   readonly #records: RunRecord[] = [];
+  readonly #firstRuns = new Map<string, readonly InternedRun[]>();
   readonly #dueTicks = new ReadMemo<readonly Tick[]>();
   readonly #redisLosses: Record<RedisFault, ReadMemo<readonly Entry[]>> = {
     'lose last write': new ReadMemo(),
@@ -160,16 +174,18 @@ export class Machine {
 
   /** Returns what can be observed from outside. Worlds that agree on that share one object. */
   getHistory(world: World): History {
-    const [replies, calls] = [getContents(world, this.layout.replies), getContents(world, this.layout.calls)];
-    return getOrCompute(
-      getOrCompute(this.#histories, replies, () => new Map()),
-      calls,
-      () =>
-        this.environment.createHistory({
-          replies: toRecord(replies.entries),
-          calls: toRecord(calls.entries),
-        }),
-    );
+    const replies = getContents(world, this.layout.replies);
+    const calls = getContents(world, this.layout.calls);
+    const byCalls = this.#histories.get(replies) ?? new Map<Contents, History>();
+    let history = byCalls.get(calls);
+    if (!history) {
+      history = this.environment.createHistory({
+        replies: toRecord(replies.entries),
+        calls: toRecord(calls.entries),
+      });
+      this.#histories.set(replies, byCalls.set(calls, history));
+    }
+    return history;
   }
 
   /** Returns the same state with clients A and B exchanged. */
@@ -177,57 +193,70 @@ export class Machine {
     return { world: this.worlds.getMirrorWorld(world), runs: runs.map((run) => this.runs.getMirror(run)) };
   }
 
-  #getRecord(run: InternedRun): RunRecord {
-    while (this.#records.length <= run.id) {
-      const { request, hasStarted } = this.runs.get(this.#records.length).value;
-      const awaitedCall =
-        request && !hasStarted ? this.environment.findRequest(request)?.afterCall : undefined;
-      this.#records.push({ memos: {}, steps: [], awaitedCall, woken: undefined });
-    }
-    return getElementOrThrow(this.#records, run.id);
+  #getRecord({ id }: InternedRun): RunRecord {
+    while (this.#records.length <= id)
+      this.#records.push(this.#createRecord(this.runs.get(this.#records.length).value));
+    return this.#records[id] as RunRecord;
+  }
+
+  #createRecord(run: Run): RunRecord {
+    const { request, hasStarted, flow } = run;
+    const instruction = getInstruction(this.program, run);
+    return {
+      stepMemo: new ReadMemo(),
+      otherMemos: undefined,
+      isTimer: getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer',
+      independentStatement:
+        instruction.kind === 'statement' && instruction.isIndependent ? instruction.statement : undefined,
+      awaitedCall: request && !hasStarted ? this.environment.findRequest(request)?.afterCall : undefined,
+      woken: undefined,
+    };
   }
 
   /** Has the clients of these scripts send their first requests. */
   startScripts(state: State, scripts: readonly string[]): State {
-    const runs = scripts.flatMap(
-      (script) => createRequestRun(this.program, this.environment, { script, index: 0 }) ?? [],
+    const runs = scripts.flatMap((script) =>
+      getOrCompute(this.#firstRuns, script, () => {
+        const run = createRequestRun(this.program, this.environment, { script, index: 0 });
+        return run ? [this.runs.intern(run)] : [];
+      }),
     );
-    return { ...state, runs: [...state.runs, ...runs.map((run) => this.runs.intern(run))] };
+    return { world: state.world, runs: [...state.runs, ...runs] };
   }
 
   /** Lists the runs that wait neither for a time nor for a call. Equal runs are listed once. */
   listReadyRuns({ runs, world }: State): InternedRun[] {
     const now = this.layout.getTime(world);
-    return runs.filter((run, index) => {
-      if ((run.value.wakesAt ?? 0) > now || runs.indexOf(run) < index) return false;
+    const ready: InternedRun[] = [];
+    for (const run of runs) {
+      if ((run.value.wakesAt ?? 0) > now || ready.includes(run)) continue;
       const { awaitedCall } = this.#getRecord(run);
-      return !awaitedCall || this.getHistory(world).countCalls(awaitedCall) > 0;
-    });
+      if (!awaitedCall || this.getHistory(world).countCalls(awaitedCall) > 0) ready.push(run);
+    }
+    return ready;
   }
 
-  /** Returns what an action does to a run in a world. It is computed only if no earlier result applies. */
-  getTransition(world: World, run: InternedRun, action: Action): Transition {
-    const { memos, steps } = this.#getRecord(run);
-    memos[action] ??= new ReadMemo();
-    const known = memos[action].find(world);
-    if (known) return known;
+  #getMemo(run: InternedRun, action: Action): ReadMemo<readonly Effect[]> {
+    const record = this.#getRecord(run);
+    if (action === 'step') return record.stepMemo;
+    record.otherMemos ??= new Map();
+    return getOrCompute(record.otherMemos, action, () => new ReadMemo());
+  }
+
+  #computeEffects(world: World, run: InternedRun, action: Action): readonly Effect[] {
     this.budget.spend(BYTES_PER_TRANSITION);
     const reads: Location[] = [];
-    const effects = this.#act(
+    const steps = this.#act(
       action,
       () => new Step(this, new WorldAccess(this.worlds, world, reads), run.value),
-    ).map(
-      // A copy of a list has no spare capacity.
-      (step): Effect => ({
-        changes: step.world.listChanges().slice(),
-        runs: step.runs.map((one) => this.runs.intern(one)),
-        events: step.events.slice(),
-        hasCreatedWork: step.hasCreatedWork,
-      }),
     );
-    const transition = { reads: reads.slice(), effects };
-    if (action === 'step') steps.push(transition);
-    return memos[action].add(world, reads, transition);
+    // A copy of a list has no spare capacity.
+    const effects = steps.map((step) => ({
+      changes: step.world.listChanges().slice(),
+      runs: step.runs.map((one) => (one === run.value ? run : this.runs.intern(one))),
+      events: step.events.slice(),
+    }));
+    return this.#getMemo(run, action).add(world, reads, effects);
   }
 
   #act(action: Action, createStep: () => Step): Step[] {
@@ -239,19 +268,13 @@ export class Machine {
     return stale?.advance(true) ? [step, stale] : [step];
   }
 
-  /** Lists the transitions that a run's next step has had in any world so far. */
-  listKnownSteps(run: InternedRun): readonly Transition[] {
-    return this.#getRecord(run).steps;
-  }
-
-  #addMoves(moves: Move[], state: State, run: InternedRun, action: Action): void {
-    const index = state.runs.indexOf(run);
-    for (const { changes, runs: replacements, events } of this.getTransition(state.world, run, action)
-      .effects) {
-      const runs = state.runs.filter((_, i) => i !== index);
-      for (const replacement of replacements) runs.push(replacement);
-      moves.push({ state: { world: this.worlds.write(state.world, changes), runs }, events });
-    }
+  #addMoves(moves: Move[], { world, runs }: State, run: InternedRun, action: Action): void {
+    const effects = this.#getMemo(run, action).find(world) ?? this.#computeEffects(world, run, action);
+    for (const effect of effects)
+      moves.push({
+        state: { world: this.worlds.write(world, effect.changes), runs: replaceRun(runs, run, effect.runs) },
+        events: effect.events,
+      });
   }
 
   /** Lists the ways in which these runs can take their next steps. A run has none if it is blocked, and two if it can read stale rows. */
@@ -357,10 +380,10 @@ export class Machine {
   }
 
   #wake(run: InternedRun, now: number): InternedRun {
-    const { wakesAt = Infinity, flow, tick } = run.value;
-    const isTimer = getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer';
-    if (wakesAt > now && !isTimer) return run;
+    const { wakesAt = Infinity, tick } = run.value;
     const record = this.#getRecord(run);
+    const { isTimer } = record;
+    if (wakesAt > now && !isTimer) return run;
     record.woken ??= this.runs.intern({ ...run.value, wakesAt: undefined, tick: isTimer ? undefined : tick });
     return record.woken;
   }
@@ -391,8 +414,8 @@ export class Machine {
   listRunFaults(state: State, runs: readonly InternedRun[]): Move[] {
     const moves: Move[] = [];
     for (const run of runs) {
-      const { hasStarted, hasReplied, request, lease, flow } = run.value;
-      const isTimer = getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer';
+      const { hasStarted, hasReplied, request, lease } = run.value;
+      const { isTimer } = this.#getRecord(run);
       if (!hasStarted) this.#addMoves(moves, state, run, 'duplicate');
       if (hasStarted && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'crash and retry');
       if (hasStarted && (isTimer || request)) this.#addMoves(moves, state, run, 'crash');
@@ -446,12 +469,12 @@ export class Machine {
 
   /** Whether a run's next step commutes with everything that the others can do, so that it may as well come first. */
   isIndependent(state: State, run: InternedRun): boolean {
-    const instruction = getInstruction(this.program, run.value);
-    if (instruction.kind !== 'statement' || !instruction.isIndependent) return false;
+    const statement = this.#getRecord(run).independentStatement;
+    if (!statement) return false;
     // Of two copies of a request, the first to reply is the one that the client hears.
     const { request } = run.value;
     return (
-      instruction.statement.verb !== 'return' ||
+      statement.verb !== 'return' ||
       !request ||
       state.runs.filter(
         ({ value }) => value.request?.script === request.script && value.request.index === request.index,

@@ -57,6 +57,20 @@ interface Layer {
   readonly end: number;
 }
 
+/** The rules to check at each kind of moment, and the one that each history has been found to break, if any. */
+type Checks = Record<
+  Rule['checked'],
+  { readonly rules: readonly Rule[]; readonly results: Map<History, Violation['broken']> }
+>;
+
+function createChecks(rules: readonly Rule[]): Checks {
+  const select = (moment: Rule['checked']) => ({
+    rules: rules.filter(({ checked }) => checked === moment),
+    results: new Map(),
+  });
+  return { 'at every step': select('at every step'), 'at the end': select('at the end') };
+}
+
 /** Whether exchanging A and B maps the scenario onto itself, and the design cannot tell them apart. */
 function isSymmetric(
   { design }: Program,
@@ -90,11 +104,7 @@ class ScenarioSearch {
   readonly #quietNodes = new Set<number>();
   /** The moves within the current layer, as pairs of nodes. A node that is known to finish leads to `NO_NODE`. */
   #edges = new IntList();
-  /** For the current layer: the rule that each history breaks, if it breaks any. */
-  #brokenRules = {
-    'at every step': new Map<History, Violation['broken']>(),
-    'at the end': new Map<History, Violation['broken']>(),
-  };
+  #checks: Checks;
   #disturbances = 0;
   #before: readonly Move[] = [];
 
@@ -104,6 +114,7 @@ class ScenarioSearch {
     this.#machine = new Machine(program, scenario, budget, canFail);
     this.#states = new StateSet(this.#machine);
     this.#isReduced = isReduced;
+    this.#checks = createChecks(scenario.rules);
     // A deadline can't be kept during a pause of any length, so a scenario that has one gets no pause.
     this.#allowedDisturbances = canFail ? FAULT | (scenario.withinSeconds === undefined ? PAUSE : 0) : 0;
   }
@@ -116,7 +127,8 @@ class ScenarioSearch {
   search(disturbances: number): Violation | undefined {
     if (disturbances & ~this.#allowedDisturbances) return undefined;
     // Only the first layer has further rules, so the others can share their results.
-    if (this.#disturbances === 0) for (const results of Object.values(this.#brokenRules)) results.clear();
+    if (this.#disturbances === 0 && disturbances !== 0)
+      this.#checks = createChecks(this.#scenario.rules.filter(({ holds }) => holds === 'always'));
     this.#disturbances = disturbances;
     const start = this.#states.size;
     let current = NO_NODE;
@@ -236,19 +248,16 @@ class ScenarioSearch {
   }
 
   #findBrokenRule({ world }: State, checked: Rule['checked']): Violation['broken'] {
+    const { rules, results } = this.#checks[checked];
+    if (rules.length === 0) return undefined;
     const history = this.#machine.getHistory(world);
-    const results = this.#brokenRules[checked];
-    if (!results.has(history)) {
-      const [broken] = this.#scenario.rules.flatMap((rule) => {
-        const message =
-          rule.checked === checked &&
-          (rule.holds === 'always' || this.#disturbances === 0) &&
-          rule.findViolation(history);
-        return message ? { rule, message } : [];
-      });
-      results.set(history, broken);
-    }
-    return results.get(history);
+    if (results.has(history)) return results.get(history);
+    const [broken] = rules.flatMap((rule) => {
+      const message = rule.findViolation(history);
+      return message ? { rule, message } : [];
+    });
+    results.set(history, broken);
+    return broken;
   }
 
   #report(last: number): Violation {

@@ -1,5 +1,4 @@
 /** The runs of flows, which are a state together with the world that they share, and the limits of a search. */
-import { getElementOrThrow } from '@quorum/util';
 import type { Fields } from '../problem/specification.ts';
 
 /** One run of a flow: a request, a message, a change or a timer's tick. */
@@ -112,7 +111,7 @@ export class RunStore {
   }
 
   get(id: number): InternedRun {
-    return getElementOrThrow(this.#byId, id);
+    return this.#byId[id] as InternedRun;
   }
 
   intern(run: Run): InternedRun {

@@ -142,8 +142,6 @@ export class Step implements Scope, CallLog {
   readonly events: Event[] = [];
   /** The step made a read that could also have returned older rows. */
   couldBeStale = false;
-  /** The step sent a message, caused a change or asked for a retry. */
-  hasCreatedWork = false;
   readonly world: WorldAccess;
   readonly #program: Program;
   readonly #environment: Environment;
@@ -512,7 +510,6 @@ export class Step implements Scope, CallLog {
     };
     const waiting = lane === undefined ? undefined : this.world.get(this.#layout.lanes, lane);
     if (lane) this.world.set(this.#layout.lanes, lane, waiting ? [...waiting, run] : []);
-    this.hasCreatedWork = true;
     if (!waiting) this.runs.push(run);
   }
 
@@ -560,7 +557,6 @@ export class Step implements Scope, CallLog {
   /** The new run takes over the lane, so that later messages stay behind it. */
   #startAgain(run: Run): void {
     this.runs.push(run);
-    this.hasCreatedWork = true;
     this.#run.lane = undefined;
   }
 

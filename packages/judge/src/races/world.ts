@@ -5,17 +5,18 @@
  * of a part and whole worlds are all interned: equal ones are one object. A change therefore costs a few lookups, and
  * nothing is serialized but the value that was written.
  */
-import { getElementOrThrow } from '@quorum/util';
 import { mixBits, type SearchBudget, swapClients } from './state.ts';
 
 /** One of the maps that make up a world. */
 export interface Part<Value = unknown> {
+  readonly kind: 'part';
   readonly index: number;
   readonly cells: Map<string, Cell<Value>>;
 }
 
 /** A key of a part, whether or not any world has a value there. */
 export interface Cell<Value = unknown> {
+  readonly kind: 'cell';
   readonly id: number;
   readonly part: Part<Value>;
   readonly key: string;
@@ -34,6 +35,7 @@ export interface Entry<Value = unknown> {
 /** What a part holds in some world. */
 export interface Contents<Value = unknown> {
   readonly id: number;
+  readonly hash: number;
   /** They are in the order of their cells' ids, and none is absent. */
   readonly entries: readonly Entry<Value>[];
   /** What writing an entry turns it into. */
@@ -72,8 +74,16 @@ export function findEntry<Value>(world: World, cell: Cell<Value>): Entry<Value> 
   return undefined;
 }
 
-export const toRecord = <Value>(entries: readonly Entry<Value>[]): Record<string, Value> =>
-  Object.fromEntries(entries.map(({ cell, value }) => [cell.key, value as Value]));
+export function toRecord<Value>(entries: readonly Entry<Value>[]): Record<string, Value> {
+  const record: Record<string, Value> = {};
+  for (const { cell, value } of entries) record[cell.key] = value as Value;
+  return record;
+}
+
+function haveSameElements(a: readonly Contents[], b: readonly Contents[]): boolean {
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
+  return true;
+}
 
 /** The estimated bytes of heap that each kind of object holds. */
 const BYTES = { entry: 250, contents: 300, edit: 50, world: 150, part: 8 };
@@ -81,7 +91,7 @@ const BYTES = { entry: 250, contents: 300, edit: 50, world: 150, part: 8 };
 /** Creates and interns the worlds of one search. All parts must be added before the first world is made. */
 export class WorldStore {
   readonly #budget: SearchBudget;
-  readonly #empty: Contents = { id: 0, entries: [] };
+  readonly #empty: Contents = { id: 0, hash: 0, entries: [], edits: undefined, mirror: undefined };
   readonly #contentsByEntries = new Map([['', this.#empty]]);
   readonly #worldsByHash = new Map<number, World>();
   readonly #worlds: World[] = [];
@@ -93,7 +103,7 @@ export class WorldStore {
   }
 
   addPart<Value>(): Part<Value> {
-    return { index: this.#partCount++, cells: new Map() };
+    return { kind: 'part', index: this.#partCount++, cells: new Map() };
   }
 
   createWorld(entries: readonly Entry[]): World {
@@ -101,13 +111,13 @@ export class WorldStore {
   }
 
   getWorld(id: number): World {
-    return getElementOrThrow(this.#worlds, id);
+    return this.#worlds[id] as World;
   }
 
   getCell<Value>(part: Part<Value>, key: string): Cell<Value> {
     let cell = part.cells.get(key);
     if (!cell) {
-      cell = { id: ++this.#lastId, part, key, entries: new Map() };
+      cell = { kind: 'cell', id: ++this.#lastId, part, key, entries: new Map() };
       part.cells.set(key, cell);
     }
     return cell;
@@ -152,7 +162,8 @@ export class WorldStore {
     let contents = this.#contentsByEntries.get(key);
     if (!contents) {
       this.#budget.spend(BYTES.contents + 2 * BYTES.part * entries.length);
-      contents = { id: ++this.#lastId, entries: entries.slice(), edits: undefined, mirror: undefined };
+      const id = ++this.#lastId;
+      contents = { id, hash: mixBits(id), entries: entries.slice(), edits: undefined, mirror: undefined };
       this.#contentsByEntries.set(key, contents);
     }
     return contents;
@@ -160,11 +171,11 @@ export class WorldStore {
 
   #internWorld(contents: readonly Contents[]): World {
     let sum = 0;
-    for (const { id } of contents) sum = (sum + mixBits(id)) | 0;
+    for (const one of contents) sum = (sum + one.hash) | 0;
     const hash = mixBits(sum);
     const collision = this.#worldsByHash.get(hash);
     for (let world = collision; world; world = world.collision)
-      if (world.contents.every((one, index) => one === contents[index])) return world;
+      if (haveSameElements(world.contents, contents)) return world;
     this.#budget.spend(BYTES.world + BYTES.part * contents.length);
     const world = { id: this.#worlds.length, hash, contents, collision, mirror: undefined };
     this.#worlds.push(world);
@@ -187,7 +198,8 @@ export class WorldStore {
   }
 
   getMirrorWorld(world: World): World {
-    world.mirror ??= this.#internWorld(
+    if (world.mirror) return world.mirror;
+    world.mirror = this.#internWorld(
       world.contents.map((contents) => {
         contents.mirror ??= this.#internContents(contents.entries.map((entry) => this.getMirrorEntry(entry)));
         return contents.mirror;
