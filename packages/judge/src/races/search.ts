@@ -9,7 +9,7 @@
  */
 
 import { getOrThrow, requireDefined } from '@quorum/util';
-import { isEqual, sumBy } from 'es-toolkit';
+import { isEqual } from 'es-toolkit';
 import { listStatements } from '../notation/names.ts';
 import type { History } from '../problem/history.ts';
 import type { Rule, Scenario, Script } from '../problem/specification.ts';
@@ -95,7 +95,7 @@ class ScenarioSearch {
   readonly #scenario: Scenario;
   readonly #machine: Machine;
   readonly #isReduced: boolean;
-  readonly #allowedDisturbances: number;
+  readonly allowedDisturbances: number;
   readonly #states: StateSet;
   readonly #parents = new IntList();
   readonly #depths = new IntList();
@@ -116,7 +116,7 @@ class ScenarioSearch {
     this.#isReduced = isReduced;
     this.#checks = createChecks(scenario.rules);
     // A deadline can't be kept during a pause of any length, so a scenario that has one gets no pause.
-    this.#allowedDisturbances = canFail ? FAULT | (scenario.withinSeconds === undefined ? PAUSE : 0) : 0;
+    this.allowedDisturbances = canFail ? FAULT | (scenario.withinSeconds === undefined ? PAUSE : 0) : 0;
   }
 
   get stateCount(): number {
@@ -125,7 +125,7 @@ class ScenarioSearch {
 
   /** Searches the runs that have exactly these disturbances. The sets that come earlier must have been searched. */
   search(disturbances: number): Violation | undefined {
-    if (disturbances & ~this.#allowedDisturbances) return undefined;
+    if (disturbances & ~this.allowedDisturbances) return undefined;
     // Only the first layer has further rules, so the others can share their results.
     if (this.#disturbances === 0 && disturbances !== 0)
       this.#checks = createChecks(this.#scenario.rules.filter(({ holds }) => holds === 'always'));
@@ -330,11 +330,20 @@ export function searchForViolation(
   budget: SearchBudget,
   isReduced = true,
 ): { violation?: Violation; stateCount: number } {
-  const searches = scenarios.map((scenario) => new ScenarioSearch(program, scenario, budget, isReduced));
-  let violation: Violation | undefined;
+  const searches = new Set(
+    scenarios.map((scenario) => new ScenarioSearch(program, scenario, budget, isReduced)),
+  );
+  let stateCount = 0;
   for (const disturbances of DISTURBANCE_ORDER)
-    for (const search of searches) violation ??= search.search(disturbances);
-  return { violation, stateCount: sumBy(searches, ({ stateCount }) => stateCount) };
+    for (const search of searches) {
+      const earlierCount = search.stateCount;
+      const violation = search.search(disturbances);
+      stateCount += search.stateCount - earlierCount;
+      if (violation) return { violation, stateCount };
+      // A scenario that has had all its disturbances gives its memory back.
+      if (disturbances === search.allowedDisturbances) searches.delete(search);
+    }
+  return { stateCount };
 }
 
 export type Disturbance = 'none' | 'fault' | 'pause';
