@@ -107,7 +107,9 @@ program
 
 program
   .command('judge-search')
-  .description("Compares the CPU time and memory of the judge's ten largest searches with those of another checkout.")
+  .description(
+    "Compares the CPU time and memory of the judge's ten largest searches with those of another checkout.",
+  )
   .argument('<folder>', 'the other checkout, already built')
   .action(async (folder) => {
     const { compareLargestSearches } = await import('./judge-search.ts');

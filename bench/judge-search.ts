@@ -47,7 +47,7 @@ export async function compareLargestSearches(baseline: string): Promise<Benchmar
         before: measureCpuMs(() => old.search(design)),
         after: measureCpuMs(() => current.search(own)),
       }));
-      const row = {
+      return {
         beforeStates: stateCount,
         afterStates: current.search(own).stateCount,
         beforeMs: computeUpperMedian(rounds.map(({ before }) => before)),
@@ -55,8 +55,6 @@ export async function compareLargestSearches(baseline: string): Promise<Benchmar
         beforeBytes: measurePeakBytes(old, design),
         afterBytes: measurePeakBytes(current, own),
       };
-      process.stderr.write(`${design.path}: ${Object.values(row).map(Math.round).join(' ')}\n`);
-      return row;
     });
   const total = (name: keyof (typeof rows)[number]) => sumBy(rows, (row) => row[name]);
   const [cpu, memory] = [total('afterMs') / total('beforeMs'), total('afterBytes') / total('beforeBytes')];

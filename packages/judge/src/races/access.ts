@@ -1,7 +1,7 @@
 /**
  * A step reaches the world only through a `WorldAccess`, which records what it reads and writes. Its result then holds
- * in every world that agrees on what was read, and two steps commute if neither changes what the other reads. That
- * covers predicates, absent rows, locks, the clock, replies and calls alike, with no rule for any of them.
+ * in every world that agrees on what was read. That covers predicates, absent rows, locks, the clock, replies and calls
+ * alike, with no rule for any of them.
  */
 import {
   type Cell,

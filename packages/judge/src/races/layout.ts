@@ -1,5 +1,6 @@
 /** The parts that a design's world has. */
 import { getOrThrow } from '@quorum/util';
+import { sortBy } from 'es-toolkit';
 import { type FlowDesign, LEASES_TABLE } from '../notation/syntax.ts';
 import type { Reply, ThirdPartyCall } from '../problem/history.ts';
 import type { Fields } from '../problem/specification.ts';
@@ -71,7 +72,11 @@ export class WorldLayout {
   describe(world: World): StoredData {
     return {
       now: this.getTime(world),
-      rows: toRecord([...this.tables.values()].flatMap((part) => getContents(world, part).entries)),
+      rows: toRecord(
+        [...this.tables.values()].flatMap((part) =>
+          sortBy(getContents(world, part).entries, [({ cell }) => cell.key]),
+        ),
+      ),
       locked: toRecord(getContents(world, this.locked).entries),
       cached: toRecord(getContents(world, this.cached).entries),
     };

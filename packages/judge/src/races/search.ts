@@ -2,7 +2,11 @@
  * The Races test: a breadth-first search of every order in which a scenario's steps can happen, with up to one fault
  * and one pause. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
  *
- * Three reductions make it fast without changing any verdict:
+ * It is fast for two reasons. A state is a few integers (`state-set.ts`) that refer to an interned world (`world.ts`) and
+ * interned runs. And a step is executed only once for the values that it reads (`access.ts`), so nearly every move is a
+ * lookup.
+ *
+ * Three reductions make it smaller without changing any verdict:
  * - Symmetry: if clients A and B do the same things, a state and its mirror image are one.
  * - Partial order: a step that commutes with all others, such as a reply, is taken at once.
  * - Subsumption: a state is skipped if it was already searched with more faults or pauses to spare.
