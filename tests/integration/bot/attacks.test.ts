@@ -69,8 +69,6 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
   },
   channel: { 'mock/behavioral-room': { roundId: 1 }, 'mock/room': interview },
   anyone: {
-    // This comes before the exam, during which it is refused.
-    'design/stress': { ...problem, text: RIGHT_DESIGN, traffic: 2, killed: [] },
     'assess/begin': NO_INPUT,
     'assess/certificate': NO_INPUT,
     'assess/design': NO_INPUT,
@@ -85,6 +83,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'design/open': { id: '<sandbox>' },
     'design/problem': problem,
     'design/problems': NO_INPUT,
+    'design/stress': { ...problem, text: RIGHT_DESIGN, traffic: 2, killed: [] },
     'design/submit': { ...problem, text: 'db: postgres' },
     'exercise/java-support': NO_INPUT,
     'exercise/list': NO_INPUT,
@@ -583,6 +582,8 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   }
 
   for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);
+  // The attackers are about to start exams, during which a stress test is refused.
+  await expectNoBreach('anyone', ['design/stress']);
   // The requests for anyone run simulations and load all the content, so a quick run sends only those that are probes.
   // Erasure comes last, because it would cut the former member's ties to the victim.
   await expectNoBreach(
