@@ -46,7 +46,7 @@ const stressInput = z.object({
 });
 
 export const stressSubcommand = defineSubcommand<DesignServices, typeof stressInput>({
-  summary: 'Turn up the traffic on your design or kill a component, and see what gives way',
+  summary: 'Turn up the traffic on your design or kill a component, and find the bottleneck',
   assistantTool: {
     listOrder: 3,
     writesData: true,
