@@ -10,6 +10,7 @@ import {
 } from './capacity/bill.ts';
 import { MIN_INSTANCES, TARGET_UTILIZATION } from './capacity/resources.ts';
 import { CATALOG_FIGURES, type CatalogFigure, COMPONENT_SIZES, SIZE_UNITS } from './catalog.ts';
+import { type Clause, CONTRACTS, type Contract } from './contracts.ts';
 import { COMPONENT_TYPES, type ComponentSize } from './notation/syntax.ts';
 
 const formatNumber = (value: number) => value.toLocaleString('en-US', { maximumFractionDigits: 10 });
@@ -48,11 +49,45 @@ const listPriceRows = () =>
     ]),
   );
 
+const TOPICS: Record<Exclude<keyof Contract, 'title' | 'refusals' | 'differences'>, string> = {
+  transactions: 'Transactions',
+  consensus: 'Conditional writes',
+  lag: 'Lagging reads',
+  failover: 'Losing a server',
+  memory: 'Durability',
+  expiry: 'Expiry',
+  nulls: 'Nulls',
+  changeStream: 'Change stream',
+  partition: 'One key or partition',
+  cache: 'As a cache',
+};
+
+function formatContract(contract: Contract): string {
+  const toRows = (topic: string, clauses: readonly (Clause | undefined)[]) =>
+    clauses.flatMap((clause) =>
+      clause ? [[topic, clause.text, clause.url ? `[Documentation](${clause.url})` : 'Our model']] : [],
+    );
+  const rows = [
+    ...Object.entries(TOPICS).flatMap(([name, topic]) =>
+      toRows(topic, [contract[name as keyof typeof TOPICS]]),
+    ),
+    ...Object.entries(contract.refusals).flatMap(([feature, clause]) =>
+      toRows(`Refused: ${feature}`, [clause]),
+    ),
+    ...toRows('Difference', contract.differences ?? []),
+  ];
+  return `### ${contract.title}\n\n${formatTable(['Topic', 'Rule', 'Basis'], rows)}`;
+}
+
 export const buildCatalogMarkdown = (): string =>
   `${[
     "# The judge's catalog",
-    '<!-- Generated from packages/judge/src/catalog.ts. To update it, run `npm test -- catalog-reference -u`. -->',
+    '<!-- Generated from catalog.ts and contracts.ts in packages/judge/src. To update it, run `npm test -- catalog-reference -u`. -->',
     'Every problem uses the same components. You choose their sizes, and this catalog supplies their speeds and prices.',
+    '## Contracts',
+    'Each store has one contract, which all five tests and the stress test read. The contracts are based on the linked documentation or, where there is no link, on our own model of the store. **They have not been run against real servers.** A row marked Difference says where the judge is deliberately stricter than the real store, or leaves something out.',
+    'Unless its contract says otherwise, a store runs each statement atomically, only a read `on replica` lags, a failover loses nothing, a row keeps its TTL until a write gives it another, and null counts as 0 in arithmetic.',
+    ...Object.values(CONTRACTS).map(formatContract),
     '## Figures',
     'A **published** figure is a limit that AWS documents. An **assumed** figure is our round estimate for ordinary hardware and small rows, so use it to compare designs and not to plan a real system. `npm run bench -- judge-catalog` compares the CPU times of PostgreSQL and Redis with real servers whose data fits in memory. Redis takes about as long for a command as assumed, and the other times are about a third to two thirds of ours. The other assumed figures have not been measured.',
     formatTable(['Figure', 'Value', 'Basis'], listFigureRows()),

@@ -108,6 +108,7 @@ export const CATALOG_FIGURES = {
     'Cassandra: CPU time per further row that a batch writes to the same partition',
   ),
   cassandraRowCpuMs: assumeTime(0.002, 'Cassandra: CPU time per further row that a read returns'),
+  cassandraPartitionGb: assumeCapacity(10, 'GB', 'Cassandra: the largest partition that is still workable'),
   cassandraNodeGb: assumeCapacity(4000, 'GB', 'Cassandra: the disk of one node'),
 
   s3LatencyMs: assumeTime(30, 'S3: the time to the first byte'),

@@ -4,6 +4,7 @@
  *   problem/     What a problem requires (`specification.ts`), and what a learner is told of it (`brief.ts`).
  *   notation/    Turns text into tables and flows (`read.ts`).
  *   catalog.ts   What each component can do.
+ *   contracts.ts What each store supports, and what it can lose or return late.
  *   paths.ts     Test 1: the data can reach each operation, and the stores support the statements.
  *   races/       Test 2: the rules hold in every order of events (`search.ts`).
  *   capacity/    Test 3: the peak load and the bill fit.

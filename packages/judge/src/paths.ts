@@ -1,8 +1,17 @@
 /** The Paths test: does every operation have a flow, can its data reach it, and can each store do what is asked of it? */
 
 import { DAY_MS, joinWithAnd } from '@quorum/util';
-import { isEqual, uniq } from 'es-toolkit';
+import { isEqual, uniq, uniqWith } from 'es-toolkit';
 import { getSize } from './catalog.ts';
+import {
+  type CacheFeature,
+  type Feature,
+  getContract,
+  needsCopies,
+  type StatementFeature,
+  type TableFeature,
+  type TransactionFeature,
+} from './contracts.ts';
 import type { Lineage } from './lineage.ts';
 import { findStatementPath } from './notation/access.ts';
 import {
@@ -11,14 +20,20 @@ import {
   getComponent,
   getTable,
   hasCounter,
+  listColumns,
   listStatements,
 } from './notation/names.ts';
 import {
   type Component,
+  type Condition,
+  type Flow,
   type FlowDesign,
   flattenStatements,
+  isNull,
   isTableStatement,
   listAssignments,
+  listExpressions,
+  listReferences,
   type Statement,
   type StatementOf,
   type Table,
@@ -103,11 +118,67 @@ function* findMissingWork(
   }
 }
 
+/** Returns the reason that a store's contract gives for refusing the first of the used features that it refuses. */
+function findRefusal<Used extends Feature>(
+  store: Component,
+  uses: Record<Used, boolean>,
+): string | undefined {
+  const refusals = getContract(store)?.refusals ?? {};
+  const feature = (Object.keys(uses) as Used[]).find((one) => uses[one] && refusals[one]);
+  return feature && refusals[feature]?.text;
+}
+
+const listConditions = (condition: Condition | undefined): Condition[] =>
+  condition
+    ? [condition, ...('operands' in condition ? condition.operands.flatMap(listConditions) : [])]
+    : [];
+
+function recognizeStatement(
+  design: FlowDesign,
+  statement: TableStatement,
+): Record<StatementFeature, boolean> {
+  const { verb } = statement;
+  const table = getTable(design, statement.table);
+  const path = findStatementPath(table, statement);
+  const conditions = listConditions(statement.where);
+  const written = listAssignments(statement).map(({ column }) => column);
+  const upsert =
+    verb === 'insert' && typeof statement.onConflict === 'object' ? statement.onConflict : undefined;
+  const isPartial = verb === 'update' || upsert?.set !== undefined;
+  const omitsColumns =
+    upsert !== undefined && listColumns(design, table.name).some((one) => !written.includes(one));
+  const hasTtl = listStatements(design).some(
+    (one) => one.verb === 'insert' && one.table === table.name && one.ttlSeconds !== undefined,
+  );
+  const order = verb === 'select' ? statement.orderBy?.column : undefined;
+  return {
+    'partial update': isPartial,
+    'write to several rows':
+      (verb === 'update' || verb === 'delete') && !(path.isPrimaryKey && path.isUnique),
+    'short TTL': verb === 'insert' && (statement.ttlSeconds ?? Infinity) < DAY_MS / 1000,
+    'partial write to an expiring row': hasTtl && (isPartial || omitsColumns),
+    or: conditions.some(({ kind }) => kind === 'or'),
+    'inequality in an update':
+      verb === 'update' && conditions.some((one) => one.kind === 'comparison' && one.operator === '!='),
+    'sort outside the key': order !== undefined && !table.key.slice(1).includes(order),
+  };
+}
+
+/** Whether an operation does anything but read from one cache store and reply. The exit of such a read follows a miss. */
+function hasOtherWork(design: FlowDesign, { trigger, statements }: Flow, store: Component): boolean {
+  const isWork = (one: Statement): boolean => {
+    if (one.verb === 'select' && findStore(design, one.table) === store) return false;
+    return one.verb === 'if' ? (one.exit ?? []).some(isWork) : one.verb !== 'return';
+  };
+  return trigger.kind === 'operation' && statements.some(isWork);
+}
+
 function findUnsupportedTable(table: Table, store: Component): string | undefined {
-  if (table.indexes.length > 0 && store.type === 's3')
-    return 'S3 finds objects only by their keys, and has no indexes.';
-  if (table.uniqueKeys.length > 0 && store.type !== 'postgres')
-    return 'Only PostgreSQL can enforce a unique constraint besides the key.';
+  const refusal = findRefusal<TableFeature>(store, {
+    index: table.indexes.length > 0,
+    'unique constraint': table.uniqueKeys.length > 0,
+  });
+  if (refusal) return refusal;
   if (
     getSize(store, 'shards') > 1 &&
     table.uniqueKeys.some((columns) => !columns.includes(table.key[0] ?? ''))
@@ -118,46 +189,23 @@ function findUnsupportedTable(table: Table, store: Component): string | undefine
 
 function findUnsupportedAccess(
   design: FlowDesign,
+  flow: Flow,
   statement: TableStatement,
   store: Component,
 ): string | undefined {
-  const { type } = store;
   const { verb } = statement;
   if (findCache(design, statement.table)) {
     if (verb === 'select' && (statement.isForUpdate || statement.isOnReplica))
       return 'A cache has no locks, and no replicas to choose from.';
-    return verb === 'delete' && type === 'local'
-      ? 'Every instance has its own local cache, and a `delete` reaches only one of them.'
-      : undefined;
+    return findRefusal<CacheFeature>(store, {
+      invalidation: verb === 'delete',
+      'work beside a hit': verb === 'select' && hasOtherWork(design, flow, store),
+    });
   }
   const table = getTable(design, statement.table);
-  const path = findStatementPath(table, statement);
-  if (
-    type === 's3' &&
-    (verb === 'update' ||
-      (verb === 'insert' && typeof statement.onConflict === 'object' && statement.onConflict.set))
-  )
-    return 'An S3 object can be replaced, but not changed in part.';
-  if (
-    (verb === 'update' || verb === 'delete') &&
-    type !== 'postgres' &&
-    type !== 'redis' &&
-    !(path.isPrimaryKey && path.isUnique)
-  )
-    return `It changes one row at a time, so the condition must give the whole key: \`${table.key.join(', ')}\`.`;
-  if (
-    verb === 'insert' &&
-    type !== 'redis' &&
-    type !== 'cassandra' &&
-    (statement.ttlSeconds ?? Infinity) < DAY_MS / 1000
-  )
-    return 'It removes expired rows in the background, up to days late, so its TTL is good only for retention of a day or more.';
-  if (
-    verb === 'select' &&
-    statement.isOnReplica &&
-    (type === 'postgres' || type === 'redis') &&
-    getSize(store, 'replicas') === 0
-  )
+  const refusal = findRefusal(store, recognizeStatement(design, statement));
+  if (refusal) return refusal;
+  if (verb === 'select' && statement.isOnReplica && needsCopies(store) && getSize(store, 'replicas') === 0)
     return 'It has no replicas.';
   const needsEveryRow =
     verb === 'update' ||
@@ -176,8 +224,59 @@ function findUnsupportedAccess(
   return undefined;
 }
 
+/** `on conflict do nothing` covers every unique constraint, and a null collides with nothing. */
+const canBreakUniqueKey = (table: Table, statement: TableStatement): boolean =>
+  !(statement.verb === 'insert' && statement.onConflict === 'nothing') &&
+  listAssignments(statement).some(
+    ({ column, value }) => table.uniqueKeys.flat().includes(column) && !isNull(value),
+  );
+
+function recognizeTransaction(
+  design: FlowDesign,
+  flow: Flow,
+  statements: readonly Statement[],
+): Record<TransactionFeature, boolean> {
+  const accesses = statements.filter(isTableStatement).map((statement) => {
+    const path = findStatementPath(getTable(design, statement.table), statement);
+    const key = [statement.table, path.equalities.map(({ values }) => values)];
+    return { statement, path, key, partition: [statement.table, path.partition?.values] };
+  });
+  const all = flattenStatements(flow.statements);
+  // A message carries every name that its sender knows.
+  const isUsedAfter = (statement: Statement, name: string) =>
+    all
+      .slice(all.indexOf(statement) + 1)
+      .some(
+        (one) =>
+          one.verb === 'send' ||
+          one.verb === 'call' ||
+          listReferences('name', listExpressions(one)).includes(name),
+      );
+  const hasWrite = accesses.some(({ statement }) => statement.verb !== 'select');
+  return {
+    transaction: true,
+    'transaction across partitions': accesses.some(
+      ({ partition }) => !isEqual(partition, accesses[0]?.partition),
+    ),
+    'query in a transaction': accesses.some(({ path }) => !path.isUnique),
+    'result of a transaction':
+      hasWrite &&
+      accesses.some(
+        ({ statement }) =>
+          'outputs' in statement &&
+          statement.outputs.some(({ name, column }) => column !== undefined && isUsedAfter(statement, name)),
+      ),
+    'unhandled unique violation': accesses.some(
+      ({ statement }) => !statement.exit && canBreakUniqueKey(getTable(design, statement.table), statement),
+    ),
+    'row twice in a transaction':
+      uniqWith(accesses, (a, b) => isEqual(a.key, b.key)).length < accesses.length,
+  };
+}
+
 function findUnsupportedTransaction(
   design: FlowDesign,
+  flow: Flow,
   { statements }: StatementOf<'transaction'>,
 ): string | undefined {
   const outside = statements.find(
@@ -191,13 +290,11 @@ function findUnsupportedTransaction(
   if (!store) return undefined;
   if (other)
     return `It uses both \`${store.name}\` and \`${other.name}\`, and a transaction stays in one store.`;
-  if (!['postgres', 'dynamodb', 'redis'].includes(store.type))
-    return `\`${store.name}\` has no transactions.`;
+  const refusal = findRefusal(store, recognizeTransaction(design, flow, statements));
+  if (refusal) return refusal;
   if (accesses.some((one) => one.verb === 'select' && one.isOnReplica))
     return 'A transaction runs on the primary, so it cannot read from a replica.';
   const paths = accesses.map((one) => findStatementPath(getTable(design, one.table), one));
-  if (store.type === 'dynamodb' && paths.some(({ isUnique }) => !isUnique))
-    return 'A DynamoDB transaction names each of its items by its whole key, and cannot run a query.';
   const [first] = paths;
   if (
     getSize(store, 'shards') > 1 &&
@@ -223,23 +320,21 @@ function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure> {
         line,
       );
     const store = trigger.kind === 'change' ? findStore(design, trigger.table) : undefined;
-    if (store?.type === 'redis' || store?.type === 'opensearch')
-      yield reject(
-        `${describe(store)} has no change stream.`,
-        'It keeps no log of changes that a consumer could resume after a crash.',
-        line,
-      );
+    const reason = store && findRefusal(store, { 'change stream': true });
+    if (reason) yield reject(`${describe(store)} has no change stream.`, reason, line);
   }
-  for (const statement of listStatements(design)) {
-    const store = isTableStatement(statement) ? findStore(design, statement.table) : undefined;
-    const reason = isTableStatement(statement) && store && findUnsupportedAccess(design, statement, store);
-    if (reason)
-      yield reject(`${describe(store)} cannot run this \`${statement.verb}\`.`, reason, statement.line);
-    const transactionReason =
-      statement.verb === 'transaction' && findUnsupportedTransaction(design, statement);
-    if (transactionReason)
-      yield reject('No store can run this transaction.', transactionReason, statement.line);
-  }
+  for (const flow of design.flows)
+    for (const statement of flattenStatements(flow.statements)) {
+      const store = isTableStatement(statement) ? findStore(design, statement.table) : undefined;
+      const reason =
+        isTableStatement(statement) && store && findUnsupportedAccess(design, flow, statement, store);
+      if (reason)
+        yield reject(`${describe(store)} cannot run this \`${statement.verb}\`.`, reason, statement.line);
+      const transactionReason =
+        statement.verb === 'transaction' && findUnsupportedTransaction(design, flow, statement);
+      if (transactionReason)
+        yield reject('No store can run this transaction.', transactionReason, statement.line);
+    }
 }
 
 export function testPaths(

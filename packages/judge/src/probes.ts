@@ -20,9 +20,10 @@ import {
 } from './capacity/resources.ts';
 import { sampleVisit } from './capacity/sample.ts';
 import { getCatalog } from './catalog.ts';
+import { getContract, needsCopies } from './contracts.ts';
 import { traceLineage } from './lineage.ts';
 import { createOverloadFinder, loseServerOf, type OverloadFinder } from './load/faults.ts';
-import { findStore, listStatements } from './notation/names.ts';
+import { listStatements } from './notation/names.ts';
 import { readFlowDesign } from './notation/read.ts';
 import type { FlowDesign } from './notation/syntax.ts';
 import { testPaths } from './paths.ts';
@@ -181,18 +182,15 @@ function isExercised({ flow }: WhatIf, { before = [], clients }: Scenario): bool
   );
 }
 
-function describeDisturbance(disturbance: Disturbance, design: FlowDesign): string {
+function describeDisturbance(disturbance: Disturbance, { design, failovers }: Program): string {
   if (disturbance === 'none') return 'Nothing fails, but the steps can happen in any order.';
   if (disturbance === 'pause')
     return 'A server may pause between any two steps, for long enough that timers fire and things expire.';
-  const usesRedis = [...design.tables, ...design.caches].some(
-    ({ name }) => findStore(design, name)?.type === 'redis',
-  );
   const faults = [
     'a server crashes between two steps',
     'a request or message arrives twice',
     ...(design.flows.some(({ lease }) => lease) ? ['a lease is lost'] : []),
-    ...(usesRedis ? ['Redis loses writes in a failover'] : []),
+    ...new Set(failovers.map(({ store }) => `${getContract(store)?.title} loses writes in a failover`)),
   ];
   return `One thing may go wrong: ${faults.slice(0, -1).join(', ')}, or ${faults.at(-1)}.`;
 }
@@ -335,7 +333,7 @@ class RaceProber {
     const situation = [
       ...(whatIf ? [`Suppose that ${whatIf.description}.`] : []),
       trial.scenario.title,
-      describeDisturbance(trial.disturbance, program.design),
+      describeDisturbance(trial.disturbance, program),
     ].join(' ');
     const [shown] = asked.flatMap((one) => (typeof one.outcome === 'object' ? one.outcome.failure : []));
     const isPair = asked.length === 2;
@@ -403,7 +401,7 @@ function probeSizes(program: Program, random: () => number, shouldStop?: () => b
 /** Asks about a component that can't lose a server if there is one, because that is what an interviewer looks for. */
 function probeLostServer(design: FlowDesign, findOverload: OverloadFinder, random: () => number): Probe[] {
   const losses = shuffleList(design.components, random)
-    .filter(({ type, size }) => type === 'postgres' || type === 'redis' || size.instances !== undefined)
+    .filter((component) => needsCopies(component) || component.size.instances !== undefined)
     .map((component) => ({ component, failure: loseServerOf(design, component, findOverload) }));
   const loss = losses.find(({ failure }) => failure) ?? losses[0];
   if (!loss) return [];
@@ -486,7 +484,7 @@ function probeHottestKey(design: FlowDesign, demand: Demand, random: () => numbe
       use.step.accesses
         // A read through caches has an access for each level, and the learner can't know their hit rates.
         .slice(0, 1)
-        .filter(({ store }) => store.type !== 'local' && store.type !== 'cdn')
+        .filter(({ store }) => (getContract(store)?.cache?.place ?? 'server') === 'server')
         .map((access) => ({ ...use, access })),
     ),
     ({ access }) => access.hottestPartitionPerSecond,

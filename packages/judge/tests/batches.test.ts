@@ -40,7 +40,11 @@ describe('a batch', () => {
 
   it('makes one Cassandra write per partition', () => {
     // Each of 100 sites takes 0.2 ms + 99 × 0.01 ms per second on three replicas, which have 24 cores.
-    expect(storeReadings('cassandra', 'on conflict do update').utilization).toBeCloseTo(0.357 / 24, 5);
+    // The TTL keeps the partitions small, so that the CPU is the scarcest resource.
+    expect(storeReadings('cassandra', 'ttl 1 h on conflict do update').utilization).toBeCloseTo(
+      0.357 / 24,
+      5,
+    );
   });
 
   it('makes one S3 object per prefix, unless each insert needs its own answer', () => {

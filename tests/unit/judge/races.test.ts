@@ -36,7 +36,7 @@ const viaStream = (...lines: string[]) =>
 describe('deposits', () => {
   it.each([
     ['a locking read', 'postgres', `on deposit:\n${transaction(REMEMBER, `${READ} for update`, WRITE)}`],
-    ['an atomic transaction', 'dynamodb', `on deposit:\n${transaction(REMEMBER, READ, WRITE)}`],
+    ['an atomic transaction', 'dynamodb', `on deposit:\n${transaction(REMEMBER, ADD)}`],
     [
       'compare-and-set with a retry',
       'postgres',

@@ -3,21 +3,26 @@
 import { requireDefined } from '@quorum/util';
 import { sum, sumBy, uniqBy } from 'es-toolkit';
 import { type Catalog, getSize } from '../catalog.ts';
+import { findContract, getContract } from '../contracts.ts';
 import type { Lineage } from '../lineage.ts';
-import { listLookupColumns } from '../notation/access.ts';
-import { findStore, getComponent, getTable, hasCounter } from '../notation/names.ts';
+import { type AccessPath, listLookupColumns } from '../notation/access.ts';
+import { findStore, getComponent, getTable, hasCounter, listStatements } from '../notation/names.ts';
 import {
   type Cache,
   type Component,
   type Expression,
   type Flow,
+  type FlowDesign,
   flattenStatements,
   isIncrement,
+  isNull,
   isTableStatement,
+  listAssignments,
   listOperands,
   type Statement,
-  type StatementOf,
+  type Table,
   type TableStatement,
+  toRowQuery,
 } from '../notation/syntax.ts';
 import type { CallSpecification, Traffic } from '../problem/specification.ts';
 import type { Program } from '../races/program.ts';
@@ -75,15 +80,6 @@ export interface Demand {
   readonly tableBytes: ReadonlyMap<string, number>;
   readonly maxDatabaseReadsPerSecond?: number;
 }
-
-const toRowQuery = ({ forEachRow, line }: Flow): StatementOf<'select'> | undefined =>
-  forEachRow && {
-    verb: 'select',
-    ...forEachRow,
-    outputs: [],
-    text: `for each row in ${forEachRow.table}`,
-    line,
-  };
 
 /** Whether a statement can start a flow, or give its timer a row to pick up. */
 export function canTrigger(statement: Statement, { trigger, forEachRow }: Flow): boolean {
@@ -387,11 +383,13 @@ class TrafficEstimator {
       laterStatements: inTransaction && inTransaction.length - 1 - inTransaction.indexOf(statement),
       isBulk,
       rowsPerWrite,
-      isConditional:
+      isConditional: isWrite && needsConsensus(design, table),
+      isOnReplica: this.#program.laggingReads.has(statement) && getContract(store)?.lag?.reads !== 'all',
+      indexKeyShares: this.#getIndexKeyShares(table, statement, path, foundShare),
+      largestPartitionBytes:
         statement.verb === 'insert'
-          ? typeof statement.onConflict !== 'object' || statement.where !== undefined
-          : isWrite && listOperands(statement.where).length > 2 * table.key.length,
-      isOnReplica: this.#program.laggingReads.has(statement) && store.type !== 'opensearch',
+          ? (this.#rows.countPartitionRows(table, partitionShare) * rowBytes) / pieces
+          : undefined,
       indexes: table.indexes.length + table.uniqueKeys.length,
     };
     const caches = listCacheChain(design, statement.table);
@@ -412,6 +410,34 @@ class TrafficEstimator {
     );
     // A cache holds the combined result, so only a read that reaches the table visits all the pieces.
     return accesses.map((one) => (one.table === table.name ? visitPieces(one, readPieces) : one));
+  }
+
+  /** A global index has partitions of its own. A write reaches it if it adds, moves or removes the row's entry. */
+  #getIndexKeyShares(
+    table: Table,
+    statement: TableStatement,
+    path: AccessPath,
+    foundShare: number,
+  ): Record<string, number> {
+    if (findContract(this.#program.design, table.name)?.lag?.reads !== 'global indexes') return {};
+    const assignments = listAssignments(statement);
+    const isUsed = (columns: readonly string[]) => {
+      if (statement.verb === 'select') return columns === path.columns;
+      if (statement.verb === 'update') return assignments.some(({ column }) => columns.includes(column));
+      // An index is sparse, so it has no entry for a row that lacks one of its columns.
+      const isSet = (one: string) =>
+        assignments.some(({ column, value }) => column === one && !isNull(value));
+      return statement.verb === 'delete' || columns.every(isSet);
+    };
+    const usedShare = (statement.verb === 'select' ? 1 : foundShare) / (table.pieces ?? 1);
+    return Object.fromEntries(
+      table.indexes
+        .filter((columns) => columns[0] !== table.key[0] && isUsed(columns))
+        .map((columns) => [
+          columns.join(', '),
+          usedShare * getHottestShare(this.#getColumnPopularity(table.name, columns.slice(0, 1))),
+        ]),
+    );
   }
 
   #toCacheAccess(cache: Cache, access: Access): Access {
@@ -440,14 +466,15 @@ class TrafficEstimator {
     const store = getComponent(design, cache.store);
     // An origin shield gathers the misses of all edges, so the origin sees only those of a single cache.
     const edges = getSize(store, 'shield') > 0 ? 1 : catalog.cdnEdges;
-    const copies = store.type === 'local' ? catalog.localCopies : store.type === 'cdn' ? edges : 1;
+    const place = getContract(store)?.cache?.place ?? 'server';
+    const copies = { instance: catalog.localCopies, edge: edges, server: 1 }[place];
     const tableBytes = sumBy(design.tables, (table) =>
       table.store === store.name ? this.#rows.getTableBytes(table) : 0,
     );
     const memory =
-      store.type === 'cdn'
+      place === 'edge'
         ? Infinity
-        : store.type === 'local'
+        : place === 'instance'
           ? catalog.localGb * GB
           : getSize(store, 'gigabytes') * countShards(store) * GB - tableBytes;
     const maxEntries =
@@ -467,6 +494,8 @@ class TrafficEstimator {
     const miss: Access = {
       ...read,
       perSecond: read.perSecond * anyMiss,
+      // The most popular keys are the ones that hit.
+      indexKeyShares: undefined,
       keys,
       rows: (read.rows * keys) / read.keys,
       bytes: (read.bytes * keys) / read.keys,
@@ -486,12 +515,29 @@ class TrafficEstimator {
     return [
       lookup,
       ...this.#readThrough(behind, miss, missed, hottestMisses),
-      ...(store.type === 'redis' ? [fill] : []),
+      ...(place === 'server' ? [fill] : []),
     ];
   }
 }
 
 const CACHE_ENTRY_BYTES = 100;
+
+/** Whether a table's writes need consensus. They all do if one depends on the row that is there, or is in a transaction. */
+function needsConsensus(design: FlowDesign, table: Table): boolean {
+  if (!findContract(design, table.name)?.consensus) return false;
+  const isOwn = (one: Statement) => isTableStatement(one) && one.table === table.name;
+  return listStatements(design).some((one) => {
+    if (one.verb === 'transaction') return one.statements.some(isOwn);
+    if (!isOwn(one)) return false;
+    if (one.verb === 'insert')
+      return (
+        typeof one.onConflict !== 'object' || one.onConflict.set !== undefined || one.where !== undefined
+      );
+    if (one.verb === 'delete')
+      return one.exit !== undefined || listOperands(one.where).length > 2 * table.key.length;
+    return one.verb === 'update';
+  });
+}
 
 interface Usage {
   readonly perSecond: number;

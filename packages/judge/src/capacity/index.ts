@@ -3,7 +3,8 @@
 import { capitalize, formatCountWithNoun, formatDesignSeconds, formatDollars } from '@quorum/util';
 import { maxBy, orderBy, sumBy } from 'es-toolkit';
 import { type Catalog, describeComponent, VCPUS } from '../catalog.ts';
-import { findStore, getComponent, getTable } from '../notation/names.ts';
+import { findContract } from '../contracts.ts';
+import { getComponent, getTable } from '../notation/names.ts';
 import { flattenStatements, type Statement } from '../notation/syntax.ts';
 import { describeBudget, describeDeadline } from '../problem/brief.ts';
 import type { Program } from '../races/program.ts';
@@ -107,7 +108,9 @@ export function findHandWrittenCache({ design }: Program): FlowDemand['flow'] | 
     const all = flattenStatements(statements);
     const reads = all.filter((one) => one.verb === 'select').map(({ table }) => getTable(design, table).name);
     const isFill = (one: Statement) =>
-      one.verb === 'insert' && findStore(design, one.table)?.type === 'redis' && one.table === reads[0];
+      one.verb === 'insert' &&
+      findContract(design, one.table)?.memory !== undefined &&
+      one.table === reads[0];
     return trigger.kind === 'operation' && reads.some((table) => table !== reads[0]) && all.some(isFill);
   });
 }

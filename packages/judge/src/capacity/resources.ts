@@ -1,9 +1,16 @@
 /** Lists everything that can fill up, with how much of it a design needs at the peak and how much it has. */
 
 import { formatCountWithNoun, formatDesignDuration, formatRequestRate } from '@quorum/util';
-import { groupBy, maxBy, sumBy } from 'es-toolkit';
+import { groupBy, maxBy, orderBy, sumBy, uniq } from 'es-toolkit';
 import { type Catalog, getSize, VCPUS } from '../catalog.ts';
-import { type Component, type FlowDesign, STORE_TYPES, type Statement } from '../notation/syntax.ts';
+import { getContract, type KeyQuota } from '../contracts.ts';
+import {
+  type Component,
+  type FlowDesign,
+  receivesFrom,
+  STORE_TYPES,
+  type Statement,
+} from '../notation/syntax.ts';
 import { type Demand, type FlowDemand, GB, getRunDurationMs, type StepDemand } from './demand.ts';
 import { type Access, countShards, getAccessCost } from './stores.ts';
 
@@ -151,10 +158,48 @@ function listCpuResources(demand: Demand, store: Component, catalog: Catalog): R
   }));
 }
 
+/** The quota applies to the hottest key of a table, and separately to that of each global index. */
+function listQuotaResources(
+  store: Component,
+  table: string,
+  uses: readonly (Use & { readonly access: Access })[],
+  quota: KeyQuota,
+  catalog: Catalog,
+): Resource[] {
+  const indexes = uniq(uses.flatMap(({ access }) => Object.keys(access.indexKeyShares ?? {})));
+  return [undefined, ...indexes].flatMap((index) =>
+    (['write', 'read'] as const).map((kind) => ({
+      owner: store.name,
+      name: `the hottest ${index ? `key of the index \`(${index})\`` : quota.keyName} of \`${table}\``,
+      unit: `${kind}${quota.isInUnits ? ' units' : 's'} per second`,
+      capacity: catalog[quota[kind]],
+      parts: uses
+        .filter(
+          ({ access }) => access.isWrite === (kind === 'write') && (!index || access.indexKeyShares?.[index]),
+        )
+        .map((use) => {
+          const { hottestPartitionPerSecond, indexKeyShares, keys, isWrite } = use.access;
+          const perSecond = index
+            ? use.access.perSecond * keys * (indexKeyShares?.[index] ?? 0)
+            : hottestPartitionPerSecond;
+          // An index entry can hold just the keys, and is written outside any transaction.
+          const units = index && isWrite ? 1 : getAccessCost(use.access, catalog).units / keys;
+          return toPart(
+            use,
+            perSecond * units,
+            `${formatRequestRate(perSecond)} on one key${units === 1 ? '' : `, at ${formatAmount(units)} units each`}`,
+            { perSecond, share: perSecond / use.step.perSecond },
+          );
+        }),
+    })),
+  );
+}
+
 function listHotKeyResources(demand: Demand, store: Component, catalog: Catalog): Resource[] {
+  const { locksRows, quota, maxRowKb, maxGb } = getContract(store)?.partition ?? {};
   return Object.entries(groupBy(listAccesses(demand, store), ({ access }) => access.table)).flatMap(
     ([table, uses]): Resource[] => {
-      if (store.type === 'postgres') {
+      if (locksRows) {
         const parts = uses.map((use) => {
           const { hottestRowPerSecond, laterStatements = 0 } = use.access;
           const lockMs =
@@ -181,46 +226,24 @@ function listHotKeyResources(demand: Demand, store: Component, catalog: Catalog)
           },
         ];
       }
-      if (store.type !== 'dynamodb' && store.type !== 's3') return [];
-      const limits =
-        store.type === 's3'
-          ? { read: catalog.s3KeyReads, write: catalog.s3KeyWrites }
-          : { read: catalog.dynamodbKeyReadUnits, write: catalog.dynamodbKeyWriteUnits };
-      const largest = uses.map((use) => toPart(use, use.access.rowBytes / 1024, 'one row')).slice(0, 1);
+      const toSizeLimit = (name: string, unit: string, capacity: number, parts: Part[]): Resource => ({
+        owner: store.name,
+        name: `${name} of \`${table}\``,
+        unit,
+        capacity,
+        parts: orderBy(parts, ['amount'], ['desc']).slice(0, 1),
+        isStorage: true,
+      });
+      const rows = uses.map((use) => toPart(use, use.access.rowBytes / 1024, 'one row'));
+      const partitions = uses.map((use) => {
+        const { largestPartitionBytes = 0, rowBytes } = use.access;
+        const arithmetic = `${formatAmount(largestPartitionBytes / rowBytes)} rows with one partition key, at ${formatAmount(rowBytes)} bytes each`;
+        return toPart(use, largestPartitionBytes / GB, arithmetic);
+      });
       return [
-        ...(['write', 'read'] as const).map((kind) => ({
-          owner: store.name,
-          name: `the hottest ${store.type === 's3' ? 'prefix' : 'partition key'} of \`${table}\``,
-          unit: `${kind}${store.type === 's3' ? 's' : ' units'} per second`,
-          capacity: limits[kind],
-          parts: uses
-            .filter(({ access }) => access.isWrite === (kind === 'write'))
-            .map((use) => {
-              const { hottestPartitionPerSecond, keys } = use.access;
-              const units = getAccessCost(use.access, catalog).units / keys;
-              return toPart(
-                use,
-                hottestPartitionPerSecond * units,
-                `${formatRequestRate(hottestPartitionPerSecond)} on one key${units === 1 ? '' : `, at ${formatAmount(units)} units each`}`,
-                {
-                  perSecond: hottestPartitionPerSecond,
-                  share: hottestPartitionPerSecond / use.step.perSecond,
-                },
-              );
-            }),
-        })),
-        ...(store.type === 's3'
-          ? []
-          : [
-              {
-                owner: store.name,
-                name: `an item of \`${table}\``,
-                unit: 'KB',
-                capacity: catalog.dynamodbItemKb,
-                parts: largest,
-                isStorage: true,
-              },
-            ]),
+        ...(quota ? listQuotaResources(store, table, uses, quota, catalog) : []),
+        ...(maxRowKb ? [toSizeLimit('an item', 'KB', catalog[maxRowKb], rows)] : []),
+        ...(maxGb ? [toSizeLimit('the largest partition', 'GB', catalog[maxGb], partitions)] : []),
       ];
     },
   );
@@ -251,7 +274,7 @@ function listStorageResources(
   return [
     {
       owner: store.name,
-      name: `the ${store.type === 'redis' ? 'memory' : 'storage'} of \`${store.name}\``,
+      name: `the ${getContract(store)?.memory ? 'memory' : 'storage'} of \`${store.name}\``,
       unit: 'GB',
       capacity: gigabytes,
       parts,
@@ -325,7 +348,10 @@ function listQueueResources(demand: Demand, queue: Component, catalog: Catalog):
 /** A request that only reads through a CDN is answered there, and reaches the service only on a miss. */
 function getShareReachingService({ flow, steps }: FlowDemand): number {
   const [first] = steps[0]?.accesses ?? [];
-  return flow.trigger.kind === 'operation' && steps.length === 1 && first?.store.type === 'cdn'
+  return flow.trigger.kind === 'operation' &&
+    steps.length === 1 &&
+    first &&
+    getContract(first.store)?.cache?.place === 'edge'
     ? 1 - (first.hitRate ?? 0)
     : 1;
 }
@@ -410,6 +436,38 @@ function listSerialResources(demand: Demand, catalog: Catalog): Resource[] {
   }));
 }
 
+/** A partition that has one consumer is worked through one record at a time, whatever their keys. */
+function listConsumerResources(demand: Demand, stream: Component, catalog: Catalog): Resource[] {
+  if (!getContract(stream)?.partition?.hasOneConsumer) return [];
+  const partitions = getSize(stream, 'partitions');
+  const consumers = demand.flows.filter(({ flow }) => receivesFrom(flow, stream.name));
+  return Object.values(groupBy(consumers, ({ flow }) => flow.line)).map((flows) => ({
+    owner: stream.name,
+    name: `the consumer of the busiest partition of \`${stream.name}\``,
+    unit: 'ms of work per second',
+    capacity: 1000,
+    servers: 1,
+    parts: flows.map((flow) => {
+      // The runs of a lease can be in any partition, and have a limit of their own.
+      const hottest = flow.flow.lease ? 0 : flow.serialRunsPerSecond;
+      const perSecond = hottest + (flow.triggersPerSecond - hottest) / partitions;
+      // A batch sends its statements to the stores together, so only its calls and its own CPU time add up.
+      const calls = flow.steps.filter(({ call }) => call);
+      const ms = flow.isBulk
+        ? catalog.serviceBatchedRunCpuMs + getRunDurationMs({ ...flow, steps: calls }, catalog)
+        : getRunDurationMs(flow, catalog);
+      return {
+        amount: perSecond * ms,
+        line: flow.flow.line,
+        description: `\`${flow.flow.text}\`, for ${flow.traffic.name}: ${formatRequestRate(flow.triggersPerSecond)} over ${formatCountWithNoun(partitions, 'partition')}, one at a time in each, at ${formatDesignDuration(ms)} each`,
+        flow,
+        perSecond,
+        holdMs: ms,
+      };
+    }),
+  }));
+}
+
 function listThirdPartyResources(demand: Demand): Resource[] {
   const limited = listUses(demand).filter(({ step }) => step.call?.limitPerSecond);
   return Object.entries(groupBy(limited, ({ step }) => step.call?.party ?? '')).map(([owner, uses]) => ({
@@ -446,7 +504,7 @@ function listDatabaseReadResources(design: FlowDesign, demand: Demand): Resource
   const capacity = demand.maxDatabaseReadsPerSecond;
   if (!capacity) return [];
   const parts = design.components
-    .filter(({ type }) => type !== 'redis' && STORE_TYPES.some((one) => one === type))
+    .filter((store) => !getContract(store)?.memory && STORE_TYPES.some((one) => one === store.type))
     .flatMap((store) => listAccesses(demand, store))
     .filter(({ access }) => !access.isWrite)
     .map((use) =>
@@ -464,6 +522,7 @@ export function listResources(design: FlowDesign, demand: Demand, catalog: Catal
       ...listCpuResources(demand, component, catalog),
       ...listStorageResources(design, demand, component, catalog),
       ...listQueueResources(demand, component, catalog),
+      ...listConsumerResources(demand, component, catalog),
       ...(component.size.instances
         ? listServiceResources(demand, component, component.size.instances, catalog)
         : []),

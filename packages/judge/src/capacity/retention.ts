@@ -1,7 +1,9 @@
 /** Checks that the records that a problem must keep are somewhere durable, so that dropping them can't shrink the bill. */
+
 import { DAY_MS } from '@quorum/util';
+import { findContract } from '../contracts.ts';
 import type { Lineage } from '../lineage.ts';
-import { findStore, listStatements } from '../notation/names.ts';
+import { listStatements } from '../notation/names.ts';
 import {
   type FlowDesign,
   flattenStatements,
@@ -45,7 +47,8 @@ export function findLostRecord(
     const findLoss = ({ name, newest }: Table) => {
       const isShortLived = (one: Statement) =>
         one.verb === 'insert' && one.table === name && (one.ttlSeconds ?? Infinity) < seconds;
-      if (findStore(design, name)?.type === 'redis') return 'is in Redis, which is not durable';
+      const contract = findContract(design, name);
+      if (contract?.memory) return `is in ${contract.title}, which is not durable`;
       if (listStatements(design).some(isShortLived)) return 'has a shorter TTL';
       // A sweeper of abandoned holds deletes too, but it leaves the rows of completed visits.
       const isDeleted = listStatements(design).some((one) => one.verb === 'delete' && one.table === name);

@@ -96,6 +96,17 @@ export class RowEstimator {
     );
   }
 
+  /** Counts the rows of the partition that gets this share (0 to 1) of the peak's inserts, as far as the rest of the key allows. */
+  countPartitionRows(table: Table, share: number): number {
+    const possible = Math.max(
+      1,
+      ...table.key.slice(1).map((column) => this.#countKeyValues(table, column, [])),
+    );
+    // The key that is hottest at the peak cools off afterward, unless it is the only one.
+    const lastingShare = share < 1 ? share / this.#specification.peakToAverage : 1;
+    return Math.min(this.countRows(table) * lastingShare, possible, table.newest ?? Infinity);
+  }
+
   /** Counts the values of a key column that go with one value of the given fields. */
   #countKeyValues(table: Table, column: string, givenFields: readonly string[], traffic?: Traffic): number {
     const { fields } = this.#specification;

@@ -20,13 +20,17 @@ export interface Access {
   readonly hottestPartitionPerSecond: number;
   /** The executions per second that write or lock the most popular row. */
   readonly hottestRowPerSecond: number;
+  /** For each global index that it reads or writes, the share (0 to 1) of its keys that go to the most popular value. */
+  readonly indexKeyShares?: Readonly<Record<string, number>>;
+  /** For an insert: the bytes that the largest partition grows to. */
+  readonly largestPartitionBytes?: number;
   /** How many more round trips its transaction makes before it commits. It is undefined outside a transaction. */
   readonly laterStatements?: number;
   /** Many executions share a request, because they are part of a batch or a fan-out. */
   readonly isBulk?: boolean;
   /** How many inserts of a batch have the same partition key on average, and so share a Cassandra write or an S3 object. */
   readonly rowsPerWrite?: number;
-  /** A write that depends on the row that is there. */
+  /** A write that needs a round of consensus, in a store whose contract says that some do. */
   readonly isConditional?: boolean;
   readonly isOnReplica?: boolean;
   readonly indexes: number;

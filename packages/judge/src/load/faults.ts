@@ -10,6 +10,7 @@ import { describeOverload } from '../capacity/index.ts';
 import { getUtilization, listResources } from '../capacity/resources.ts';
 import type { VisitSample } from '../capacity/sample.ts';
 import { type Catalog, describeComponent, getSize } from '../catalog.ts';
+import { needsCopies } from '../contracts.ts';
 import type { Lineage } from '../lineage.ts';
 import { findTable } from '../notation/names.ts';
 import {
@@ -40,10 +41,8 @@ const describeLoss = (component: Component): CounterexampleStep => ({
   line: component.line,
 });
 
-/** The other types of store keep several copies by themselves. */
 export const hasOneCopy = (store: Component): boolean =>
-  (store.type === 'postgres' || store.type === 'redis') &&
-  getSize(store, 'standby') + getSize(store, 'replicas') === 0;
+  needsCopies(store) && getSize(store, 'standby') + getSize(store, 'replicas') === 0;
 
 function findOnlyCopy(design: FlowDesign, store: Component, flow: Flow): TestFailure | undefined {
   if (!hasOneCopy(store)) return undefined;

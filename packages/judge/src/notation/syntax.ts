@@ -192,6 +192,16 @@ export const flattenStatements = (statements: readonly Statement[]): Statement[]
     ...flattenStatements(statement.verb === 'transaction' ? statement.statements : (statement.exit ?? [])),
   ]);
 
+/** Returns the query of a flow's `for each row` as a `select`. */
+export const toRowQuery = ({ forEachRow, line }: Flow): StatementOf<'select'> | undefined =>
+  forEachRow && {
+    verb: 'select',
+    ...forEachRow,
+    outputs: [],
+    text: `for each row in ${forEachRow.table}`,
+    line,
+  };
+
 export const receivesFrom = ({ trigger }: Flow, queue: string): boolean =>
   trigger.kind === 'message' && trigger.queue === queue;
 
@@ -221,6 +231,9 @@ export function listExpressions(statement: Statement): readonly Expression[] {
   if (statement.verb === 'if') return listOperands(statement.condition);
   return statement.verb === 'return' ? statement.values : [];
 }
+
+export const isNull = (expression: Expression): boolean =>
+  expression.kind === 'literal' && expression.value === null;
 
 /** Lists the terms of expressions, without the arithmetic that combines them. */
 export const listTerms = (expressions: readonly Expression[]): Expression[] =>

@@ -84,12 +84,12 @@ class Narrator {
       };
     }
     if (!('run' in event)) {
-      const store = this.#machine.program.design.components.find(({ type }) => type === 'redis');
+      const { store } = event;
       const loss = event.kind === 'lose last write' ? 'its last write' : 'its recent writes';
       return {
-        text: `\`${store?.name}\` fails over and loses ${loss}.`,
-        line: store?.line,
-        event: { kind: 'fault', from: store?.name, label: `loses ${loss}` },
+        text: `\`${store.name}\` fails over${store.size.replicas ? ' to an asynchronous replica' : ''} and loses ${loss}.`,
+        line: store.line,
+        event: { kind: 'fault', from: store.name, label: `loses ${loss}` },
       };
     }
     const actor = this.#getActor(event.run);

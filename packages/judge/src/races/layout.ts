@@ -35,8 +35,8 @@ export class WorldLayout {
   readonly lagging: Part<Fields | null>;
   /** The entries of all caches. Each holds the result of one query. */
   readonly cached: Part<CacheEntry>;
-  /** What Redis held before its last write, as a single value. It is absent if no failover can happen anymore. */
-  readonly beforeLastRedisWrite: Part<RowChanges>;
+  /** What each store that can lose writes held before its last one, by its name. It is empty if no failover can happen anymore. */
+  readonly beforeLastWrite: Part<RowChanges>;
   /** For each ordered lane that has a run in progress, the messages that wait behind it. */
   readonly lanes: Part<readonly Run[]>;
   /** The sources of `uuid()` and `:offset`, and the count of short waits. */
@@ -53,7 +53,7 @@ export class WorldLayout {
     this.locked = store.addPart();
     this.lagging = store.addPart();
     this.cached = store.addPart();
-    this.beforeLastRedisWrite = store.addPart();
+    this.beforeLastWrite = store.addPart();
     this.lanes = store.addPart();
     this.counters = store.addPart();
     this.replies = store.addPart();

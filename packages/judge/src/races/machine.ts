@@ -2,8 +2,9 @@
 
 import { getElementOrThrow } from '@quorum/util';
 import { range } from 'es-toolkit';
+import { findContract, getContract, type WriteLoss } from '../contracts.ts';
 import { COPY_NUMBER_COLUMN, findStore, getTable } from '../notation/names.ts';
-import { listReferences, type Statement } from '../notation/syntax.ts';
+import { type Component, listReferences, type Statement } from '../notation/syntax.ts';
 import type { History } from '../problem/history.ts';
 import { type Fields, type Situation, START_TIME } from '../problem/specification.ts';
 import { type Location, ReadMemo, WorldAccess } from './access.ts';
@@ -11,8 +12,8 @@ import { Environment } from './environment.ts';
 import { EXPIRES, WorldLayout } from './layout.ts';
 import { getInstruction, type Program } from './program.ts';
 import { type InternedRun, type Run, RunStore, type SearchBudget } from './state.ts';
-import { createRequestRun, createRun, type Event, type RedisFault, type RunFault, Step } from './step.ts';
-import { getAddress, getTableName, listRows } from './storage.ts';
+import { createRequestRun, createRun, type Event, type RunFault, Step } from './step.ts';
+import { getAddress, getTableName, listRows, toStoreScope } from './storage.ts';
 import { evaluate, evaluateAssignments } from './values.ts';
 import {
   type Contents,
@@ -33,8 +34,6 @@ const SHORT_WAITS = 'short waits';
 
 /** Three clients cannot use up more copies of a row than this. */
 const MAX_COPIES = 8;
-
-const REDIS_FAULTS: readonly RedisFault[] = ['lose last write', 'lose all writes'];
 
 const BYTES_PER_TRANSITION = 900;
 
@@ -118,16 +117,13 @@ export class Machine {
   readonly #records: RunRecord[] = [];
   readonly #firstRuns = new Map<string, readonly InternedRun[]>();
   readonly #dueTicks = new ReadMemo<readonly Tick[]>();
-  readonly #redisLosses: Record<RedisFault, ReadMemo<readonly Entry[]>> = {
-    'lose last write': new ReadMemo(),
-    'lose all writes': new ReadMemo(),
-  };
+  readonly #writeLosses: readonly { store: Component; kind: WriteLoss; memo: ReadMemo<readonly Entry[]> }[];
   readonly #deadlines = new Map<Contents, readonly number[]>();
   readonly #histories = new Map<Contents, Map<Contents, History>>();
   /** The parts that hold something with a time in it. */
   readonly #timedParts: readonly Part[];
 
-  /** @param canFail Whether faults will be injected, in which case the world must remember what Redis could lose. */
+  /** @param canFail Whether faults will be injected, in which case the world must remember what a failover could lose. */
   constructor(program: Program, situation: Situation, budget: SearchBudget, canFail: boolean) {
     this.program = program;
     this.budget = budget;
@@ -136,10 +132,13 @@ export class Machine {
     this.runs = new RunStore(budget);
     this.layout = new WorldLayout(program.design, this.worlds);
     this.#timedParts = [...this.layout.tables.values(), this.layout.cached];
-    const usesRedis = program.design.components.some(({ type }) => type === 'redis');
+    this.#writeLosses = program.failovers.flatMap(({ store, losses }) =>
+      losses.map((kind) => ({ store, kind, memo: new ReadMemo<readonly Entry[]>() })),
+    );
     const world = this.#changeWorld(this.worlds.createWorld([]), (access) => {
       access.set(this.layout.clock, '', START_TIME);
-      if (canFail && usesRedis) access.set(this.layout.beforeLastRedisWrite, '', {});
+      if (canFail)
+        for (const { store } of program.failovers) access.set(this.layout.beforeLastWrite, store.name, {});
       this.#insertInitialRows(access);
     });
     this.initialState = { world, runs: [] };
@@ -307,7 +306,12 @@ export class Machine {
       const table = forEachRow && getTable(this.program.design, forEachRow.table);
       const scope = { now: access.get(this.layout.clock) ?? 0, names: {} };
       const rows = table
-        ? listRows(access.list(this.layout.getRows(table.name)).values(), table, forEachRow.where, scope)
+        ? listRows(
+            access.list(this.layout.getRows(table.name)).values(),
+            table,
+            forEachRow.where,
+            toStoreScope(findContract(this.program.design, table.name), scope),
+          )
         : [{}];
       return rows.map((row): Tick => {
         const tick = `${flow}|${table ? getAddress(table, row) : ''}`;
@@ -365,7 +369,7 @@ export class Machine {
     change(layout.cached, ({ expires }) => expires <= now);
     change(layout.lagging, () => true);
     // The replicas have caught up, so a failover can no longer lose just the last write.
-    change(layout.beforeLastRedisWrite, () => true, {});
+    change(layout.beforeLastWrite, () => true, {});
     if (wait === 'short')
       changes.push(
         worlds.getEntry(worlds.getCell(layout.counters, SHORT_WAITS), this.#countShortWaits(state.world) + 1),
@@ -428,26 +432,29 @@ export class Machine {
     return moves;
   }
 
-  /** Redis replicates asynchronously, so a failover can lose the last write, or all of them if there was no replica. */
-  listRedisFaults({ world, runs }: State): Move[] {
-    if (getContents(world, this.layout.beforeLastRedisWrite).entries.length === 0) return [];
-    return REDIS_FAULTS.map((kind) => {
-      const memo = this.#redisLosses[kind];
+  /** Lists the ways in which a store can fail over and lose writes that it has acknowledged. */
+  listFailovers({ world, runs }: State): Move[] {
+    if (getContents(world, this.layout.beforeLastWrite).entries.length === 0) return [];
+    // A failover would abort the open transactions, which is the same as one that comes before they begin.
+    const hasLocks = getContents(world, this.layout.locked).entries.length > 0;
+    return this.#writeLosses.flatMap(({ store, kind, memo }) => {
+      if (hasLocks && getContract(store)?.transactions?.isInteractive) return [];
       let changes = memo.find(world);
       if (!changes) {
         const access = new WorldAccess(this.worlds, world);
-        if (kind === 'lose last write') this.#loseLastRedisWrite(access);
-        else this.#loseAllRedisWrites(access);
-        access.set(this.layout.beforeLastRedisWrite, '', undefined);
+        if (kind === 'lose last write') this.#loseLastWrite(access, store);
+        else this.#loseAllWrites(access, store);
+        for (const failover of this.program.failovers)
+          access.set(this.layout.beforeLastWrite, failover.store.name, undefined);
         changes = memo.add(world, access.reads, access.listChanges());
       }
-      return { state: { world: this.worlds.write(world, changes), runs }, events: [{ kind }] };
+      return { state: { world: this.worlds.write(world, changes), runs }, events: [{ kind, store }] };
     });
   }
 
-  #loseLastRedisWrite(access: WorldAccess): void {
+  #loseLastWrite(access: WorldAccess, store: Component): void {
     const now = access.get(this.layout.clock) ?? 0;
-    for (const [address, row] of Object.entries(access.get(this.layout.beforeLastRedisWrite) ?? {}))
+    for (const [address, row] of Object.entries(access.get(this.layout.beforeLastWrite, store.name) ?? {}))
       access.set(
         this.layout.getRows(getTableName(address)),
         address,
@@ -455,16 +462,16 @@ export class Machine {
       );
   }
 
-  #loseAllRedisWrites(access: WorldAccess): void {
-    const isInRedis = (table: string) => findStore(this.program.design, table)?.type === 'redis';
+  #loseAllWrites(access: WorldAccess, store: Component): void {
+    const isInStore = (table: string) => findStore(this.program.design, table) === store;
     for (const [table, rows] of this.layout.tables) {
-      if (!isInRedis(table)) continue;
+      if (!isInStore(table)) continue;
       for (const address of access.list(rows).keys()) access.set(rows, address, undefined);
       for (const { cell, value } of getContents(this.initialState.world, rows).entries)
         access.set(rows, cell.key, value);
     }
     for (const [id, { cache }] of access.list(this.layout.cached))
-      if (isInRedis(cache)) access.set(this.layout.cached, id, undefined);
+      if (isInStore(cache)) access.set(this.layout.cached, id, undefined);
   }
 
   /** Whether a run's next step commutes with everything that the others can do, so that it may as well come first. */

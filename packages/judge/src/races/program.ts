@@ -1,9 +1,10 @@
 /** Compiles flows to flat instructions, each of which is one atomic step for the search. */
+
 import { getElementOrThrow } from '@quorum/util';
+import { findContract, listWriteLosses, type WriteLoss } from '../contracts.ts';
 import { findStatementPath } from '../notation/access.ts';
 import {
   findCache,
-  findStore,
   getComponent,
   getTable,
   isOrdered,
@@ -11,6 +12,7 @@ import {
   listStatements,
 } from '../notation/names.ts';
 import {
+  type Component,
   type Flow,
   type FlowDesign,
   flattenStatements,
@@ -23,6 +25,7 @@ import {
   receivesFrom,
   type Statement,
   type StatementOf,
+  toRowQuery,
 } from '../notation/syntax.ts';
 import type { Specification } from '../problem/specification.ts';
 import { FOUND } from './values.ts';
@@ -41,6 +44,8 @@ export type Instruction = (
   readonly transaction?: number;
   /** Nothing can come between this and the instruction before it. */
   readonly isJoined?: boolean;
+  /** It is in a transaction that cannot roll back, so its exit keeps the earlier writes. */
+  readonly commitsOnExit?: boolean;
   /** It touches nothing that another run can change, including the clock. */
   readonly isIndependent?: boolean;
   /** The names that this or a later instruction reads. A run forgets the others, which merges equivalent states. */
@@ -54,12 +59,23 @@ interface CompiledFlow {
   readonly instructions: readonly Instruction[];
 }
 
+interface Failover {
+  readonly store: Component;
+  readonly losses: readonly WriteLoss[];
+}
+
 export interface Program {
   readonly specification: Specification;
   readonly design: FlowDesign;
   readonly flows: readonly CompiledFlow[];
   /** The reads that may miss the latest writes. */
   readonly laggingReads: ReadonlySet<Statement>;
+  /** The flows whose `for each row` may miss them. A timer is not among them, because it looks again. */
+  readonly laggingFanOuts: ReadonlySet<Flow>;
+  /** The tables that either kind reads. */
+  readonly laggingTables: ReadonlySet<string>;
+  /** The stores in use that can lose writes in a failover. */
+  readonly failovers: readonly Failover[];
   /** The durations that conditions add to a stored time or subtract from `now`, in seconds, including 0. */
   readonly timeOffsets: readonly number[];
   /** A row's key or an idempotency key contains `now`, so it matters that a repeat happens a moment later. */
@@ -81,6 +97,13 @@ function isIndependent(design: FlowDesign, statement: Statement, following: Stat
   );
 }
 
+/** The Paths test has made sure that a transaction stays in one store. */
+const findTransactionRules = (design: FlowDesign, statements: readonly Statement[]) =>
+  statements
+    .filter(isTableStatement)
+    .map(({ table }) => findContract(design, table)?.transactions)
+    .find(Boolean);
+
 function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
   const instructions: Instruction[] = [];
   const exits: [Instruction, readonly Statement[]][] = [];
@@ -93,7 +116,9 @@ function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
     return getElementOrThrow(instructions, instructions.length - 1);
   }
 
-  function addStatements(statements: readonly Statement[], transaction?: number, isAtomic = false): void {
+  function addStatements(statements: readonly Statement[], transaction?: number): void {
+    const rules = transaction === undefined ? undefined : findTransactionRules(design, statements);
+    const isAtomic = transaction !== undefined && !rules?.isInteractive;
     for (const [position, statement] of statements.entries()) {
       const { verb } = statement;
       const isJoined =
@@ -107,16 +132,14 @@ function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
         statement,
         transaction,
         isJoined,
+        commitsOnExit: rules?.canRollBack === false,
         isIndependent: isIndependent(design, statement, statements[position + 1]),
       });
       if (statement.exit) exits.push([instruction, statement.exit]);
       if (verb === 'select' && findCache(design, statement.table)) add({ kind: 'fill cache', statement });
       if (verb === 'transaction') {
-        // Only PostgreSQL has interactive transactions. The other stores run all the statements at once.
-        const isOneStep = !statement.statements.some(
-          (one) => isTableStatement(one) && findStore(design, one.table)?.type === 'postgres',
-        );
-        addStatements(statement.statements, index, isOneStep);
+        const isOneStep = !findTransactionRules(design, statement.statements)?.isInteractive;
+        addStatements(statement.statements, index);
         add({ kind: 'commit', transaction: index, isJoined: isOneStep });
       }
     }
@@ -195,16 +218,16 @@ function findLiveNames(program: Program): void {
   }
 }
 
-/** Replicas, search indexes and DynamoDB's global secondary indexes are all updated after the write has returned. */
+/** Replicas are updated after the write has returned, and so is whatever else the store's contract names. */
 function canLag(design: FlowDesign, statement: Statement): boolean {
   if (statement.verb !== 'select' || findCache(design, statement.table)) return false;
   const table = getTable(design, statement.table);
-  const type = findStore(design, table.name)?.type;
+  const reads = findContract(design, table.name)?.lag?.reads;
   const firstColumn = findStatementPath(table, statement).columns[0] ?? table.key[0];
   return (
     statement.isOnReplica === true ||
-    type === 'opensearch' ||
-    (type === 'dynamodb' && firstColumn !== table.key[0])
+    reads === 'all' ||
+    (reads === 'global indexes' && firstColumn !== table.key[0])
   );
 }
 
@@ -234,12 +257,34 @@ function hasTimeInKey(design: FlowDesign, statement: Statement): boolean {
   return listTerms(parts).some(({ kind }) => kind === 'now');
 }
 
+function listFailovers({ faults }: Specification, design: FlowDesign): Failover[] {
+  const mustSurviveLoss = faults.some(({ kind }) => kind === 'lose a server');
+  return design.components
+    .filter(({ name }) => [...design.tables, ...design.caches].some(({ store }) => store === name))
+    .map((store) => ({ store, losses: listWriteLosses(store, mustSurviveLoss) }))
+    .filter(({ losses }) => losses.length > 0);
+}
+
 export function compileProgram(specification: Specification, design: FlowDesign): Program {
+  const laggingReads = listStatements(design)
+    .filter(isTableStatement)
+    .filter((statement) => canLag(design, statement));
+  const laggingFanOuts = design.flows.filter((flow) => {
+    const query = toRowQuery(flow);
+    return query && flow.trigger.kind !== 'timer' && canLag(design, query);
+  });
   const program = {
     specification,
     design,
     flows: design.flows.map((flow) => compileFlow(design, flow)),
-    laggingReads: new Set(listStatements(design).filter((statement) => canLag(design, statement))),
+    laggingReads: new Set(laggingReads),
+    laggingFanOuts: new Set(laggingFanOuts),
+    laggingTables: new Set(
+      [...laggingReads, ...laggingFanOuts.flatMap(({ forEachRow }) => forEachRow ?? [])].map(
+        ({ table }) => table,
+      ),
+    ),
+    failovers: listFailovers(specification, design),
     timeOffsets: listTimeOffsets(design),
     hasTimeInKey: listStatements(design).some((statement) => hasTimeInKey(design, statement)),
   };

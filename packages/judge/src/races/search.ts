@@ -232,7 +232,7 @@ class ScenarioSearch {
     const independent = this.#findIndependentRun(state, ready);
     if (bit === PAUSE) return independent || this.#quietNodes.has(node) ? [] : machine.listPauses(state);
     if (independent) return machine.listRunFaults(state, [independent]);
-    return [...machine.listRunFaults(state, ready), ...machine.listRedisFaults(state)];
+    return [...machine.listRunFaults(state, ready), ...machine.listFailovers(state)];
   }
 
   /** Makes the later requests in a state in which all is quiet, and checks the result. */

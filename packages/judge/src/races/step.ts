@@ -2,10 +2,13 @@
 
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { isEqual, pick } from 'es-toolkit';
+import { findContract, type WriteLoss } from '../contracts.ts';
 import { findStatementPath } from '../notation/access.ts';
-import { findCache, findStore, getComponent, getTable, isOrdered } from '../notation/names.ts';
+import { findCache, getComponent, getTable, isOrdered } from '../notation/names.ts';
 import {
+  type Component,
   type Flow,
+  type FlowDesign,
   isTableStatement,
   LEASES_TABLE,
   RETRY_STATUS,
@@ -33,6 +36,8 @@ import {
   listCacheChain,
   listRows,
   readOutputs,
+  sortRows,
+  toStoreScope,
   type View,
 } from './storage.ts';
 import { CLOCK_TICK_SECONDS, evaluate, FOUND, isTrue, type Scope, toSingle } from './values.ts';
@@ -40,12 +45,11 @@ import { CLOCK_TICK_SECONDS, evaluate, FOUND, isTrue, type Scope, toSingle } fro
 const RETRY_DELAY_SECONDS = 1;
 
 export type RunFault = 'duplicate' | 'crash and retry' | 'crash' | 'lose lease';
-export type RedisFault = 'lose last write' | 'lose all writes';
 
 /** Something that happened. `run` is the run as it was before the step. */
 export type Event =
   | { readonly kind: 'time'; readonly seconds: number; readonly isPause: boolean }
-  | { readonly kind: RedisFault }
+  | { readonly kind: WriteLoss; readonly store: Component }
   | ({ readonly run: Run } & (
       | {
           readonly kind:
@@ -216,8 +220,9 @@ export class Step implements Scope, CallLog {
   injectFault(kind: RunFault): void {
     const run = this.#before;
     this.events.push({ kind, run });
-    // There is only one fault, so Redis can no longer fail over.
-    this.world.set(this.#layout.beforeLastRedisWrite, '', undefined);
+    // There is only one fault, so no store can fail over anymore.
+    for (const { store } of this.#program.failovers)
+      this.world.set(this.#layout.beforeLastWrite, store.name, undefined);
     if (kind === 'duplicate') {
       // The copy of an ordered message belongs to a consumer that has lost its partition, so it holds up no other.
       this.runs.push(run, { ...run, lane: undefined });
@@ -255,7 +260,9 @@ export class Step implements Scope, CallLog {
       case 'for each row': {
         const { table: name, where } = requireDefined(this.#flow.forEachRow, 'the rows of the flow');
         const table = getTable(this.#program.design, name);
-        const rows = listRows(this.world.list(this.#layout.getRows(table.name)).values(), table, where, this);
+        const lagging = this.#program.laggingFanOuts.has(this.#flow) ? this.#readLagging(table) : undefined;
+        const view = this.#createView(table, lagging);
+        const rows = listRows(view.listRows(), table, where, toStoreScope(view.contract, this));
         this.runs.push(
           ...rows.map((row) =>
             createRun(this.#program, run.flow, { ...this.#run.names, ...row }, instruction.next),
@@ -266,18 +273,9 @@ export class Step implements Scope, CallLog {
       }
       case 'acquire lease':
         return this.#acquireLease() ? instruction.next : 'blocked';
-      case 'commit': {
-        const changes = Object.fromEntries(
-          (this.#run.locks ?? []).map((address) => [
-            address,
-            this.world.get(this.#layout.locked, address) ?? null,
-          ]),
-        );
-        this.#rollBack();
-        this.#commit(changes);
-        this.events.push({ kind: 'commit', run });
+      case 'commit':
+        this.#commitTransaction();
         return instruction.next;
-      }
       case 'fill cache': {
         const { statement } = instruction;
         this.#fill(statement, this.#run.loaded ?? []);
@@ -288,6 +286,18 @@ export class Step implements Scope, CallLog {
       default:
         return this.#executeStatement(instruction, instruction.statement);
     }
+  }
+
+  #commitTransaction(): void {
+    const changes = Object.fromEntries(
+      (this.#run.locks ?? []).map((address) => [
+        address,
+        this.world.get(this.#layout.locked, address) ?? null,
+      ]),
+    );
+    this.#rollBack();
+    this.#commit(changes);
+    this.events.push({ kind: 'commit', run: this.#before });
   }
 
   #executeStatement(instruction: Instruction, statement: Statement): number | 'blocked' {
@@ -304,6 +314,7 @@ export class Step implements Scope, CallLog {
       const { isFound, values, note, outputs } = result;
       this.events.push({ kind: 'statement', run: this.#before, statement, isFound, values, note });
       if (instruction.exit !== undefined && isFound === (statement.verb === 'if')) {
+        if (instruction.commitsOnExit && this.#run.locks?.length) this.#commitTransaction();
         if (this.#run.locks?.length) this.events.push({ kind: 'rollback', run: this.#before });
         this.#rollBack();
         return instruction.exit;
@@ -329,8 +340,8 @@ export class Step implements Scope, CallLog {
     const result = executeStatement(view, table, statement, this);
     if (result === 'blocked') {
       if (!view.candidates && !findStatementPath(table, statement).isUnique) {
-        const matched = listRows(view.listRows(), table, statement.where, this);
-        this.#run.awaitedRows = matched.map((row) => getAddress(table, row));
+        const matched = listRows(view.listRows(), table, statement.where, toStoreScope(view.contract, this));
+        this.#run.awaitedRows = sortRows(matched, statement).map((row) => getAddress(table, row));
         this.events.push({ kind: 'wait', run: this.#before, statement });
       }
       return result;
@@ -338,7 +349,7 @@ export class Step implements Scope, CallLog {
     this.#run.awaitedRows = undefined;
     // An id that was never stored must not make this state differ from the one before.
     if (result.rows.length === 0) rollBackToSavepoint();
-    const outcome = describeRows(statement, result.rows);
+    const outcome = describeRows(design, statement, result.rows);
     // A count of 0 is a result like any other, so a cache stores it.
     if (outcome.isFound && findCache(design, statement.table)) this.#run.loaded = result.rows;
 
@@ -373,6 +384,7 @@ export class Step implements Scope, CallLog {
       return (address in lagging ? lagging[address] : world.get(committed, address)) ?? undefined;
     }
     return {
+      contract: findContract(this.#program.design, table.name),
       candidates: this.#run.awaitedRows,
       findRow,
       listRows() {
@@ -409,7 +421,7 @@ export class Step implements Scope, CallLog {
       if (!entry) continue;
       this.#fill(statement, entry.rows, level);
       return {
-        ...describeRows(statement, entry.rows),
+        ...describeRows(this.#program.design, statement, entry.rows),
         note: entry.isOutdated ? 'outdated cache hit' : 'cache hit',
       };
     }
@@ -427,9 +439,10 @@ export class Step implements Scope, CallLog {
   }
 
   #commit(writes: RowChanges): void {
-    const { design, laggingReads } = this.#program;
-    const { lagging, beforeLastRedisWrite } = this.#layout;
-    const oldInRedis: Record<string, Fields | null> = {};
+    const { design, laggingTables, failovers } = this.#program;
+    const { lagging, beforeLastWrite } = this.#layout;
+    const oldRows: Record<string, Fields | null> = {};
+    let store: string | undefined;
     for (const [address, row] of Object.entries(writes)) {
       const table = getTableName(address);
       const rows = this.#layout.getRows(table);
@@ -437,14 +450,16 @@ export class Step implements Scope, CallLog {
       // A write that changes nothing appears in no change stream.
       if (isEqual(row, old)) continue;
       this.world.set(rows, address, row ?? undefined);
-      const canLag = [...laggingReads].some((read) => isTableStatement(read) && read.table === table);
-      if (canLag && this.world.get(lagging, address) === undefined) this.world.set(lagging, address, old);
-      if (findStore(design, table)?.type === 'redis') oldInRedis[address] = old;
+      if (laggingTables.has(table) && this.world.get(lagging, address) === undefined)
+        this.world.set(lagging, address, old);
+      oldRows[address] = old;
+      store = getTable(design, table).store;
       this.#ageCaches(table);
       if (row) this.#publishChange(table, address, row);
     }
-    if (Object.keys(oldInRedis).length > 0 && this.world.get(beforeLastRedisWrite))
-      this.world.set(beforeLastRedisWrite, '', oldInRedis);
+    // A commit stays in one store.
+    if (store && failovers.some((one) => one.store.name === store) && this.world.get(beforeLastWrite, store))
+      this.world.set(beforeLastWrite, store, oldRows);
   }
 
   #publishChange(table: string, address: string, row: Fields): void {
@@ -465,7 +480,9 @@ export class Step implements Scope, CallLog {
     const { design } = this.#program;
     if (this.#environment.situation.withinSeconds === undefined || design.caches.length === 0) return;
     const { trigger, batchSeconds = 0 } = this.#flow;
-    const delaySeconds = batchSeconds + (trigger.kind === 'timer' ? trigger.periodSeconds : 0);
+    // A cache can also be filled with the old rows for as long as its source still returns them.
+    const lagSeconds = findContract(design, source)?.lag?.seconds ?? 0;
+    const delaySeconds = batchSeconds + (trigger.kind === 'timer' ? trigger.periodSeconds : 0) + lagSeconds;
     for (const [id, entry] of this.world.list(this.#layout.cached))
       this.world.set(
         this.#layout.cached,
@@ -618,9 +635,13 @@ type Outcome = Pick<Extract<Event, { kind: 'statement' }>, 'isFound' | 'values' 
   readonly outputs?: Fields;
 };
 
-function describeRows(statement: TableStatement, rows: readonly Fields[]): Outcome {
+function describeRows(design: FlowDesign, statement: TableStatement, rows: readonly Fields[]): Outcome {
   if (statement.verb === 'delete') return { isFound: rows.length > 0 };
-  const outputs = readOutputs(statement.outputs, rows);
+  const outputs = readOutputs(
+    statement.outputs,
+    rows,
+    findContract(design, getTable(design, statement.table).name),
+  );
   // As in SQL, a count or a sum has a result even if no row matches.
   const isFound = rows.length > 0 || statement.outputs.some(({ aggregate }) => aggregate !== undefined);
   const written =

@@ -2,7 +2,9 @@
  * What the stores do. Each statement is atomic. A transaction runs at read committed: its writes and `for update`
  * lock their rows, and others wait for the lock and then evaluate their condition on the committed row.
  */
-import { sumBy } from 'es-toolkit';
+
+import { omit, sumBy } from 'es-toolkit';
+import type { Contract } from '../contracts.ts';
 import { findStatementPath } from '../notation/access.ts';
 import { findCache, getTable } from '../notation/names.ts';
 import {
@@ -37,6 +39,19 @@ export function getAddress(table: Pick<Table, 'name' | 'key'>, row: Fields): str
 
 export const getTableName = (address: string): string => address.slice(0, address.indexOf('|'));
 
+/** Returns the scope in which a store evaluates expressions. */
+export function toStoreScope(contract: Contract | undefined, scope: Scope): Scope {
+  if (!contract?.nulls?.doPropagate) return scope;
+  return {
+    get now() {
+      return scope.now;
+    },
+    names: scope.names,
+    doNullsPropagate: true,
+    createUuid: () => scope.createUuid?.(),
+  };
+}
+
 /** Lists the matching rows in the order of their keys. */
 export function listRows(
   rows: Iterable<Fields>,
@@ -51,13 +66,14 @@ export function listRows(
 
 /** What one run sees of a table. It should be asked for as little as possible, since whatever is read can conflict. */
 export interface View {
+  readonly contract: Contract | undefined;
   /** These two return committed rows, and the run's own uncommitted writes. */
   findRow(address: string): Fields | undefined;
   listRows(): Iterable<Fields>;
   /** These two concern the rows that other runs have locked. */
   isLocked(address: string): boolean;
   listLockedRows(): Iterable<Fields>;
-  /** If the statement has been waiting for a lock, it can match only the rows that it matched when it began. */
+  /** If the statement has been waiting for a lock, it can match only the rows that it matched when it began, in that order. */
   readonly candidates?: readonly string[];
 }
 
@@ -83,6 +99,14 @@ function findOnlyAddress(table: Table, where: Condition | undefined, scope: Scop
   return table.key.every((column) => column in key) ? getAddress(table, key) : undefined;
 }
 
+/** Puts rows that are in the order of their keys in the order that a statement asks for. */
+export function sortRows(rows: Fields[], statement: TableStatement): Fields[] {
+  const order = statement.verb === 'select' ? statement.orderBy : undefined;
+  if (order) rows.sort((a, b) => compareForSorting(a[order.column], b[order.column]));
+  // As when an index is read backward, ties come in the reverse order of their keys.
+  return order?.isDescending ? rows.reverse() : rows;
+}
+
 function selectRows(
   view: View,
   table: Table,
@@ -92,14 +116,11 @@ function selectRows(
   const address = findOnlyAddress(table, statement.where, scope);
   const found = address === undefined ? undefined : view.findRow(address);
   const examined = address === undefined ? view.listRows() : found ? [found] : [];
-  const rows = listRows(examined, table, statement.where, scope).filter(
-    (row) => view.candidates?.includes(getAddress(table, row)) ?? true,
-  );
+  const matched = listRows(examined, table, statement.where, scope);
+  const rows =
+    view.candidates?.flatMap((candidate) => matched.filter((row) => getAddress(table, row) === candidate)) ??
+    sortRows(matched, statement);
   if (statement.verb === 'delete') return rows;
-  const order = statement.verb === 'select' ? statement.orderBy : undefined;
-  if (order) rows.sort((a, b) => compareForSorting(a[order.column], b[order.column]));
-  // As when an index is read backward, ties come in the reverse order of their keys.
-  if (order?.isDescending) rows.reverse();
   return rows
     .filter((row) => !(statement.skipsLocked && view.isLocked(getAddress(table, row))))
     .slice(0, statement.limit);
@@ -121,12 +142,25 @@ function insertRow(
   const existing = view.findRow(address);
   if (!existing) return [row];
   if (typeof onConflict !== 'object' || !isTrue(where, scope, existing)) return [];
-  return [
-    {
-      ...existing,
-      ...(onConflict.set ? evaluateAssignments(onConflict.set, scope, existing) : row),
-    },
-  ];
+  if (onConflict.set) return [{ ...existing, ...evaluateAssignments(onConflict.set, scope, existing) }];
+  const isReplaced =
+    view.contract?.expiry?.isClearedByOverwrite &&
+    Object.keys(existing).every((column) => column === EXPIRES || column in row);
+  return [{ ...(isReplaced ? omit(existing, [EXPIRES]) : existing), ...row }];
+}
+
+/** An upsert locks the row that is in its way before it checks its condition, and keeps the lock if that fails. */
+function lockConflictingRow(
+  view: View,
+  table: Table,
+  statement: StatementOf<'insert'>,
+  scope: Scope,
+): RowChanges {
+  if (!view.contract?.transactions?.isInteractive || !statement.where) return {};
+  const key = statement.values.filter(({ column }) => table.key.includes(column));
+  const address = getAddress(table, evaluateAssignments(key, scope));
+  const existing = view.findRow(address);
+  return existing ? { [address]: existing } : {};
 }
 
 function violatesUniqueKey(others: readonly Fields[], table: Table, row: Fields): boolean {
@@ -145,13 +179,16 @@ export function executeStatement(
   view: View,
   table: Table,
   statement: TableStatement,
-  scope: Scope,
+  runScope: Scope,
 ): StatementResult | 'blocked' {
+  const scope = toStoreScope(view.contract, runScope);
   const matched =
     statement.verb === 'insert'
       ? insertRow(view, table, statement, scope)
       : selectRows(view, table, statement, scope);
   if (matched === 'blocked') return matched;
+  if (statement.verb === 'insert' && matched.length === 0)
+    return { rows: [], changes: lockConflictingRow(view, table, statement, scope) };
   if (statement.verb === 'select' && !statement.isForUpdate) return { rows: matched, changes: {} };
   if (matched.some((row) => view.isLocked(getAddress(table, row)))) return 'blocked';
   const rows =
@@ -182,11 +219,16 @@ const MAX_LIST_LENGTH = 1000;
  *
  * @throws SearchLimitError if a list is too long.
  */
-export function readOutputs(outputs: readonly Output[], rows: readonly Fields[]): Fields {
+export function readOutputs(
+  outputs: readonly Output[],
+  rows: readonly Fields[],
+  contract?: Contract,
+): Fields {
   const read = ({ column = '', aggregate }: Output): Value => {
     const values = rows.map((row) => row[column] ?? null);
     const numbers = values.filter((value) => typeof value === 'number');
     if (aggregate === 'count') return rows.length;
+    if (aggregate === 'sum' && numbers.length === 0 && contract?.nulls?.doPropagate) return null;
     if (aggregate === 'sum') return numbers.reduce((total, value) => total + value, 0);
     if (aggregate === 'max') return numbers.length > 0 ? Math.max(...numbers) : null;
     if (values.length <= 1) return values[0] ?? null;

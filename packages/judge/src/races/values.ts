@@ -9,7 +9,9 @@ export const FOUND = '$found';
 export interface Scope {
   readonly now: number;
   readonly names: Fields;
-  createUuid?(): string;
+  /** Arithmetic on a null column gives null, as the contract of the table's store says. */
+  readonly doNullsPropagate?: boolean;
+  createUuid?(): string | undefined;
 }
 
 export const isList = (value: Value): value is readonly Value[] => Array.isArray(value);
@@ -39,9 +41,11 @@ export function evaluate(expression: Expression, scope: Scope, row?: Fields, ela
     case 'uuid':
       return scope.createUuid?.() ?? null;
     default: {
-      // A counter that doesn't exist yet counts as 0, as it does in DynamoDB and Redis.
+      // A counter that doesn't exist yet counts as 0 in DynamoDB and Redis, and so does a name in a service's own code.
       const [left, right] = [expression.left, expression.right].map(
-        (one) => toSingle(evaluate(one, scope, row, elapsedSeconds)) ?? 0,
+        (one) =>
+          toSingle(evaluate(one, scope, row, elapsedSeconds)) ??
+          (scope.doNullsPropagate && one.kind === 'column' ? null : 0),
       );
       if (typeof left !== 'number' || typeof right !== 'number') return null;
       return expression.kind === '+' ? left + right : left - right;

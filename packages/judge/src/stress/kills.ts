@@ -1,26 +1,11 @@
 /** What a kill switch does to a design, by the rules of the Faults test, and how to explain that. */
+
 import { formatCountWithNoun, formatDesignSeconds } from '@quorum/util';
 import { getSize } from '../catalog.ts';
+import { CONTRACTS, listWriteLosses } from '../contracts.ts';
 import { findStoppage, hasOneCopy, removeServer, warmUpCache } from '../load/faults.ts';
-import type { Component, ComponentType, FlowDesign } from '../notation/syntax.ts';
+import type { Component, FlowDesign } from '../notation/syntax.ts';
 import { DEFAULT_WARM_UP_SECONDS, type Specification } from '../problem/specification.ts';
-
-/**
- * Why the types that keep their own copies survive. The sources are Elhemali et al. (USENIX ATC 2022) for DynamoDB, and
- * the resilience pages of AWS's guides to S3, SQS, Kinesis and MSK. The other numbers of copies are the catalog's.
- */
-const SURVIVAL_REASONS: Readonly<Record<Exclude<ComponentType, 'postgres' | 'redis' | 'service'>, string>> = {
-  dynamodb: 'DynamoDB keeps each partition in three Availability Zones, and elects a new leader if it must.',
-  s3: 'S3 stores each object across at least three Availability Zones.',
-  cassandra:
-    'Cassandra keeps three copies of each row, and two of them still make a quorum. The judge doesn’t count the extra load on the other nodes.',
-  opensearch:
-    'OpenSearch keeps two copies of each shard, and the other one takes over. The judge doesn’t count the extra load on the other nodes.',
-  queue: 'SQS stores each message on several servers.',
-  stream: 'Each partition has three copies, and another one takes over.',
-  cdn: 'A CDN sends requests to its other edge servers.',
-  local: 'Each instance has its own copy of this cache, so the others keep theirs.',
-};
 
 /** Returns the seconds within which the problem wants an emptied cache to recover, if it asks for that. */
 function findWarmUpSeconds({ faults }: Specification): number | undefined {
@@ -57,13 +42,17 @@ function explainSurvival(specification: Specification, design: FlowDesign, compo
     return getSize(component, 'instances') > 1
       ? `Its work goes to the other ${formatCountWithNoun(getSize(component, 'instances') - 1, 'instance')}.`
       : 'No flow runs on it.';
-  if (type !== 'postgres' && type !== 'redis') return SURVIVAL_REASONS[type];
+  const { failover } = CONTRACTS[type];
+  if (failover.hasOwnCopies) return failover.text;
   if (!hasOneCopy(component)) {
     const replicas = getSize(component, 'replicas');
     if (replicas === 0) return 'Its standby takes over after a failover.';
     const left =
       replicas > 1 ? `${formatCountWithNoun(replicas - 1, 'replica')} for reads` : 'no replica for reads';
-    return `Its rows have other copies, and in the worst case it is left with ${left}.`;
+    const canLoseRows =
+      listWriteLosses(component, true).length > 0 && design.tables.some(({ store }) => store === name);
+    const loss = canLoseRows ? ' Its replicas are asynchronous, so the latest writes can be lost.' : '';
+    return `Its rows have other copies, and in the worst case it is left with ${left}.${loss}`;
   }
   if (!design.caches.some(({ store }) => store === name)) return 'No flow uses it.';
   const warmUpSeconds = findWarmUpSeconds(specification);
