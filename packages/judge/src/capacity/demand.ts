@@ -343,11 +343,20 @@ class TrafficEstimator {
 
     const window = path.isUnique ? flow.batchSeconds : undefined;
     const executions = window ? getDistinctRate(popularity, perSecond, window) : perSecond;
-    const hottestRow = Math.min(perSecond * rowShare, window ? 1 / window : Infinity);
-    // A batch combines the writes to the hottest row, which is taken to be in the hottest partition.
+    // A timer visits each row once in a period, so a row that it finds by that row's key is written no more often.
+    const isKeyedByTimerRow =
+      path.isUnique &&
+      flow.forEachRow !== undefined &&
+      getTable(design, flow.forEachRow.table).key.every((name) =>
+        path.equalities.some(({ values }) => values.every((one) => one.kind === 'name' && one.name === name)),
+      );
+    const rowIntervalSeconds =
+      flow.trigger.kind === 'timer' && isKeyedByTimerRow ? flow.trigger.periodSeconds : window;
+    const hottestRow = Math.min(perSecond * rowShare, rowIntervalSeconds ? 1 / rowIntervalSeconds : Infinity);
+    // A batch or a timer combines the writes to the hottest row, which is taken to be in the hottest partition.
     const hottestPartition = Math.min(
       executions,
-      window && rowShare <= partitionShare
+      rowIntervalSeconds && rowShare <= partitionShare
         ? hottestRow + perSecond * (partitionShare - rowShare)
         : perSecond * partitionShare,
     );

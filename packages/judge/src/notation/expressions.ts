@@ -101,7 +101,9 @@ function readComparison(reader: TokenReader): Condition {
     if (reader.isAt('select', 1))
       reader.fail('There are no subqueries. Select the values first, then write `in (:name)`.');
     const right = reader.readListInParentheses(() => readExpression(reader));
-    return { kind: 'comparison', left, operator: operator === 'in' ? '=' : '!=', right };
+    return operator === 'in'
+      ? { kind: 'comparison', left, operator: '=', right }
+      : { kind: 'comparison', left, operator: '!=', right, isExclusion: true };
   }
   if (reader.isAt('null'))
     reader.fail('As in SQL, nothing compares to null. Write `is null` or `is not null`.');

@@ -85,7 +85,11 @@ export function isTrue(condition: Condition | undefined, scope: Scope, row?: Fie
       const listValues = (expression: Expression) =>
         toList(evaluate(expression, scope, row, CLOCK_TICK_SECONDS));
       const lefts = listValues(condition.left);
-      const rights = NO_VALUES.concat(...condition.right.map(listValues));
+      // A query that finds no rows leaves its names null, and every value is outside an empty list.
+      const operands = condition.isExclusion
+        ? condition.right.filter((one) => one.kind !== 'name' || evaluate(one, scope) !== null)
+        : condition.right;
+      const rights = NO_VALUES.concat(...operands.map(listValues));
       const { operator } = condition;
       // With several values, `!=` means that none is equal, and any other operator needs only one match.
       return operator === '!='
