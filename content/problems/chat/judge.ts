@@ -200,7 +200,7 @@ const chat = {
       rules: [alertedInTime],
     },
     {
-      title: 'A sends a message, and then another from a device whose clock is slow.',
+      title: 'A sends a message, and then another from a second device.',
       shared: ['conversation'],
       clients: [['A', 'send', { operation: 'send', as: 'second send', fields: secondMessage }]],
       later: [['C', readAll]],

@@ -34,6 +34,13 @@ const viaStream = (...lines: string[]) =>
   ].join('\n');
 
 describe('deposits', () => {
+  it('the headline names a fault only if the violation needs one', () => {
+    const getHeadline = (...steps: string[]) =>
+      judgeDeposits('postgres', ['on deposit:', ...steps].join('\n  ')).headline;
+    expect(getHeadline(REMEMBER, ADD)).toContain('`api` crashes.');
+    expect(getHeadline(READ, WRITE)).not.toMatch(/crashes|pauses|sent twice/);
+  });
+
   it.each([
     ['a locking read', 'postgres', `on deposit:\n${transaction(REMEMBER, `${READ} for update`, WRITE)}`],
     ['an atomic transaction', 'dynamodb', `on deposit:\n${transaction(REMEMBER, ADD)}`],
@@ -110,9 +117,9 @@ describe('deposits', () => {
         "\`api\` (for A) runs \`select balance from accounts where account = :account\` and gets \`balance = 0\`.",
         "B sends \`deposit\` to \`api\`.",
         "\`api\` (for B) runs \`select balance from accounts where account = :account\` and gets \`balance = 0\`.",
-        "\`api\` (for A) runs \`update accounts … where account = :account\` and writes \`balance = 10\`.",
+        "\`api\` (for A) runs \`update accounts set balance = :balance + :amount where account = :account\` and writes \`balance = 10\`.",
         "A gets the reply \`ok\` to \`deposit\`.",
-        "\`api\` (for B) runs \`update accounts … where account = :account\` and writes \`balance = 10\`.",
+        "\`api\` (for B) runs \`update accounts set balance = :balance + :amount where account = :account\` and writes \`balance = 10\`.",
         "B gets the reply \`ok\` to \`deposit\`.",
         "Later, C sends \`balance\` to \`api\`.",
         "C gets the reply \`10\` to \`balance\`.",

@@ -1,12 +1,6 @@
 /** Tells a violation as numbered steps, in terms of the learner's own components and lines. */
 
-import {
-  formatCountWithNoun,
-  formatDesignSeconds,
-  getElementOrThrow,
-  joinWithAnd,
-  truncateAtWord,
-} from '@quorum/util';
+import { formatCountWithNoun, formatDesignSeconds, getElementOrThrow, joinWithAnd } from '@quorum/util';
 import { findCache, findStore } from '../notation/names.ts';
 import { type Flow, isTableStatement, LEASES_TABLE } from '../notation/syntax.ts';
 import type { Fields, Rule } from '../problem/specification.ts';
@@ -268,14 +262,8 @@ class Narrator {
       update: isFound ? `and writes ${details}` : 'but no row matches',
       delete: isFound ? 'and deletes it' : 'but nothing matches',
     };
-    const text =
-      verb === 'insert'
-        ? `insert into ${table}`
-        : verb === 'update'
-          ? statement.text.replace(/ set .*?( where |$)/i, ' …$1')
-          : statement.text;
     return {
-      text: `${name} runs \`${truncateAtWord(text, 90)}\` ${results[verb]}.`,
+      text: `${name} runs \`${statement.text}\` ${results[verb]}.`,
       event: {
         kind: verb === 'select' ? 'read' : 'write',
         to: this.#getStoreName(table),
@@ -283,6 +271,32 @@ class Narrator {
         hasFailed: !isFound,
       },
     };
+  }
+
+  /** Returns a sentence for each distinct crash, pause, duplicate or failover in the moves, in their order. */
+  summarizeFaults(moves: readonly Move[]): string[] {
+    const sentences = moves.flatMap(({ events }) =>
+      events.flatMap((event) => this.#summarizeFault(event) ?? []),
+    );
+    return [...new Set(sentences)];
+  }
+
+  #summarizeFault(event: Event): string | undefined {
+    if (event.kind === 'time') return event.isPause ? 'The work in progress pauses.' : undefined;
+    if (!('run' in event)) return this.describe(event)?.text;
+    const { trigger, service } = this.#getActor(event.run).flow;
+    switch (event.kind) {
+      case 'crash':
+      case 'crash and retry':
+        return `\`${service}\` crashes.`;
+      case 'lose lease':
+        return `\`${service}\` pauses and loses its lease.`;
+      case 'duplicate':
+        if (trigger.kind === 'operation') return `\`${trigger.operation}\` is sent twice.`;
+        return `\`${service}\` ${trigger.kind === 'timer' ? 'runs a tick' : `receives a ${trigger.kind}`} twice.`;
+      default:
+        return undefined;
+    }
   }
 
   /** Leaves out the work between two waits if it only repeats the work before, as further retries do. */
@@ -356,7 +370,7 @@ export function describeViolation({
   );
   if (broken)
     return {
-      headline: `${scenario.title} ${broken.message}`,
+      headline: [scenario.title, ...narrator.summarizeFaults(moves), broken.message].join(' '),
       scenario: scenario.title,
       requirement: broken.rule.requirement,
       mistake: classifyViolation(broken.rule, moves, later),

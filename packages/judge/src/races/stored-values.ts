@@ -8,11 +8,12 @@ import { EXPIRES, type StoredData } from './layout.ts';
 import { getTableName } from './storage.ts';
 import { isList } from './values.ts';
 
+/** Formats a value. A time is given relative to the scenario's start, such as `5 s after the start`. */
 export function formatValue(value: Value): string {
   if (isList(value)) return `[${value.map(formatValue).join(', ')}]`;
-  return typeof value === 'number' && value > START_TIME / 2
-    ? `start + ${formatDesignSeconds(value - START_TIME)}`.replace(' + 0 ms', '')
-    : String(value);
+  if (typeof value !== 'number' || value <= START_TIME / 2) return String(value);
+  if (value === START_TIME) return 'the start';
+  return `${formatDesignSeconds(Math.abs(value - START_TIME))} ${value < START_TIME ? 'before' : 'after'} the start`;
 }
 
 const formatRow = (row: Fields) =>
