@@ -78,6 +78,21 @@ const submissionSchema: z.ZodMiniType<DesignSubmission> = z.object({
       }),
     ),
     notJudged: z.array(z.string()),
+    bounds: z.optional(
+      z.nullable(
+        z.object({
+          scenarios: z.int(),
+          states: z.int(),
+          clients: z.int(),
+          faults: z.int(),
+          pauseSeconds: z.number(),
+          horizonSeconds: z.number(),
+        }),
+      ),
+    ),
+    warnings: z.optional(
+      z.array(z.object({ kind: z.literal('deadlock'), headline: z.string(), trace: z.array(stepSchema) })),
+    ),
   }),
 });
 

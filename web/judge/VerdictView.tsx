@@ -1,5 +1,5 @@
 import './verdict.css';
-import { formatHeadroom, formatVerdictTitle, shouldShowCost } from '@quorum/judge/report';
+import { describeBounds, formatHeadroom, formatVerdictTitle, shouldShowCost } from '@quorum/judge/report';
 import { TEST_NAMES, type TestName, type Verdict } from '@quorum/judge/verdict';
 import { formatDollars, formatPercent, joinWithAnd } from '@quorum/util';
 import { Check, CircleCheck, CircleHelp, CircleX, Minus, Play, X } from 'lucide-react';
@@ -50,6 +50,7 @@ export function VerdictView({
   const { tone, Icon } = VERDICT_STYLES[verdict.verdict];
   const steps = [...errors.map(({ line, message }) => ({ line, text: message })), ...counterexample];
   const canPlay = counterexample.some(({ event, line }) => event ?? line);
+  const bounds = describeBounds(verdict);
   const showsLimits = verdict.verdict !== 'rejected' && errors.length === 0;
   return (
     <div className="verdict stack">
@@ -63,6 +64,7 @@ export function VerdictView({
         <p className="headline">
           <InlineCode text={headline} />
         </p>
+        {bounds && <p>{bounds}</p>}
         {requirement && (
           <p className="requirement">
             Requirement: <InlineCode text={requirement} />
@@ -85,6 +87,14 @@ export function VerdictView({
           {diagram && <SequenceDiagram {...diagram} />}
         </div>
       )}
+      {verdict.warnings?.map((warning) => (
+        <div key={warning.headline} className="stack">
+          <p>
+            <strong>Warning:</strong> <InlineCode text={warning.headline} />
+          </p>
+          <Steps steps={warning.trace} hasLineNumbers={hasLineNumbers} onHighlightLine={onHighlightLine} />
+        </div>
+      ))}
       {shouldShowCost(verdict) && <Cost verdict={verdict} />}
       {showsLimits && headroom && (
         <p>

@@ -215,6 +215,12 @@ const digitalWallet = {
       ...twoTransfers,
       clientFields: { A: send(30, 1, 2), B: send(40, 2, 3) },
     },
+    {
+      title:
+        'Three accounts have 100 each. A sends 30 from the first to the second, and B sends 40 from the second to the first.',
+      ...twoTransfers,
+      clientFields: { A: send(30, 1, 2), B: send(40, 2, 1) },
+    },
   ],
   traffic: [
     {

@@ -29,7 +29,7 @@ import type { FlowDesign } from './notation/syntax.ts';
 import { testPaths } from './paths.ts';
 import { createBrief } from './problem/brief.ts';
 import type { Specification } from './problem/specification.ts';
-import { describeViolation } from './races/counterexample.ts';
+import { describeDeadlock, describeViolation } from './races/counterexample.ts';
 import { compileProgram, type Program } from './races/program.ts';
 import { searchForViolation } from './races/search.ts';
 import { isUndecidable } from './races/sequential.ts';
@@ -43,7 +43,8 @@ export interface JudgeOptions {
   readonly catalog?: Catalog;
 }
 
-type TestResult = { readonly test: TestName } & Partial<CapacityResult>;
+type TestFindings = Partial<CapacityResult> & Pick<Verdict, 'bounds' | 'warnings'>;
+type TestResult = { readonly test: TestName } & TestFindings;
 
 /** Yields the result of each test. The caller stops at the first failure, so the later tests never run. */
 function* runTests(
@@ -58,8 +59,9 @@ function* runTests(
   const budget = createSearchBudget(shouldStop);
   if (specification.scenarios.length > 0)
     yield runWithinLimits('Races', () => {
-      const { violation } = searchForViolation(program, specification.scenarios, budget);
-      return { failure: violation && describeViolation(violation) };
+      const { violation, bounds, deadlock } = searchForViolation(program, specification.scenarios, budget);
+      if (violation) return { failure: describeViolation(violation) };
+      return { bounds, warnings: deadlock ? [describeDeadlock(deadlock)] : [] };
     });
   yield* runTrafficTests(program, lineage, catalog, shouldStop);
 }
@@ -90,7 +92,7 @@ export function* runTrafficTests(
     yield { test: 'Faults', failure: testFaults(program, lineage, visits, catalog) };
 }
 
-function runWithinLimits(test: TestName, run: () => Partial<CapacityResult>): TestResult {
+function runWithinLimits(test: TestName, run: () => TestFindings): TestResult {
   try {
     return { test, ...run() };
   } catch (error) {

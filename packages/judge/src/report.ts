@@ -1,5 +1,11 @@
 /** Puts a verdict into words, for chat, MCP, the web app and the command line. */
-import { formatDollars, formatPercent, joinWithAnd } from '@quorum/util';
+import {
+  formatCountWithNoun,
+  formatDesignSeconds,
+  formatDollars,
+  formatPercent,
+  joinWithAnd,
+} from '@quorum/util';
 import type { NotationError } from './notation/syntax.ts';
 import type { ComponentUsage, CounterexampleStep, Verdict } from './verdict.ts';
 
@@ -29,8 +35,13 @@ export function describeVerdict(verdict: Verdict): VerdictText {
   const isRejected = verdict.verdict === 'rejected';
   const paragraphs = [
     headline,
+    describeBounds(verdict),
     requirement && `**Requirement:** ${requirement}`,
     counterexample.map(formatStep).join('\n'),
+    ...(verdict.warnings ?? []).flatMap((warning) => [
+      `**Warning:** ${warning.headline}`,
+      warning.trace.map(formatStep).join('\n'),
+    ]),
     shouldShowCost(verdict) &&
       [formatCost(verdict), ...components.map(formatComponent)].filter(Boolean).join('\n'),
     !isRejected && headroom && `**Headroom:** ${formatHeadroom(headroom)}.`,
@@ -56,6 +67,18 @@ export function summarizeVerdict(verdict: Verdict): { title: string; reason: str
           headroom && `It has room for ${formatHeadroom(headroom)}.`,
         ];
   return { title: formatVerdictTitle(verdict), reason: details.filter(Boolean).join(' ') };
+}
+
+/** Says how far the search behind an accepted verdict went. Returns undefined for other verdicts, and for those without bounds. */
+export function describeBounds({ verdict, bounds }: Verdict): string | undefined {
+  if (verdict !== 'accepted' || !bounds) return undefined;
+  const { scenarios, states, clients, faults, pauseSeconds, horizonSeconds } = bounds;
+  const limits = [
+    `up to ${formatCountWithNoun(clients, 'client')} at a time`,
+    faults > 0 ? `at most ${formatCountWithNoun(faults, 'fault')}` : 'no faults',
+    pauseSeconds > 0 ? `at most 1 pause of up to ${formatDesignSeconds(pauseSeconds)}` : 'no pauses',
+  ];
+  return `The Races test searched ${formatCountWithNoun(states, 'state')} in ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}. It waited up to ${formatDesignSeconds(horizonSeconds)} for timers and expirations.`;
 }
 
 /** A rejection is about one thing, so it leaves out the bill unless the sizes are what failed. */

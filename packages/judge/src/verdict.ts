@@ -72,6 +72,33 @@ export interface Verdict {
   readonly components: readonly ComponentUsage[];
   /** The parts of the problem that this verdict says nothing about. */
   readonly notJudged: readonly string[];
+  /** How far the Races test searched. It is null unless that test passed. Older stored verdicts have none. */
+  readonly bounds?: SearchBounds | null;
+  /** What can go wrong without breaking a requirement. Only older stored verdicts lack the list. */
+  readonly warnings?: readonly VerdictWarning[];
+}
+
+/** The limits of a search. Each is the largest over the problem's scenarios, so some scenarios have less. */
+export interface SearchBounds {
+  readonly scenarios: number;
+  /** The distinct states that were visited, in all scenarios together. */
+  readonly states: number;
+  /** The clients that send requests concurrently. */
+  readonly clients: number;
+  /** The crashes, duplicates, lost leases and failovers in one run. */
+  readonly faults: number;
+  /** The length of a run's one pause, or 0 if no scenario allows a pause. */
+  readonly pauseSeconds: number;
+  /** How long the search waits for timers, delays and expirations. */
+  readonly horizonSeconds: number;
+}
+
+/** Something that the design survives, but that its author should know of. It never changes the verdict. */
+export interface VerdictWarning {
+  readonly kind: 'deadlock';
+  readonly headline: string;
+  /** The shortest sequence of events that leads to it, in the first scenario in which it was found. */
+  readonly trace: readonly CounterexampleStep[];
 }
 
 /** Returns the verdict for a design on which no test has finished. */
@@ -88,6 +115,8 @@ export const createUnjudgedVerdict = (headline: string, notJudged: Verdict['notJ
   headroom: null,
   components: [],
   notJudged,
+  bounds: null,
+  warnings: [],
 });
 
 /** Returns the verdict for a design whose worker had to be stopped. */

@@ -4,10 +4,17 @@ import { formatCountWithNoun, formatDesignSeconds, getElementOrThrow, joinWithAn
 import { findCache, findStore } from '../notation/names.ts';
 import { type Flow, isTableStatement, LEASES_TABLE } from '../notation/syntax.ts';
 import type { Fields, Rule } from '../problem/specification.ts';
-import type { CounterexampleStep, DesignMistake, SequenceEvent, TestFailure } from '../verdict.ts';
+import type {
+  CounterexampleStep,
+  DesignMistake,
+  SequenceEvent,
+  TestFailure,
+  VerdictWarning,
+} from '../verdict.ts';
 import type { StoredData } from './layout.ts';
 import type { Machine, Move } from './machine.ts';
-import type { Violation } from './search.ts';
+import { getInstruction } from './program.ts';
+import type { Deadlock, Violation } from './search.ts';
 import type { Run } from './state.ts';
 import { type Event, findClient } from './step.ts';
 import { listCacheChain } from './storage.ts';
@@ -424,4 +431,26 @@ function classifyViolation(
   );
   if (notes.includes('stale')) return 'stale-read';
   return notes.includes('cache hit') || notes.includes('outdated cache hit') ? 'stale-cache' : undefined;
+}
+
+/** Tells how transactions come to wait for each other, and ends with the statement at which each one is blocked. */
+export function describeDeadlock({ scenario, machine, before, moves }: Deadlock): VerdictWarning {
+  const narrator = new Narrator(machine);
+  const { state } = getElementOrThrow(moves, moves.length - 1);
+  const waits = machine.listReadyRuns(state).flatMap(({ value: run }) => {
+    const instruction = getInstruction(machine.program, run);
+    if (!run.locks || instruction.kind !== 'statement') return [];
+    const { text, line } = instruction.statement;
+    const { service } = getElementOrThrow(machine.program.flows, run.flow).flow;
+    const client = findClient(run);
+    return {
+      text: `\`${service}\`${client ? ` (for ${client})` : ''} is blocked at \`${text}\`, because another transaction holds the lock.`,
+      line,
+    };
+  });
+  return {
+    kind: 'deadlock',
+    headline: `${scenario.title} The transactions can deadlock. The database aborts one of them, and the judge assumes that your service runs it again.`,
+    trace: [...narrator.describeAll(before, ['request', 'reply']), ...narrator.describeAll(moves), ...waits],
+  };
 }

@@ -26,7 +26,7 @@ import {
 } from './world.ts';
 
 /** A pause is at most this long, so a design may rely on undoing something again an hour later. */
-const MAX_PAUSE_SECONDS = 15 * 60;
+export const MAX_PAUSE_SECONDS = 15 * 60;
 
 /** After this many waits that are short beside the time that has passed, each wait doubles that time, so polling ends. */
 const MAX_SHORT_WAITS = 6;

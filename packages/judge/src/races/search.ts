@@ -16,8 +16,9 @@ import { getOrThrow, requireDefined } from '@quorum/util';
 import { isEqual } from 'es-toolkit';
 import { listStatements } from '../notation/names.ts';
 import type { History } from '../problem/history.ts';
-import type { Rule, Scenario, Script } from '../problem/specification.ts';
-import { Machine, type Move, type State } from './machine.ts';
+import { type Rule, type Scenario, type Script, START_TIME } from '../problem/specification.ts';
+import type { SearchBounds } from '../verdict.ts';
+import { MAX_PAUSE_SECONDS, Machine, type Move, type State } from './machine.ts';
 import type { Program } from './program.ts';
 import {
   EndlessWorkError,
@@ -51,6 +52,11 @@ export interface Violation {
   readonly moves: readonly Move[];
   readonly later: readonly Move[];
 }
+
+/** The moves to a state in which transactions wait for each other's locks. */
+export type Deadlock = Pick<Violation, 'scenario' | 'machine' | 'before' | 'moves'>;
+
+type ScenarioBounds = Omit<SearchBounds, 'scenarios' | 'states'>;
 
 /**
  * A node is the number of a state in the `StateSet`, whose label is the disturbances. Those that have the same label are
@@ -111,6 +117,7 @@ class ScenarioSearch {
   #checks: Checks;
   #disturbances = 0;
   #before: readonly Move[] = [];
+  #firstDeadlockedNode: number | undefined;
 
   constructor(program: Program, scenario: Scenario, budget: SearchBudget, isReduced: boolean) {
     const canFail = scenario.rules.some(({ holds }) => holds === 'always');
@@ -125,6 +132,20 @@ class ScenarioSearch {
 
   get stateCount(): number {
     return this.#states.size;
+  }
+
+  get bounds(): ScenarioBounds {
+    return {
+      clients: new Set(this.#scenario.clients.map(([client]) => client)).size,
+      faults: this.allowedDisturbances & FAULT ? 1 : 0,
+      pauseSeconds: this.allowedDisturbances & PAUSE ? MAX_PAUSE_SECONDS : 0,
+      horizonSeconds: getEndTime(this.#machine) - START_TIME,
+    };
+  }
+
+  /** Returns the first deadlock that the search has met, which has the fewest disturbances and then the fewest moves. */
+  findDeadlock(): Deadlock | undefined {
+    return this.#firstDeadlockedNode === undefined ? undefined : this.#report(this.#firstDeadlockedNode);
   }
 
   /** Searches the runs that have exactly these disturbances. The sets that come earlier must have been searched. */
@@ -208,7 +229,11 @@ class ScenarioSearch {
     const ready = machine.listReadyRuns(state);
     const independent = this.#findIndependentRun(state, ready);
     const moves = machine.listSteps(state, independent ? [independent] : ready);
-    if (moves.length === 0) moves.push(...machine.listDeadlockBreaks(state));
+    if (moves.length === 0) {
+      moves.push(...machine.listDeadlockBreaks(state));
+      // A cycle of waits takes at least two transactions that hold locks.
+      if (moves.length > 1) this.#firstDeadlockedNode ??= node;
+    }
     if (ready.length === 0 && !findUsefulTick(machine, state)) {
       this.#quietNodes.add(node);
       const wait = machine.waitForDeadline(state, getEndTime(machine));
@@ -326,6 +351,7 @@ function findTrappedNode({ start, end }: Layer, edges: IntList): number | undefi
  * Searches all the scenarios of a problem.
  *
  * @param isReduced False turns the reductions off, which is how the tests check them.
+ * @returns The first violation. If there is none, the bounds that were searched and the first deadlock, if any.
  * @throws SearchLimitError from the budget.
  */
 export function searchForViolation(
@@ -333,21 +359,34 @@ export function searchForViolation(
   scenarios: readonly Scenario[],
   budget: SearchBudget,
   isReduced = true,
-): { violation?: Violation; stateCount: number } {
+): { violation?: Violation; stateCount: number; bounds?: SearchBounds; deadlock?: Deadlock } {
   const searches = new Set(
     scenarios.map((scenario) => new ScenarioSearch(program, scenario, budget, isReduced)),
   );
+  const scenarioBounds = [...searches].map(({ bounds }) => bounds);
+  const getLargest = (key: keyof ScenarioBounds) =>
+    Math.max(0, ...scenarioBounds.map((bounds) => bounds[key]));
   let stateCount = 0;
+  let deadlock: Deadlock | undefined;
   for (const disturbances of DISTURBANCE_ORDER)
     for (const search of searches) {
       const earlierCount = search.stateCount;
       const violation = search.search(disturbances);
       stateCount += search.stateCount - earlierCount;
       if (violation) return { violation, stateCount };
+      deadlock ??= search.findDeadlock();
       // A scenario that has had all its disturbances gives its memory back.
       if (disturbances === search.allowedDisturbances) searches.delete(search);
     }
-  return { stateCount };
+  const bounds = {
+    scenarios: scenarios.length,
+    states: stateCount,
+    clients: getLargest('clients'),
+    faults: getLargest('faults'),
+    pauseSeconds: getLargest('pauseSeconds'),
+    horizonSeconds: getLargest('horizonSeconds'),
+  };
+  return { stateCount, bounds, deadlock };
 }
 
 export type Disturbance = 'none' | 'fault' | 'pause';
