@@ -4,7 +4,7 @@ import { formatValue } from '../src/races/stored-values.ts';
 
 it('gives a time relative to the start, without a sign', () => {
   expect([-3600, 0, 5].map((seconds) => formatValue(START_TIME + seconds))).toEqual([
-    '1 h before the start',
+    '60 min before the start',
     'the start',
     '5 s after the start',
   ]);
