@@ -75,6 +75,7 @@ const submissionSchema: z.ZodMiniType<DesignSubmission> = z.object({
         description: z.string(),
         monthlyCost: z.number(),
         utilization: z.nullable(z.number()),
+        billedUse: optionalText,
       }),
     ),
     notJudged: z.array(z.string()),

@@ -1,7 +1,14 @@
 import './verdict.css';
-import { describeBounds, formatHeadroom, formatVerdictTitle, shouldShowCost } from '@quorum/judge/report';
-import { TEST_NAMES, type TestName, type Verdict } from '@quorum/judge/verdict';
-import { formatDollars, formatPercent, joinWithAnd } from '@quorum/util';
+import {
+  describeBounds,
+  describeUtilization,
+  formatHeadroom,
+  formatUtilization,
+  formatVerdictTitle,
+  shouldShowCost,
+} from '@quorum/judge/report';
+import { type ComponentUsage, TEST_NAMES, type TestName, type Verdict } from '@quorum/judge/verdict';
+import { capitalize, formatDollars, joinWithAnd } from '@quorum/util';
 import { Check, CircleCheck, CircleHelp, CircleX, Minus, Play, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { SubmissionDetails } from '../../src/features/design/api.ts';
@@ -220,6 +227,11 @@ function SequenceDiagram({ url, width, height, alt }: NonNullable<VerdictViewPro
   );
 }
 
+function formatLoad(component: ComponentUsage): string {
+  if (component.billedUse) return capitalize(describeUtilization(component));
+  return component.utilization === null ? 'Autoscaled' : formatUtilization(component.utilization);
+}
+
 function Cost({ verdict: { monthlyCost, components } }: { readonly verdict: Verdict }) {
   if (monthlyCost === null) return null;
   return (
@@ -235,13 +247,16 @@ function Cost({ verdict: { monthlyCost, components } }: { readonly verdict: Verd
         </tr>
       </thead>
       <tbody>
-        {components.map(({ name, description, utilization, monthlyCost: cost }) => (
-          <tr key={name}>
+        {components.map((component) => (
+          <tr key={component.name}>
             <th scope="row">
-              <code>{name}</code> {description !== name && <span className="hint">{description}</span>}
+              <code>{component.name}</code>{' '}
+              {component.description !== component.name && (
+                <span className="hint">{component.description}</span>
+              )}
             </th>
-            <td>{utilization === null ? 'Autoscaled' : formatPercent(utilization)}</td>
-            <td>{formatDollars(cost)}</td>
+            <td>{formatLoad(component)}</td>
+            <td>{formatDollars(component.monthlyCost)}</td>
           </tr>
         ))}
       </tbody>

@@ -6,6 +6,7 @@
  *   catalog.ts   What each component can do.
  *   contracts.ts What each store supports, and what it can lose or return late.
  *   paths.ts     Test 1: the data can reach each operation, and the stores support the statements.
+ *   pages.ts     Which queries that test holds to the length of a page.
  *   races/       Test 2: the rules hold in every order of events (`search.ts`).
  *   capacity/    Test 3: the peak load and the bill fit.
  *   load/        Tests 4 and 5: latency targets and deadlines are met (`index.ts`), and failures survived (`faults.ts`).
@@ -33,7 +34,7 @@ import { describeDeadlock, describeViolation } from './races/counterexample.ts';
 import { compileProgram, type Program } from './races/program.ts';
 import { searchForViolation } from './races/search.ts';
 import { isUndecidable } from './races/sequential.ts';
-import { createSearchBudget } from './races/state.ts';
+import { createSearchBudget, SearchLimitError } from './races/state.ts';
 import { createUnjudgedVerdict, type TestFailure, type TestName, type Verdict } from './verdict.ts';
 
 export interface JudgeOptions {
@@ -97,7 +98,8 @@ function runWithinLimits(test: TestName, run: () => TestFindings): TestResult {
     return { test, ...run() };
   } catch (error) {
     if (!isUndecidable(error)) throw error;
-    const failure: TestFailure = { isUndecided: true, headline: error.message, counterexample: [] };
+    const counterexample = error instanceof SearchLimitError ? error.causes : [];
+    const failure: TestFailure = { isUndecided: true, headline: error.message, counterexample };
     return { test, failure };
   }
 }

@@ -33,13 +33,13 @@ import {
   isTableStatement,
   listAssignments,
   listExpressions,
-  listOperands,
   listReferences,
   type Statement,
   type StatementOf,
   type Table,
   type TableStatement,
 } from './notation/syntax.ts';
+import { listPageQueries } from './pages.ts';
 import type { Specification } from './problem/specification.ts';
 import type { TestFailure } from './verdict.ts';
 
@@ -47,96 +47,6 @@ const reject = (headline: string, text: string, line?: number): TestFailure => (
   headline,
   counterexample: [{ text, line }],
 });
-
-/** Lists the queries whose results some flow stores as a list in one row, from which this read then takes them. */
-function listPrecomputingQueries(design: FlowDesign, read: StatementOf<'select'>): StatementOf<'select'>[] {
-  const table = getTable(design, read.table);
-  const columns = read.outputs
-    .map(({ column }) => column)
-    .filter((column) => !table.key.includes(column ?? ''));
-  return design.flows.flatMap(({ statements }) => {
-    const all = flattenStatements(statements);
-    const stored = all
-      .flatMap((one) => (isTableStatement(one) && one.table === table.name ? listAssignments(one) : []))
-      .flatMap(({ column, value }) => (columns.includes(column) && value.kind === 'name' ? value.name : []));
-    // A query with `limit 1` gives one value, which is not a list.
-    return all
-      .filter((one) => one.verb === 'select')
-      .filter(({ limit, outputs }) => limit !== 1 && outputs.some(({ name }) => stored.includes(name)));
-  });
-}
-
-const listConjuncts = (condition?: Condition): Condition[] =>
-  condition?.kind === 'and' ? condition.operands.flatMap(listConjuncts) : condition ? [condition] : [];
-
-/** Whether `wider` finds every row that `read` finds, and gives the same columns in the same order. */
-function isCoveredBy(read: StatementOf<'select'>, wider: StatementOf<'select'>): boolean {
-  const isImplied = (condition: Condition) =>
-    listConjuncts(read.where).some((own) =>
-      own.kind === 'comparison' &&
-      condition.kind === 'comparison' &&
-      own.operator === '=' &&
-      condition.operator === '='
-        ? isEqual(own.left, condition.left) &&
-          own.right.every((value) => condition.right.some((other) => isEqual(value, other)))
-        : isEqual(own, condition),
-    );
-  return (
-    read.table === wider.table &&
-    isEqual(read.orderBy, wider.orderBy) &&
-    read.outputs.every(({ column }) =>
-      wider.outputs.some((one) => one.column === column && !one.aggregate),
-    ) &&
-    listConjuncts(wider.where).every(isImplied)
-  );
-}
-
-/**
- * Lists the queries that a page depends on: those whose results are returned, and those that feed them. A query whose
- * rows a longer one of these finds as well is left out, since its limit takes nothing from the page.
- */
-function listPageQueries(statements: readonly Statement[]): StatementOf<'select'>[] {
-  const reads = statements.filter((one) => one.verb === 'select');
-  // A value can also reach the page through a row that the flow writes and then reads.
-  const stored = statements
-    .filter(isTableStatement)
-    .filter(({ table }) => reads.some((read) => read.table === table))
-    .flatMap((one) => listAssignments(one).map(({ value }) => value));
-  const returned = statements.flatMap((one) => (one.verb === 'return' ? one.values : []));
-  const names = new Set(listReferences('name', [...returned, ...stored]));
-  const sources = new Set<StatementOf<'select'>>();
-  for (const name of names)
-    for (const read of reads.filter(({ outputs }) => outputs.some((output) => output.name === name))) {
-      sources.add(read);
-      for (const input of listReferences('name', listOperands(read.where))) names.add(input);
-    }
-  const queries = reads.filter((read) => sources.has(read));
-  return queries.filter(
-    (read) =>
-      !queries.some(
-        (other) =>
-          (other.limit ?? Infinity) > (read.limit ?? Infinity) &&
-          isCoveredBy(read, other) &&
-          isAlwaysUsedWith(read, other, statements),
-      ),
-  );
-}
-
-/** Whether every query condition and reply that uses a result of `read` also uses a result of `other`. */
-function isAlwaysUsedWith(
-  read: StatementOf<'select'>,
-  other: StatementOf<'select'>,
-  statements: readonly Statement[],
-): boolean {
-  return statements.every((one) => {
-    const names = listReferences(
-      'name',
-      one.verb === 'return' ? one.values : one.verb === 'select' ? listOperands(one.where) : [],
-    );
-    const isUsed = ({ outputs }: StatementOf<'select'>) => outputs.some(({ name }) => names.includes(name));
-    return !isUsed(read) || isUsed(other);
-  });
-}
 
 function* findMissingWork(
   specification: Specification,
@@ -177,8 +87,7 @@ function* findMissingWork(
           : 'No table stores it.';
       yield reject(`\`${name}\` must return \`:${field}\`, and never does.`, storage, flow.line);
     }
-    const reads = listPageQueries(own);
-    for (const statement of [...reads, ...reads.flatMap((read) => listPrecomputingQueries(design, read))]) {
+    for (const statement of listPageQueries(specification, design, lineage, { flow, returns })) {
       const table = getTable(design, statement.table);
       const most = Math.min(statement.limit ?? Infinity, table.newest ?? Infinity);
       if (most < pageSize)

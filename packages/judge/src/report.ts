@@ -1,11 +1,5 @@
 /** Puts a verdict into words, for chat, MCP, the web app and the command line. */
-import {
-  formatCountWithNoun,
-  formatDesignSeconds,
-  formatDollars,
-  formatPercent,
-  joinWithAnd,
-} from '@quorum/util';
+import { formatCountWithNoun, formatDesignSeconds, formatDollars, joinWithAnd } from '@quorum/util';
 import type { NotationError } from './notation/syntax.ts';
 import type { ComponentUsage, CounterexampleStep, Verdict } from './verdict.ts';
 
@@ -109,10 +103,32 @@ export const formatStep = ({ text, line }: CounterexampleStep, index: number): s
   `${index + 1}. ${text}${line === undefined ? '' : ` (line ${line})`}`;
 
 const formatCost = ({ monthlyCost }: Verdict) =>
-  monthlyCost !== null && `**Cost:** ${formatDollars(monthlyCost)} per month, without traffic to users.`;
+  monthlyCost !== null &&
+  `**Cost:** ${formatDollars(monthlyCost)} per month, without traffic to users. Rates and utilization are at the peak.`;
 
-const formatComponent = ({ name, description, monthlyCost, utilization }: ComponentUsage): string =>
-  `- \`${name}\` (${description}): ${formatDollars(monthlyCost)}${utilization === null ? '' : `, ${formatPercent(utilization)} utilization at the peak`}`;
+/** Returns `62%` or `1,200%`. An overload never rounds down to 100%, and neither does anything less round up to it. */
+export function formatUtilization(utilization: number): string {
+  if (utilization < 0.01) return utilization === 0 ? '0%' : '<1%';
+  const rounded =
+    utilization < 10 ? Math.round(100 * utilization) : Number((100 * utilization).toPrecision(2));
+  const percent = rounded === 100 ? rounded + Math.sign(utilization - 1) : rounded;
+  return `${percent.toLocaleString('en-US')}%`;
+}
+
+/** Says how busy a component is at the peak, as a phrase such as `62% utilization`. */
+export function describeUtilization({ utilization, billedUse }: ComponentUsage): string {
+  if (!billedUse)
+    return utilization === null ? 'no fixed limit' : `${formatUtilization(utilization)} utilization`;
+  const hottestKey =
+    utilization === null ? '' : `, with its hottest key at ${formatUtilization(utilization)} of the limit`;
+  return `billed for ${billedUse}${hottestKey}`;
+}
+
+function formatComponent(component: ComponentUsage): string {
+  const { name, description, monthlyCost, utilization, billedUse } = component;
+  const load = utilization === null && !billedUse ? '' : `, ${describeUtilization(component)}`;
+  return `- \`${name}\` (${description}): ${formatDollars(monthlyCost)}${load}`;
+}
 
 export function formatHeadroom(headroom: NonNullable<Verdict['headroom']>): string {
   // The catalog's figures are approximate, so more digits would claim too much.

@@ -168,8 +168,16 @@ export interface ComponentUsage {
   readonly description: string;
   /** US dollars per month. */
   readonly monthlyCost: number;
-  /** The share (0 to 1) of its scarcest resource in use at the peak, or null if it scales by itself. */
+  /**
+   * The share (0 to 1) of its scarcest resource in use at the peak, or null if it scales by itself. With `billedUse`, this
+   * is about its hottest key, and is null if that is far from its limit.
+   */
   readonly utilization: number | null;
+  /**
+   * For a component that is billed by use, what it does at the peak, such as `1,200 writes per second and 40 GB stored`.
+   * Older stored verdicts have none.
+   */
+  readonly billedUse?: string;
 }
 
 /** The result of a test that did not pass. */

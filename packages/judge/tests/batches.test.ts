@@ -67,6 +67,90 @@ describe('a batch', () => {
   });
 });
 
+describe('the hottest key', () => {
+  const hotSensor = { ...sensors, traffic: [{ ...sensors.traffic[0]!, hottest: { sensor: 0.5 } }] };
+  /** Returns the writes per second on the hottest partition key, of which DynamoDB takes 1,000 and S3 3,500. */
+  const countHottestWrites = (store: 'dynamodb' | 's3', ...lines: string[]) => {
+    const { utilization } = measureStore(hotSensor, `store: ${store}`, ...lines);
+    return Math.round((utilization ?? 0) * (store === 's3' ? 3500 : 1000));
+  };
+
+  it.each([
+    ['id', '1 s', 64],
+    ['id', '10 ms', 5000],
+    ['sensor', '10 ms', 100],
+  ])('gets an object from each consumer of a stream keyed by %s, in a batch of %s', (key, window, writes) => {
+    expect(
+      countHottestWrites(
+        's3',
+        `log: stream, 64 partitions, key (${key})`,
+        'table readings in store, key (sensor, id)',
+        'on write:',
+        '  send to log',
+        `on message in log, batch ${window}:`,
+        '  insert into readings (:sensor, :id) on conflict do update',
+      ),
+    ).toBeCloseTo(writes, -1);
+  });
+
+  it('gets a write for each of its rows in a batch', () => {
+    const countWrites = (column: string) =>
+      countHottestWrites(
+        'dynamodb',
+        `table totals in store, key (sensor, ${column})`,
+        'on write, batch 1 s:',
+        `  insert into totals (:sensor, :${column}, n = 1) on conflict do update set n = n + 1`,
+      );
+    expect(countWrites('level')).toBe(100);
+    expect(countWrites('id')).toBe(5000);
+  });
+
+  const ADD_TO_TOTAL =
+    '  insert into totals (:sensor, total = :n) on conflict do update set total = total + :n';
+  const countFlushedWrites = (key: string, ...work: string[]) =>
+    countHottestWrites(
+      'dynamodb',
+      `table pending in redis, key (${key})`,
+      'table totals in store, key (sensor)',
+      'on write:',
+      '  insert into pending (:sensor, :level, :id, n = 1) on conflict do update set n = n + 1',
+      'every 50 ms, for each row in pending:',
+      '  delete from pending where sensor = :sensor and level = :level and id = :id',
+      ...work,
+    );
+
+  it('is flushed once in a period, also through a queue', () => {
+    expect(countFlushedWrites('sensor', ADD_TO_TOTAL)).toBe(20);
+    expect(countFlushedWrites('sensor', '  send to flushes', 'on message in flushes:', ADD_TO_TOTAL)).toBe(
+      20,
+    );
+  });
+
+  it('is flushed once for each pending row that belongs to it', () => {
+    expect(countFlushedWrites('sensor, level', ADD_TO_TOTAL)).toBeGreaterThan(500);
+    expect(countFlushedWrites('id', ADD_TO_TOTAL)).toBe(5000);
+  });
+
+  it('is not spared by a flush that adds every row to one total', () => {
+    const addToOneRow = ADD_TO_TOTAL.replace(':sensor', "sensor = 'all'");
+    expect(countFlushedWrites('sensor', addToOneRow)).toBeGreaterThan(4000);
+  });
+
+  it('is copied as often as a batch changes it', () => {
+    expect(
+      countHottestWrites(
+        'dynamodb',
+        'table pending in postgres, key (sensor)',
+        'table totals in store, key (sensor)',
+        'on write, batch 50 ms:',
+        '  insert into pending (:sensor, n = 1) on conflict do update set n = n + 1',
+        'on change in pending:',
+        '  insert into totals (:sensor, :n) on conflict do update',
+      ),
+    ).toBe(20);
+  });
+});
+
 it('lets Redis count a range for free only if it has an index', () => {
   const count = (index: string) =>
     measureStore(

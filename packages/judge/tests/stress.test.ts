@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Specification } from '../src/problem/specification.ts';
+import { formatUtilization } from '../src/report.ts';
 import { stressDesign } from '../src/stress/index.ts';
-import { formatUtilization, parseTraffic } from '../src/stress/report.ts';
+import { parseTraffic } from '../src/stress/report.ts';
 
 const PROBLEM: Specification = {
   simplifications: [],

@@ -1,17 +1,22 @@
-import { judgeDesign } from '@quorum/judge';
+import { judgeDesign, stressDesign } from '@quorum/judge';
+import { formatVerdict } from '@quorum/judge/report';
+import { describeBox, listStressParagraphs } from '@quorum/judge/stress-report';
 import { requireDefined } from '@quorum/util';
 import { describe, expect, it } from 'vitest';
 import { loadAllJudgedProblems } from '../../support/judge.ts';
 
 const problems = await loadAllJudgedProblems();
-const judge = (id: string, text: string) =>
-  judgeDesign(
-    requireDefined(
-      problems.find((problem) => problem.id === id),
-      id,
-    ).specification,
-    text,
-  );
+const getSpecification = (id: string) =>
+  requireDefined(
+    problems.find((problem) => problem.id === id),
+    id,
+  ).specification;
+const judge = (id: string, text: string) => judgeDesign(getSpecification(id), text);
+
+function edit(text: string, before: string, after: string): string {
+  expect(text).toContain(before);
+  return text.replace(before, after);
+}
 
 const DRIVER_LOCKS = `db: postgres, 16 vCPUs, standby
 memory: redis, 16 shards, 1 replica
@@ -106,9 +111,100 @@ on clicks:
   return :total
 `;
 
+const NUMBERED_MESSAGES = `db: postgres, 16 vCPUs, 32 shards, standby
+table conversations in db, key (conversation)
+table messages in db, key (conversation, seq), unique (conversation, message_id)
+
+on send:
+  transaction:
+    insert into conversations (:conversation, last = 1) on conflict do update set last = last + 1 returning last
+    insert into messages (:conversation, seq = :last, :message_id, :sender, :text) else return ok
+  return ok
+
+on change in messages:
+  call alert
+
+on sync:
+`;
+
+const LEASED_MATCHER = `db: postgres, 16 vCPUs, standby
+memory: redis, 12 shards, 1 replica
+table positions in memory, key (cell, driver)
+table drivers in db, key (driver), starts with (:driver, status = 'free', offer_ends = 0)
+table trips in db, key (ride_id)
+
+on locate:
+  insert into positions (:cell, :driver, :position) ttl 30 s on conflict do update
+  return ok
+
+on request, with lease on :city:
+  select driver as nearby from positions where cell in (:cells) else return no_driver
+  update drivers set ride_id = :ride_id, city = :city, offer_ends = now + 10 s
+    where driver in (:nearby) and status = 'free' and offer_ends < now limit 1 skip locked
+    returning driver else return no_driver
+  call offer
+  return ok
+
+on accept:
+  select city from drivers where driver = :driver
+  transaction:
+    select 1 from leases where name = :city for update
+    update drivers set status = 'busy' where driver = :driver and ride_id = :ride_id else return expired
+    insert into trips (:ride_id, :driver) on conflict do update where driver = :driver else return expired
+  return ok
+
+on trip:
+  select driver from trips where ride_id = :ride_id
+  return :driver
+`;
+
+const CLICK_ARCHIVE = `clicks: stream, 64 partitions, key (impression_id)
+memory: redis, 2 GB, 1 replica
+table counts in memory, key (ad)
+table raw_clicks in s3, key (ad, impression_id)
+
+on click:
+  send to clicks
+  return ok
+
+on message in clicks, batch 10 s:
+  insert into counts (:ad, n = 1) on conflict do update set n = n + 1
+  insert into raw_clicks (:ad, :impression_id, :minute) on conflict do update
+
+on dashboard:
+  select n from counts where ad = :ad else return 0
+  return :n
+
+on bill:
+  select count(*) from raw_clicks where ad = :ad
+  return :count
+`;
+
 describe('`not in`', () => {
   it('excludes nothing when its queries find no rows', () => {
     expect(judge('ride-hailing', DRIVER_LOCKS)).toMatchObject({ verdict: 'accepted' });
+  });
+
+  it('still excludes the rows that they do find', () => {
+    const withoutLocks = edit(DRIVER_LOCKS, 'not in (:busy, :locked)', 'not in (:nearby, :busy)');
+    expect(judge('ride-hailing', withoutLocks)).toMatchObject({ verdict: 'rejected', test: 'Races' });
+  });
+
+  it('differs from `!=`, for which no row is a null', () => {
+    const unequal = edit(DRIVER_LOCKS, 'not in (:busy, :locked)', '!= :busy and driver not in (:locked)');
+    expect(judge('ride-hailing', unequal)).toMatchObject({ verdict: 'rejected', test: 'Races' });
+  });
+
+  it('matches nothing if a row that was found has a null, as in SQL', () => {
+    const withNull = edit(
+      edit(DRIVER_LOCKS, ':position) ttl', ':position, rider = null) ttl'),
+      'select driver as busy from trips where driver in (:nearby)',
+      'select rider as busy from positions where cell in (:cells) limit 1',
+    );
+    expect(judge('ride-hailing', withNull)).toMatchObject({ verdict: 'rejected', test: 'Races' });
+    // The same query excludes nobody once the column has a value.
+    const withValue = edit(withNull, 'rider = null', "rider = 'none'");
+    expect(judge('ride-hailing', withValue).scenario).not.toBe(judge('ride-hailing', withNull).scenario);
   });
 });
 
@@ -122,10 +218,68 @@ describe('the length of a page', () => {
     ['limit 20\n  select author', 'limit 5\n  select author'],
     ['limit 20\n  return', 'limit 19\n  return'],
     ['(:pushed, :pulled, :own)', '(:pushed, :own)'],
+    ['(:pushed, :pulled, :own)', '(:pushed, :pulled) and post_id in (:own)'],
+    ["kind = 'celebrity'", "kind = 'celebrity' limit 1"],
   ])('is too short when %j becomes %j', (before, after) => {
-    expect(judge('news-feed', FEED_WITH_LOOKUP.replace(before, after)).headline).toBe(
+    expect(judge('news-feed', edit(FEED_WITH_LOOKUP, before, after)).headline).toBe(
       '`feed` must be able to list 20 rows.',
     );
+  });
+
+  const UNREAD = 'from messages where conversation = :conversation and seq > :cursor';
+  const PAGE = `select message_id, text, seq ${UNREAD} order by seq limit 100`;
+  const REPLY = 'return :message_id, :text, :seq';
+  const judgeSync = (lines: readonly string[]) =>
+    judge('chat', NUMBERED_MESSAGES + lines.map((line) => `  ${line}\n`).join(''));
+
+  it.each([
+    ['checks that there is a row', `select seq ${UNREAD} limit 3`, PAGE, REPLY],
+    [
+      'reads one row by its key',
+      'select last from conversations where conversation = :conversation limit 1',
+      `select message_id, text, seq ${UNREAD} and seq <= :last order by seq limit 100`,
+      REPLY,
+    ],
+    [
+      'finds the end of a range',
+      `select seq as newest ${UNREAD} order by seq desc limit 1`,
+      `select message_id, text, seq ${UNREAD} and seq <= :newest order by seq limit 100`,
+      REPLY,
+    ],
+  ])('ignores a query that only %s', (_, ...lines) => {
+    const { verdict, headline } = judgeSync(lines);
+    expect(verdict, headline).toBe('accepted');
+  });
+
+  it.each([
+    ['replaces the page', PAGE, `select message_id, text, seq ${UNREAD} order by seq limit 5`, REPLY],
+    [
+      'supplies one column',
+      PAGE,
+      `select text as few ${UNREAD} order by seq limit 5`,
+      'return :message_id, :few, :seq',
+    ],
+    [
+      'ends the range early',
+      `select seq as few ${UNREAD} order by seq limit 5`,
+      `select message_id, text, seq ${UNREAD} and seq <= :few order by seq limit 100`,
+      REPLY,
+    ],
+    [
+      'ends the range at its first row',
+      `select seq as oldest ${UNREAD} order by seq limit 1`,
+      `select message_id, text, seq ${UNREAD} and seq <= :oldest order by seq limit 100`,
+      REPLY,
+    ],
+    [
+      'is replaced only in an exit',
+      `select message_id, text, seq ${UNREAD} order by seq limit 5`,
+      `if not found: ${PAGE}; ${REPLY}`,
+      REPLY,
+    ],
+  ])('rejects a short query that %s', (_, ...lines) => {
+    const { verdict, headline } = judgeSync(lines);
+    expect(verdict, headline).toBe('rejected');
   });
 });
 
@@ -133,5 +287,49 @@ describe('a periodic flush', () => {
   it('writes the hottest row once in a period', () => {
     const { verdict, headline } = judge('url-shortener', FLUSHED_COUNTER);
     expect(verdict, headline).toBe('accepted');
+  });
+
+  it('overloads that row if the period is too short to combine anything', () => {
+    const { verdict, headline } = judge('url-shortener', edit(FLUSHED_COUNTER, 'every 1 min', 'every 1 ms'));
+    expect(verdict, headline).toBe('rejected');
+  });
+});
+
+it('lets a lease go while a transaction has locked its row', () => {
+  const { passedTests, headline } = judge('ride-hailing', LEASED_MATCHER);
+  expect(passedTests, headline).toContain('Races');
+});
+
+it('blames the bill, and not the top ad, for an archive that has an object for each ad and batch', () => {
+  expect(judge('ad-clicks', CLICK_ARCHIVE).headline).toMatch(/^The design costs/);
+  expect(judge('ad-clicks', edit(CLICK_ARCHIVE, 'batch 10 s', 'batch 1 ms')).headline).toMatch(
+    /^The hottest prefix/,
+  );
+});
+
+describe('a component that is billed by use', () => {
+  const specification = getSpecification('ad-clicks');
+
+  it('reports what it is billed for, in a verdict and in a stress test', () => {
+    const stress = stressDesign(specification, CLICK_ARCHIVE, { traffic: 1, killed: [] });
+    const bill =
+      /`s3` \(s3\): .*billed for [\d,]+ writes per second, [\d,]+ reads per second, and [\d,]+ GB stored/;
+    expect(formatVerdict(judge('ad-clicks', CLICK_ARCHIVE))).toMatch(bill);
+    expect(listStressParagraphs(stress).join('\n')).toMatch(bill);
+  });
+
+  it('has a utilization only if its hottest key approaches the limit', () => {
+    const describeStore = (text: string) => {
+      const stress = stressDesign(getSpecification('url-shortener'), text, { traffic: 1, killed: [] });
+      return stress.components
+        .filter(({ name }) => name === 'dynamodb')
+        .map((one) => describeBox(stress, one));
+    };
+    expect(describeStore(edit(FLUSHED_COUNTER, 'counts in db', 'counts in dynamodb'))).toMatchObject([
+      { utilization: null, load: 'billed by use' },
+    ]);
+    expect(describeStore(edit(FLUSHED_COUNTER, 'pending in memory', 'pending in dynamodb'))).toMatchObject([
+      { isOverloaded: true, load: expect.stringMatching(/^hottest key at [\d,]+%$/) },
+    ]);
   });
 });

@@ -49,3 +49,14 @@ it('decides a design that has half a million states', async () => {
   const { specification } = await requireJudgedTarget('video-upload', false);
   expect(judgeDesign(specification, RACE_TO_PUBLISH).verdict).toBe('accepted');
 });
+
+it('names the flows that multiply the states of a search that it cannot finish', async () => {
+  const { specification } = await requireJudgedTarget('video-upload', false);
+  let polls = 0;
+  const verdict = judgeDesign(specification, RACE_TO_PUBLISH, { shouldStop: () => ++polls > 200 });
+  expect(verdict).toMatchObject({ verdict: 'not-judged', test: 'Races' });
+  expect(verdict.counterexample[0]).toEqual({
+    text: expect.stringMatching(/^`on message in jobs` has up to \d runs in progress at once/),
+    line: 18,
+  });
+});

@@ -6,11 +6,23 @@ import {
   HOURS_PER_MONTH,
   type MonthlyCostEstimate,
 } from '@quorum/sim/aws/cost';
+import { joinWithAnd } from '@quorum/util';
 import { sumBy } from 'es-toolkit';
 import { type Catalog, getSize, VCPUS } from '../catalog.ts';
+import { getContract } from '../contracts.ts';
 import type { Component, ComponentType, FlowDesign } from '../notation/syntax.ts';
+import { type ComponentUsage, MAX_TRAFFIC } from '../verdict.ts';
 import { type Demand, GB } from './demand.ts';
-import { countInstances, listAccesses, listUses, QUEUE_BATCH_SIZE } from './resources.ts';
+import {
+  countInstances,
+  formatAmount,
+  getComponentUtilization,
+  getUtilization,
+  listAccesses,
+  listUses,
+  QUEUE_BATCH_SIZE,
+  type Resource,
+} from './resources.ts';
 import { countShards, getAccessCost } from './stores.ts';
 
 /** The memory of the `cache.r7g.large` node. Larger nodes cost the same per GB, and we price smaller ones that way too. */
@@ -35,6 +47,53 @@ export const BILLED_PRICES = {
   stream: ['msk.brokers', 'msk.in', 'msk.storage', 'kinesis.shards', 'kinesis.puts'],
 } as const satisfies Record<ComponentType, readonly AwsPriceId[]>;
 
+/** These have no size to choose. They are billed by the request, and have limits only for a single key. */
+const ON_DEMAND_TYPES: readonly ComponentType[] = ['dynamodb', 's3', 'cdn', 'queue'];
+
+const sumStoredGb = ({ tables }: FlowDesign, demand: Demand, component: Component) =>
+  sumBy(tables, ({ name, store }) => (store === component.name ? (demand.tableBytes.get(name) ?? 0) : 0)) /
+  GB;
+
+/**
+ * Returns how busy a component is. A component that is billed by use cannot be idle or full as a whole, so it reports
+ * what it is billed for, and a utilization only if its hottest key could reach the limit within `MAX_TRAFFIC`.
+ */
+export function measureComponent(
+  design: FlowDesign,
+  demand: Demand,
+  resources: readonly Resource[],
+  component: Component,
+  catalog: Catalog,
+): Pick<ComponentUsage, 'utilization' | 'billedUse'> {
+  if (!ON_DEMAND_TYPES.includes(component.type))
+    return { utilization: getComponentUtilization(resources, component.name) };
+  const quotas = resources.filter((one) => !one.isStorage && getUtilization(one) >= 1 / MAX_TRAFFIC);
+  const noun = getContract(component)?.partition?.quota?.isInUnits ? ' units' : 's';
+  const messages = sumBy(listUses(demand), ({ step }) =>
+    step.send?.queue === component ? step.perSecond : 0,
+  );
+  const amounts = [
+    [sumUnitsPerSecond(demand, component, catalog, true), `write${noun} per second`],
+    [sumUnitsPerSecond(demand, component, catalog, false), `read${noun} per second`],
+    [messages, 'messages per second'],
+    [sumStoredGb(design, demand, component), 'GB stored'],
+  ] as const;
+  const phrases = amounts.flatMap(([amount, unit]) =>
+    amount >= 0.01 ? `${formatAmount(amount)} ${unit}` : [],
+  );
+  return {
+    utilization: getComponentUtilization(quotas, component.name),
+    billedUse: joinWithAnd(phrases) || 'almost nothing',
+  };
+}
+
+const sumUnitsPerSecond = (demand: Demand, store: Component, catalog: Catalog, isWrite: boolean) =>
+  sumBy(listAccesses(demand, store), ({ access }) =>
+    access.isWrite === isWrite
+      ? access.perSecond * getAccessCost(access, catalog).units * (isWrite ? 1 + access.indexes : 1)
+      : 0,
+  );
+
 const sumBytesPerSecond = (demand: Demand, stream: Component) =>
   sumBy(listUses(demand), ({ step }) => (step.send?.queue === stream ? step.perSecond * step.send.bytes : 0));
 
@@ -47,17 +106,9 @@ function listUsage(
   sizedFor: Demand,
 ): Partial<Record<(typeof BILLED_PRICES)[ComponentType][number], number>> {
   const secondsAtPeak = (HOURS_PER_MONTH * 3600) / peakToAverage;
-  const gigabytes =
-    sumBy(design.tables, ({ name, store }) =>
-      store === component.name ? (demand.tableBytes.get(name) ?? 0) : 0,
-    ) / GB;
+  const gigabytes = sumStoredGb(design, demand, component);
   const countUnits = (isWrite: boolean) =>
-    secondsAtPeak *
-    sumBy(listAccesses(demand, component), ({ access }) =>
-      access.isWrite === isWrite
-        ? access.perSecond * getAccessCost(access, catalog).units * (isWrite ? 1 + access.indexes : 1)
-        : 0,
-    );
+    secondsAtPeak * sumUnitsPerSecond(demand, component, catalog, isWrite);
   const copies = 1 + getSize(component, 'replicas') + getSize(component, 'standby');
   const serverHours = countShards(component) * copies * HOURS_PER_MONTH;
   const nodes = getSize(component, 'nodes');

@@ -5,7 +5,12 @@ import { sum, sumBy, uniqBy } from 'es-toolkit';
 import { type Catalog, getSize } from '../catalog.ts';
 import { findContract, getContract } from '../contracts.ts';
 import type { Lineage } from '../lineage.ts';
-import { type AccessPath, listLookupColumns } from '../notation/access.ts';
+import {
+  type AccessPath,
+  type ColumnBound,
+  findStatementPath,
+  listLookupColumns,
+} from '../notation/access.ts';
 import { findStore, getComponent, getTable, hasCounter, listStatements } from '../notation/names.ts';
 import {
   type Cache,
@@ -44,6 +49,13 @@ export const GB = 1e9;
 /** We assume that a row that the design deletes again, such as an outbox entry, lives this long. */
 const TRANSIENT_ROW_SECONDS = 60;
 
+/** After a timer or a batch, work happens at most once in an interval for each value of a key, however popular it is. */
+interface Pace {
+  /** The names that hold the key. */
+  readonly key: readonly string[];
+  readonly intervalSeconds: number;
+}
+
 /** The work of one statement for one kind of traffic. */
 export interface StepDemand {
   /** The query of a `for each row` appears as a `select`. */
@@ -57,6 +69,8 @@ export interface StepDemand {
   readonly accesses: readonly Access[];
   readonly send?: { readonly queue: Component; readonly bytes: number; readonly hottestKeyPerSecond: number };
   readonly call?: CallSpecification;
+  /** The pace of the messages or changes that it causes. */
+  readonly pace?: Pace;
 }
 
 /** The work of one flow for one kind of traffic. */
@@ -89,6 +103,26 @@ export function canTrigger(statement: Statement, { trigger, forEachRow }: Flow):
   return (statement.verb === 'insert' || statement.verb === 'update') && statement.table === table;
 }
 
+/** A timer picks each row up once in a period, and another flow keeps the pace of the one statement that triggers it. */
+function findPace(design: FlowDesign, flow: Flow, causes: readonly StepDemand[]): Pace | undefined {
+  const { trigger, forEachRow, statements } = flow;
+  const pace =
+    trigger.kind === 'timer'
+      ? forEachRow && { key: getTable(design, forEachRow.table).key, intervalSeconds: trigger.periodSeconds }
+      : !forEachRow && causes.length === 1
+        ? causes[0]?.pace
+        : undefined;
+  // A name that the flow reads anew can have the same value in every run.
+  const isReplaced = flattenStatements(statements).some(
+    (one) => 'outputs' in one && one.outputs.some(({ name }) => pace?.key.includes(name)),
+  );
+  return isReplaced ? undefined : pace;
+}
+
+/** Lists the names that these columns are equal to. */
+const listBoundNames = (bounds: readonly ColumnBound[]): string[] =>
+  bounds.flatMap(({ values: [value, other] }) => (value?.kind === 'name' && !other ? value.name : []));
+
 /** Works out the demand of one kind of traffic. */
 class TrafficEstimator {
   readonly #program: Program;
@@ -115,13 +149,24 @@ class TrafficEstimator {
     return this.#lineage.listOrigins(flow, { kind: 'name', name });
   }
 
-  #getHottestShareOfNames(flow: Flow, names: readonly string[]): number {
-    return getHottestShare(
-      getPopularity(
-        this.#program.specification,
-        this.#traffic,
-        names.flatMap((name) => this.#listNameOrigins(flow, name)),
-      ),
+  #getNamePopularity(flow: Flow, names: readonly string[]): Popularity {
+    const origins = names.flatMap((name) => this.#listNameOrigins(flow, name));
+    return getPopularity(this.#program.specification, this.#traffic, origins);
+  }
+
+  /** Returns the most executions per second that can agree on some names. At a pace, they differ in the rest of its key. */
+  #getPacedRate(flow: Flow, names: readonly string[], { pace }: Rate): number {
+    if (!pace) return Infinity;
+    const others = pace.key.filter((name) => !names.includes(name));
+    const counts = others.map((name) => sumBy(this.#getNamePopularity(flow, [name]), ({ count }) => count));
+    return counts.reduce((product, count) => product * count, 1) / pace.intervalSeconds;
+  }
+
+  /** Returns the executions per second that have the most popular value of some names. */
+  #getHottestRate(flow: Flow, names: readonly string[], rate: Rate): number {
+    return Math.min(
+      rate.perSecond * getHottestShare(this.#getNamePopularity(flow, names)),
+      this.#getPacedRate(flow, names, rate),
     );
   }
 
@@ -200,14 +245,18 @@ class TrafficEstimator {
       Object.entries(this.#program.specification.fields).map(([name, { list }]) => [name, list?.length ?? 1]),
     );
     let triggersPerSecond = triggers * weight;
-    if (trigger.kind === 'timer' && forEachRow && weight === this.#traffic.perSecond) {
-      // A row that changes many times in one period is picked up once.
+    if (trigger.kind === 'timer' && forEachRow && weight <= this.#traffic.perSecond) {
+      // A row that changes many times in one period is picked up once, even if a batch has combined some of the changes.
       const popularity = this.#getColumnPopularity(
         forEachRow.table,
         getTable(this.#program.design, forEachRow.table).key,
       );
-      triggersPerSecond = getDistinctRate(popularity, triggersPerSecond, trigger.periodSeconds);
+      triggersPerSecond = Math.min(
+        triggersPerSecond,
+        getDistinctRate(popularity, triggers * this.#traffic.perSecond, trigger.periodSeconds),
+      );
     }
+    const pace = findPace(this.#program.design, flow, causes);
     const query = trigger.kind === 'timer' ? undefined : toRowQuery(flow);
     const steps = query
       ? [
@@ -232,7 +281,7 @@ class TrafficEstimator {
         this.#estimateStep(
           flow,
           statement,
-          { perSecond, foundShare: found / runs, isBulk, isAfterReply },
+          { perSecond, pace, foundShare: found / runs, isBulk, isAfterReply },
           listLengths,
         ),
       );
@@ -243,10 +292,12 @@ class TrafficEstimator {
         ? sumBy(causes, ({ accesses }) => accesses[0]?.hottestRowPerSecond ?? 0)
         : Infinity;
     const orderedPerSecond = Math.min(
-      triggersPerSecond * this.#getHottestLaneShare(flow),
+      this.#getHottestLaneRate(flow, { perSecond: triggersPerSecond, pace }),
       maxChangesPerSecond,
     );
-    const leasedPerSecond = flow.lease ? runsPerSecond * this.#getHottestShareOfNames(flow, [flow.lease]) : 0;
+    const leasedPerSecond = flow.lease
+      ? this.#getHottestRate(flow, [flow.lease], { perSecond: runsPerSecond, pace })
+      : 0;
     return {
       traffic: this.#traffic,
       flow,
@@ -258,13 +309,16 @@ class TrafficEstimator {
     };
   }
 
-  #getHottestLaneShare(flow: Flow): number {
+  #getHottestLaneRate(flow: Flow, rate: Rate): number {
     const { design } = this.#program;
     const { trigger } = flow;
     if (trigger.kind === 'change')
-      return getHottestShare(this.#getColumnPopularity(trigger.table, getTable(design, trigger.table).key));
+      return (
+        rate.perSecond *
+        getHottestShare(this.#getColumnPopularity(trigger.table, getTable(design, trigger.table).key))
+      );
     const key = trigger.kind === 'message' ? getComponent(design, trigger.queue).key : undefined;
-    return key ? this.#getHottestShareOfNames(flow, key) : 0;
+    return key ? this.#getHottestRate(flow, key, rate) : 0;
   }
 
   /** @param listLengths The lengths of the names that hold lists. The statement's outputs are added. */
@@ -282,8 +336,13 @@ class TrafficEstimator {
       const receivers = flows.filter(({ flow: receiver }) => canTrigger(statement, receiver));
       const names = new Set(receivers.flatMap(({ instructions }) => [...(instructions[0]?.liveNames ?? [])]));
       const bytes = sumBy([...names], (name) => this.#rows.getBytes(this.#listNameOrigins(flow, name)));
-      const hottestKeyPerSecond = queue.key ? perSecond * this.#getHottestShareOfNames(flow, queue.key) : 0;
-      return { ...step, latencyMs: this.#catalog.sendLatencyMs, send: { queue, bytes, hottestKeyPerSecond } };
+      const hottestKeyPerSecond = queue.key ? this.#getHottestRate(flow, queue.key, usage) : 0;
+      return {
+        ...step,
+        latencyMs: this.#catalog.sendLatencyMs,
+        send: { queue, bytes, hottestKeyPerSecond },
+        pace: usage.pace,
+      };
     }
     if (statement.verb === 'call') {
       const call = requireDefined(specification.calls?.[statement.name], `the call ${statement.name}`);
@@ -299,15 +358,37 @@ class TrafficEstimator {
       accesses,
       (access) => access.perSecond * getAccessCost(access, this.#catalog).latencyMs,
     );
-    return { ...step, perSecond: executions, latencyMs: executions > 0 ? totalMs / executions : 0, accesses };
+    const latencyMs = executions > 0 ? totalMs / executions : 0;
+    const pace = this.#findChangePace(flow, statement, usage);
+    return { ...step, perSecond: executions, latencyMs, accesses, pace };
+  }
+
+  /** A row changes once in an interval if a batch combines its writes, or if its key includes that of the flow's pace. */
+  #findChangePace(flow: Flow, statement: TableStatement, { pace }: Rate): Pace | undefined {
+    const table = getTable(this.#program.design, statement.table);
+    const { isUnique, equalities } = findStatementPath(table, statement);
+    const isPaced = pace?.key.every((name) => listBoundNames(equalities).includes(name));
+    const intervalSeconds = Math.max(flow.batchSeconds ?? 0, pace && isPaced ? pace.intervalSeconds : 0);
+    return isUnique && intervalSeconds > 0 && !table.pieces ? { key: table.key, intervalSeconds } : undefined;
+  }
+
+  /** Counts the consumers that each collect a batch of their own with inserts for the same partition key. */
+  #countCollectors({ trigger, service }: Flow, partitionNames: readonly string[]): number {
+    const { design } = this.#program;
+    const source = trigger.kind === 'message' ? getComponent(design, trigger.queue) : undefined;
+    if (source?.key?.every((name) => partitionNames.includes(name))) return 1;
+    return source?.type === 'stream'
+      ? getSize(source, 'partitions')
+      : (getComponent(design, service).size.instances ?? 1);
   }
 
   #listAccesses(
     flow: Flow,
     statement: TableStatement,
-    { perSecond, foundShare, isBulk }: Usage,
+    usage: Usage,
     listLengths: Map<string, number>,
   ): Access[] {
+    const { perSecond, foundShare, isBulk } = usage;
     const { design } = this.#program;
     const table = getTable(design, statement.table);
     const store = getComponent(design, table.store);
@@ -343,28 +424,30 @@ class TrafficEstimator {
 
     const window = path.isUnique ? flow.batchSeconds : undefined;
     const executions = window ? getDistinctRate(popularity, perSecond, window) : perSecond;
-    // A timer visits each row once in a period, so a row that it finds by that row's key is written no more often.
-    const isKeyedByTimerRow =
-      path.isUnique &&
-      flow.forEachRow !== undefined &&
-      getTable(design, flow.forEachRow.table).key.every((name) =>
-        path.equalities.some(({ values }) => values.every((one) => one.kind === 'name' && one.name === name)),
-      );
-    const rowIntervalSeconds =
-      flow.trigger.kind === 'timer' && isKeyedByTimerRow ? flow.trigger.periodSeconds : window;
-    const hottestRow = Math.min(perSecond * rowShare, rowIntervalSeconds ? 1 / rowIntervalSeconds : Infinity);
-    // A batch or a timer combines the writes to the hottest row, which is taken to be in the hottest partition.
+    const partitionNames = listBoundNames(path.partition ? [path.partition] : []);
+    const hottestRow = Math.min(
+      perSecond * rowShare,
+      this.#getPacedRate(flow, listBoundNames(path.equalities), usage),
+      window ? 1 / window : Infinity,
+    );
+    // The writes that the hottest row is spared come off the hottest partition, which is taken to hold it.
+    const sparedPerSecond = rowShare <= partitionShare ? perSecond * rowShare - hottestRow : 0;
+    const rowPopularity = this.#getColumnPopularity(table.name, table.key.slice(1));
     const hottestPartition = Math.min(
       executions,
-      rowIntervalSeconds && rowShare <= partitionShare
-        ? hottestRow + perSecond * (partitionShare - rowShare)
-        : perSecond * partitionShare,
+      perSecond * partitionShare - sparedPerSecond,
+      this.#getPacedRate(flow, partitionNames, usage),
+      window ? getDistinctRate(rowPopularity, perSecond, window) : Infinity,
     );
     // An insert with an `else` needs an answer of its own, so it cannot share a write with other rows.
-    const rowsPerWrite =
-      window && executions > 0 && statement.verb === 'insert' && !statement.exit
-        ? Math.max(1, executions / getDistinctRate(partitionPopularity, perSecond / pieces, window) / pieces)
-        : 1;
+    const sharesWrites = window && executions > 0 && statement.verb === 'insert' && !statement.exit;
+    const rowsPerWrite = sharesWrites
+      ? Math.max(1, executions / getDistinctRate(partitionPopularity, perSecond / pieces, window) / pieces)
+      : 1;
+    // The hottest partition has far more rows in a batch than the average one, but every consumer writes its own.
+    const hottestRowsPerWrite = sharesWrites
+      ? Math.max(1, (hottestPartition * window) / pieces / this.#countCollectors(flow, partitionNames))
+      : 1;
     const rowBytes = this.#rows.getRowBytes(table);
     const resultRows = outputs.some(({ aggregate }) => aggregate) ? 1 : matched;
     const transaction = flattenStatements(flow.statements).find(
@@ -392,6 +475,7 @@ class TrafficEstimator {
       laterStatements: inTransaction && inTransaction.length - 1 - inTransaction.indexOf(statement),
       isBulk,
       rowsPerWrite,
+      hottestRowsPerWrite,
       isConditional: isWrite && needsConsensus(design, table),
       isOnReplica: this.#program.laggingReads.has(statement) && getContract(store)?.lag?.reads !== 'all',
       indexKeyShares: this.#getIndexKeyShares(table, statement, path, foundShare),
@@ -548,8 +632,12 @@ function needsConsensus(design: FlowDesign, table: Table): boolean {
   });
 }
 
-interface Usage {
+interface Rate {
   readonly perSecond: number;
+  readonly pace?: Pace;
+}
+
+interface Usage extends Rate {
   readonly foundShare: number;
   readonly isBulk: boolean;
   readonly isAfterReply: boolean;

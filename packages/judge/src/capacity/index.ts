@@ -9,12 +9,11 @@ import { flattenStatements, type Statement } from '../notation/syntax.ts';
 import { describeBudget, describeDeadline } from '../problem/brief.ts';
 import type { Program } from '../races/program.ts';
 import { type ComponentUsage, MAX_TRAFFIC, type TestFailure, type Verdict } from '../verdict.ts';
-import { estimateComponentCost } from './bill.ts';
+import { estimateComponentCost, measureComponent } from './bill.ts';
 import type { Demand, FlowDemand } from './demand.ts';
 import {
   countInstances,
   formatAmount,
-  getComponentUtilization,
   getUtilization,
   listResources,
   listUnsizedServices,
@@ -130,7 +129,7 @@ export function testCapacity(program: Program, demand: Demand, catalog: Catalog)
       name: component.name,
       description: describeComponent({ ...component, size }),
       monthlyCost: Math.round(bills[index]?.dollars ?? 0),
-      utilization: getComponentUtilization(resources, component.name),
+      ...measureComponent(design, demand, resources, component, catalog),
     };
   });
   const monthlyCost = sumBy(components, (component) => component.monthlyCost);

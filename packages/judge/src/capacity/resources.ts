@@ -12,7 +12,7 @@ import {
   type Statement,
 } from '../notation/syntax.ts';
 import { type Demand, type FlowDemand, GB, getRunDurationMs, type StepDemand } from './demand.ts';
-import { type Access, countShards, getAccessCost } from './stores.ts';
+import { type Access, countShards, getAccessCost, getHottestAccessCost } from './stores.ts';
 
 /** The judge sizes a service so that this much of it is in use at the peak. */
 export const TARGET_UTILIZATION = 0.6;
@@ -144,13 +144,19 @@ function listCpuResources(demand: Demand, store: Component, catalog: Catalog): R
           ? `, over ${formatAmount(shards)} ${store.type === 'cassandra' ? 'replica sets' : 'shards'}${hotKey}`
           : '';
       const shardPerSecond = hottest + (perSecond - hottest) / shards;
+      // The hottest key's share of the CPU time falls on one shard, and the rest spreads evenly.
+      const hottestMs = Math.min(
+        perSecond * cpuMs,
+        hottest * getHottestAccessCost(use.access, catalog).cpuMs,
+      );
+      const shardMs = hottestMs + (perSecond * cpuMs - hottestMs) / shards;
       return toPart(
         use,
-        (shardPerSecond * cpuMs) / 1000,
+        shardMs / 1000,
         `${describeExecutions(use.access)}, at ${formatAmount(cpuMs)} ms of CPU${spread}`,
         {
           perSecond: shardPerSecond,
-          holdMs: cpuMs / Math.max(keys, use.access.shards),
+          holdMs: (shardMs / shardPerSecond || cpuMs) / Math.max(keys, use.access.shards),
           share: perSecond / use.step.perSecond,
         },
       );
@@ -183,11 +189,16 @@ function listQuotaResources(
             ? use.access.perSecond * keys * (indexKeyShares?.[index] ?? 0)
             : hottestPartitionPerSecond;
           // An index entry can hold just the keys, and is written outside any transaction.
-          const units = index && isWrite ? 1 : getAccessCost(use.access, catalog).units / keys;
+          const units = index && isWrite ? 1 : getHottestAccessCost(use.access, catalog).units / keys;
+          const each = quota.isInUnits
+            ? `at ${formatAmount(units)} units each`
+            : isWrite
+              ? `with ${formatAmount(1 / units)} rows in each write`
+              : `at ${formatAmount(units)} requests each`;
           return toPart(
             use,
             perSecond * units,
-            `${formatRequestRate(perSecond)} on one key${units === 1 ? '' : `, at ${formatAmount(units)} units each`}`,
+            `${formatRequestRate(perSecond)} on one key${units === 1 ? '' : `, ${each}`}`,
             { perSecond, share: perSecond / use.step.perSecond },
           );
         }),

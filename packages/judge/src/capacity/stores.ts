@@ -30,6 +30,8 @@ export interface Access {
   readonly isBulk?: boolean;
   /** How many inserts of a batch have the same partition key on average, and so share a Cassandra write or an S3 object. */
   readonly rowsPerWrite?: number;
+  /** The same for the most popular partition key. */
+  readonly hottestRowsPerWrite?: number;
   /** A write that needs a round of consensus, in a store whose contract says that some do. */
   readonly isConditional?: boolean;
   readonly isOnReplica?: boolean;
@@ -129,6 +131,10 @@ export function getAccessCost(access: Access, catalog: Catalog): AccessCost {
       return { cpuMs: 0, latencyMs: store.type === 'cdn' ? catalog.cdnLatencyMs : 0, units: keys };
   }
 }
+
+/** Returns the cost of an execution that goes to the most popular partition key. */
+export const getHottestAccessCost = (access: Access, catalog: Catalog): AccessCost =>
+  getAccessCost({ ...access, rowsPerWrite: access.hottestRowsPerWrite }, catalog);
 
 /** Returns the number of groups of servers over which a store spreads its keys. */
 export const countShards = (store: Component): number =>

@@ -103,7 +103,7 @@ function readComparison(reader: TokenReader): Condition {
     const right = reader.readListInParentheses(() => readExpression(reader));
     return operator === 'in'
       ? { kind: 'comparison', left, operator: '=', right }
-      : { kind: 'comparison', left, operator: '!=', right, isExclusion: true };
+      : { kind: 'comparison', left, operator: '!=', right, isNotIn: true };
   }
   if (reader.isAt('null'))
     reader.fail('As in SQL, nothing compares to null. Write `is null` or `is not null`.');

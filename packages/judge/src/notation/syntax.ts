@@ -177,8 +177,8 @@ export type Condition =
       readonly left: Expression;
       readonly operator: ComparisonOperator;
       readonly right: readonly Expression[];
-      /** The right side is the list of a `not in`, to which a name without a value adds nothing. */
-      readonly isExclusion?: boolean;
+      /** It was written as `not in`, which differs from `!=` in that it holds for an empty list. */
+      readonly isNotIn?: boolean;
     };
 
 /** The built-in table that has the current fencing `token` for the `name` of each lease. */

@@ -28,7 +28,8 @@ import {
   runScripts,
   runUntilQuiet,
 } from './sequential.ts';
-import { CLIENT_SUFFIX, type InternedRun, type SearchBudget } from './state.ts';
+import { CLIENT_SUFFIX, type InternedRun, type SearchBudget, SearchLimitError } from './state.ts';
+import { describeBusiestFlows } from './state-explosion.ts';
 import { IntList, StateSet } from './state-set.ts';
 
 /** The disturbances that a run has had, as bits. */
@@ -184,6 +185,8 @@ class ScenarioSearch {
       this.#edges = new IntList();
       return trapped === undefined ? undefined : this.#report(trapped);
     } catch (error) {
+      if (error instanceof SearchLimitError)
+        error.causes = describeBusiestFlows(this.#machine.program, this.#states);
       if (!(error instanceof EndlessWorkError)) throw error;
       const violation = this.#report(current);
       return { ...violation, moves: [...violation.moves, ...error.moves] };

@@ -1,5 +1,6 @@
 /** The runs of flows, which are a state together with the world that they share, and the limits of a search. */
 import type { Fields } from '../problem/specification.ts';
+import type { CounterexampleStep } from '../verdict.ts';
 
 /** One run of a flow: a request, a message, a change or a timer's tick. */
 export interface Run {
@@ -58,7 +59,10 @@ export interface SearchBudget {
   spend(bytes: number): void;
 }
 
-export class SearchLimitError extends Error {}
+export class SearchLimitError extends Error {
+  /** The flows that multiplied the states, which a search adds as the error passes through it. */
+  causes: readonly CounterexampleStep[] = [];
+}
 
 /** This is an estimate of the heap that a search holds. It doesn't depend on the machine, so neither does the verdict. */
 const MAX_SEARCH_BYTES = 200e6;

@@ -289,11 +289,10 @@ export class Step implements Scope, CallLog {
   }
 
   #commitTransaction(): void {
+    // A transaction can only lock a lease. Writing back what it read would undo a release in the meantime.
+    const written = (this.#run.locks ?? []).filter((address) => getTableName(address) !== LEASES_TABLE);
     const changes = Object.fromEntries(
-      (this.#run.locks ?? []).map((address) => [
-        address,
-        this.world.get(this.#layout.locked, address) ?? null,
-      ]),
+      written.map((address) => [address, this.world.get(this.#layout.locked, address) ?? null]),
     );
     this.#rollBack();
     this.#commit(changes);
@@ -651,5 +650,8 @@ function describeRows(design: FlowDesign, statement: TableStatement, rows: reado
           rows[0] ?? {},
           statement.values.map(({ column }) => column),
         );
-  return { isFound, outputs, values: written ?? outputs };
+  const emptyLists = statement.outputs.flatMap(({ name, aggregate }) =>
+    rows.length === 0 && !aggregate ? [[name, []]] : [],
+  );
+  return { isFound, outputs: { ...outputs, ...Object.fromEntries(emptyLists) }, values: written ?? outputs };
 }

@@ -18,6 +18,9 @@ export const isList = (value: Value): value is readonly Value[] => Array.isArray
 
 const NO_VALUES: readonly Value[] = [];
 
+/** A query that finds no rows gives an empty list. It counts as null, except that every value is `not in` it. */
+const isEmptyList = (value: Value = null): boolean => isList(value) && value.length === 0;
+
 const toList = (value: Value): readonly Value[] => (isList(value) ? value : [value]);
 
 /** Where one value is needed, such as in a key, a list stands for its first. */
@@ -30,8 +33,10 @@ export const toSingle = (value: Value | undefined): Value =>
  */
 export function evaluate(expression: Expression, scope: Scope, row?: Fields, elapsedSeconds = 0): Value {
   switch (expression.kind) {
-    case 'name':
-      return scope.names[expression.name] ?? null;
+    case 'name': {
+      const value = scope.names[expression.name] ?? null;
+      return isEmptyList(value) ? null : value;
+    }
     case 'column':
       return row?.[expression.name] ?? null;
     case 'literal':
@@ -85,9 +90,8 @@ export function isTrue(condition: Condition | undefined, scope: Scope, row?: Fie
       const listValues = (expression: Expression) =>
         toList(evaluate(expression, scope, row, CLOCK_TICK_SECONDS));
       const lefts = listValues(condition.left);
-      // A query that finds no rows leaves its names null, and every value is outside an empty list.
-      const operands = condition.isExclusion
-        ? condition.right.filter((one) => one.kind !== 'name' || evaluate(one, scope) !== null)
+      const operands = condition.isNotIn
+        ? condition.right.filter((one) => one.kind !== 'name' || !isEmptyList(scope.names[one.name]))
         : condition.right;
       const rights = NO_VALUES.concat(...operands.map(listValues));
       const { operator } = condition;

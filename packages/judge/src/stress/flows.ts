@@ -11,7 +11,8 @@ import { isClearMiss, simulateP99s } from '../load/index.ts';
 import { listRoutes, type Route } from '../load/routes.ts';
 import type { Flow } from '../notation/syntax.ts';
 import type { Program } from '../races/program.ts';
-import { FLOW_STATUSES, type FlowStress, formatUtilization } from './report.ts';
+import { formatUtilization } from '../report.ts';
+import { FLOW_STATUSES, type FlowStress } from './report.ts';
 
 /** A design under stress. */
 export interface StressedSystem {

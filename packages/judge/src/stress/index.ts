@@ -14,7 +14,7 @@ import {
   joinWithOr,
 } from '@quorum/util';
 import { maxBy, orderBy, sumBy, uniq, uniqBy } from 'es-toolkit';
-import { estimateComponentCost } from '../capacity/bill.ts';
+import { estimateComponentCost, measureComponent } from '../capacity/bill.ts';
 import { type Demand, estimateDemand } from '../capacity/demand.ts';
 import { findHandWrittenCache } from '../capacity/index.ts';
 import {
@@ -40,7 +40,7 @@ import type { Specification } from '../problem/specification.ts';
 import { compileProgram, type Program } from '../races/program.ts';
 import { isUndecidable } from '../races/sequential.ts';
 import { createSearchBudget } from '../races/state.ts';
-import { formatNotationError } from '../report.ts';
+import { formatNotationError, formatUtilization } from '../report.ts';
 import { MAX_TRAFFIC } from '../verdict.ts';
 import { stressFlows } from './flows.ts';
 import { applyKills, explainKill, isSinglePointOfFailure } from './kills.ts';
@@ -50,7 +50,6 @@ import {
   describeSettings,
   type FlowStatus,
   type FlowStress,
-  formatUtilization,
   type Overload,
   type StressResult,
   type StressSettings,
@@ -250,7 +249,15 @@ export function stressDesign(
         name: component.name,
         description: describeComponent(component),
         monthlyCost: Math.round(bill.dollars),
-        utilization: isDown ? null : getComponentUtilization(resources, component.name),
+        ...(isDown
+          ? { utilization: null }
+          : measureComponent(
+              survivors,
+              demand,
+              resources,
+              survivors.components.find(({ name }) => name === component.name) ?? component,
+              catalog,
+            )),
         isDown,
         killOutcome: isKilled ? explainKill(specification, sized, component) : null,
       };

@@ -7,6 +7,7 @@ import {
   InvalidInputError,
   joinWithAnd,
 } from '@quorum/util';
+import { describeUtilization, formatUtilization } from '../report.ts';
 import { type ComponentUsage, MAX_TRAFFIC, type TestName } from '../verdict.ts';
 
 /** The multiples of the peak that a slider or a menu offers. */
@@ -103,15 +104,6 @@ export function assertTrafficInRange(traffic: number): void {
     );
 }
 
-/** Returns `62%` or `1,200%`. An overload never rounds down to 100%, and neither does anything less round up to it. */
-export function formatUtilization(utilization: number): string {
-  if (utilization < 0.01) return utilization === 0 ? '0%' : '<1%';
-  const rounded =
-    utilization < 10 ? Math.round(100 * utilization) : Number((100 * utilization).toPrecision(2));
-  const percent = rounded === 100 ? rounded + Math.sign(utilization - 1) : rounded;
-  return `${percent.toLocaleString('en-US')}%`;
-}
-
 /** Returns a phrase such as "at 10x the peak with `db` killed". */
 export const describeSettings = ({ traffic, killed }: StressSettings): string =>
   `at ${traffic === 1 ? '' : `${traffic}x `}the peak${killed.length > 0 ? ` with ${joinWithAnd(killed.map((name) => `\`${name}\``))} killed` : ''}`;
@@ -130,8 +122,15 @@ export const describeFlowStress = ({ latency, cause }: FlowStress): string =>
     .filter(Boolean)
     .join(' ');
 
-export const describeComponentLoad = ({ isDown, utilization }: ComponentStress): string =>
-  isDown ? 'down' : utilization === null ? 'no fixed limit' : `${formatUtilization(utilization)} utilization`;
+export const describeComponentLoad = (component: ComponentStress): string =>
+  component.isDown ? 'down' : describeUtilization(component);
+
+/** A box has room for only a few words. */
+function summarizeComponentLoad(component: ComponentStress): string {
+  const { billedUse, utilization } = component;
+  if (!billedUse) return describeComponentLoad(component);
+  return utilization === null ? 'billed by use' : `hottest key at ${formatUtilization(utilization)}`;
+}
 
 /** What a component's box in a diagram shows. */
 export interface BoxStress extends Pick<ComponentStress, 'utilization' | 'isDown'> {
@@ -151,7 +150,7 @@ export function describeBox({ overloads, bottleneck }: StressResult, component: 
   return {
     utilization: component.utilization,
     isDown: component.isDown,
-    load: describeComponentLoad(component),
+    load: summarizeComponentLoad(component),
     backlog: perSecond ? `backlog +${formatRequestRate(perSecond)}` : undefined,
     loss: component.killOutcome === null || component.isDown ? undefined : 'lost a server',
     isBottleneck: bottleneck === component.name,
