@@ -28,6 +28,7 @@ const testName = z.enum(TEST_NAMES);
 const stepSchema = z.object({
   text: z.string(),
   line: z.optional(z.int()),
+  cause: optionalText,
   event: z.optional(
     z.object({
       kind: z.enum(['request', 'reply', 'read', 'write', 'send', 'delivery', 'call', 'fault', 'time']),
@@ -66,6 +67,9 @@ const submissionSchema: z.ZodMiniType<DesignSubmission> = z.object({
     headline: z.string(),
     requirement: z.nullable(z.string()),
     counterexample: z.array(stepSchema),
+    foldedSteps: z.optional(
+      z.array(z.object({ text: z.string(), line: z.optional(z.int()), after: z.int() })),
+    ),
     errors: z.array(z.object({ line: z.int(), message: z.string() })),
     monthlyCost: z.nullable(z.number()),
     headroom: z.nullable(z.object({ factor: z.number(), limitedBy: z.string() })),

@@ -7,6 +7,7 @@ import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
 import FlowDiagram from './FlowDiagram.tsx';
+import { Cause } from './VerdictView.tsx';
 
 const STEP_DURATION_MS = 3000;
 
@@ -93,6 +94,7 @@ export default function CounterexamplePlayer({
             Step {index + 1} of {steps.length}.
           </strong>{' '}
           <InlineCode text={step.text} />
+          {step.cause && <Cause text={step.cause} />}
         </p>
         {isAtEnd ? (
           <p className="error-text">

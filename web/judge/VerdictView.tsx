@@ -1,6 +1,8 @@
 import './verdict.css';
 import {
+  CAUSE_LABEL,
   describeBounds,
+  describeFoldedSteps,
   describeUtilization,
   formatHeadroom,
   formatUtilization,
@@ -90,7 +92,10 @@ export function VerdictView({
       )}
       {steps.length > 0 && (
         <div className="counterexample">
-          <Steps steps={steps} hasLineNumbers={hasLineNumbers} onHighlightLine={onHighlightLine} />
+          <div>
+            <Steps steps={steps} hasLineNumbers={hasLineNumbers} onHighlightLine={onHighlightLine} />
+            <FoldedSteps verdict={verdict} />
+          </div>
           {diagram && <SequenceDiagram {...diagram} />}
         </div>
       )}
@@ -177,12 +182,13 @@ function Steps({ steps, hasLineNumbers, onHighlightLine }: StepsProps) {
   };
   return (
     <ol className="steps" aria-label="Steps">
-      {steps.map(({ text, line, event }, i) => {
+      {steps.map(({ text, line, event, cause }, i) => {
         const content = (
           <>
             <span className="number">{i + 1}</span>
             <span className="text">
               <InlineCode text={text} />
+              {cause && <Cause text={cause} />}
             </span>
           </>
         );
@@ -204,6 +210,32 @@ function Steps({ steps, hasLineNumbers, onHighlightLine }: StepsProps) {
         );
       })}
     </ol>
+  );
+}
+
+/** Explains the step at which things went wrong. */
+export function Cause({ text }: { readonly text: string }) {
+  return (
+    <span className="cause">
+      <strong>{CAUSE_LABEL}</strong> <InlineCode text={text} />
+    </span>
+  );
+}
+
+function FoldedSteps({ verdict }: { readonly verdict: Verdict }) {
+  if (!verdict.foldedSteps) return null;
+  return (
+    <details className="folded-steps">
+      <summary>{describeFoldedSteps(verdict)}</summary>
+      <ul>
+        {verdict.foldedSteps.map(({ text, after }, i) => (
+          <li key={i}>
+            <span className="hint">{after === 0 ? 'Before step 1' : `After step ${after}`}:</span>{' '}
+            <InlineCode text={text} />
+          </li>
+        ))}
+      </ul>
+    </details>
   );
 }
 

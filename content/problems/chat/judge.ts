@@ -182,7 +182,7 @@ const chat = {
   },
   scenarios: [
     {
-      title: 'A sends a message, and C reads it a year later.',
+      title: 'A sends a message, and C reads it later.',
       shared: ['conversation'],
       clients: [['A', 'send']],
       withinSeconds: RETENTION_DAYS * 86_400 - 1,

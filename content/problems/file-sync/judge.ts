@@ -144,7 +144,7 @@ const fileSync = {
       rules: [succeeds(['A'], ['save'], SAVES_SUCCEED), opensLatest({ C: 'content-A' })],
     },
     {
-      title: 'A creates a file, and C opens it a year later.',
+      title: 'A creates a file, and C opens it later.',
       shared: ['folder', 'file'],
       clients: [['A', 'save']],
       withinSeconds: YEAR_SECONDS,

@@ -58,7 +58,10 @@ const removedLinkStops: Rule = {
 
 const otherLinksStay: Rule = {
   ...linkIsKept,
-  findViolation: (history) => findWrongRedirect(history, 'B', 'B'),
+  findViolation(history) {
+    const wrongRedirect = findWrongRedirect(history, 'B', 'B');
+    return wrongRedirect && `B has another link of the same owner. ${wrongRedirect}`;
+  },
 };
 
 const clicksAreCounted = (expected: Partial<Record<Client, number>>): Rule => ({
@@ -70,7 +73,7 @@ const clicksAreCounted = (expected: Partial<Record<Client, number>>): Rule => ({
       const count = history.getTotal(client, 'clicks');
       return (
         count !== (expected[client] ?? 0) &&
-        `\`clicks\` says ${count} for ${client}'s link, and the right count is ${expected[client]}.`
+        `\`clicks\` says ${count} for ${client}'s link${client === 'B' ? ', which has the same owner' : ''}, and the right count is ${expected[client]}.`
       );
     }),
 });
@@ -153,7 +156,7 @@ export default {
       rules: [codeIsUnique, linkIsKept, someoneGetsCode],
     },
     {
-      title: "A removes a link while C's browser is opening it. B's link has the same owner.",
+      title: "A removes a link while C's browser is opening it.",
       shared: ['owner'],
       clientFields: { C: { code: 'code-A' } },
       before: [
@@ -180,7 +183,7 @@ export default {
       rules: [codeIsUnique],
     },
     ...[COUNT_DELAY_SECONDS, undefined].map((withinSeconds) => ({
-      title: "A and C open A's link at once. B's link has the same owner, and was opened once before.",
+      title: "A and C open A's link at once.",
       shared: ['owner'],
       clientFields: { C: { code: 'code-A' } },
       before: [

@@ -170,7 +170,7 @@ const videoUpload = {
   },
   scenarios: [
     {
-      title: 'A uploads a video, and comes back a year later.',
+      title: 'A uploads a video, and comes back later.',
       clients: [['A', 'upload']],
       withinSeconds: YEAR_SECONDS,
       later: fetchBoth('A'),

@@ -145,7 +145,7 @@ const webCrawler = {
   },
   scenarios: [
     {
-      title: 'A URL is discovered, and the indexer reads it a month later.',
+      title: 'A URL is discovered, and the indexer reads it later.',
       clients: [['A', 'discover']],
       withinSeconds: MONTH_SECONDS - 1,
       later: [['A', 'read']],

@@ -121,7 +121,15 @@ export function judgeDesign(specification: Specification, text: string, options:
   for (const { test, failure, ...figures } of runTests(specification, design, options)) {
     verdict = { ...verdict, ...figures };
     if (failure) {
-      const { isUndecided, headline, scenario, requirement = null, mistake, counterexample } = failure;
+      const {
+        isUndecided,
+        headline,
+        scenario,
+        requirement = null,
+        mistake,
+        counterexample,
+        foldedSteps,
+      } = failure;
       return {
         ...verdict,
         verdict: isUndecided ? 'not-judged' : 'rejected',
@@ -131,6 +139,7 @@ export function judgeDesign(specification: Specification, text: string, options:
         requirement,
         ...(mistake && { mistake }),
         counterexample,
+        ...(foldedSteps && { foldedSteps }),
       };
     }
     verdict = { ...verdict, passedTests: [...verdict.passedTests, test] };

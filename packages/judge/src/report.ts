@@ -1,6 +1,7 @@
 /** Puts a verdict into words, for chat, MCP, the web app and the command line. */
-import { formatCountWithNoun, formatDesignSeconds, formatDollars, joinWithAnd } from '@quorum/util';
+import { formatCountWithNoun, formatDollars, joinWithAnd } from '@quorum/util';
 import type { NotationError } from './notation/syntax.ts';
+import { formatSpokenDuration } from './spoken-duration.ts';
 import type { ComponentUsage, CounterexampleStep, Verdict } from './verdict.ts';
 
 const VERDICT_LABELS: Readonly<Record<Verdict['verdict'], string>> = {
@@ -32,6 +33,7 @@ export function describeVerdict(verdict: Verdict): VerdictText {
     describeBounds(verdict),
     requirement && `**Requirement:** ${requirement}`,
     counterexample.map(formatStep).join('\n'),
+    describeFoldedSteps(verdict),
     ...(verdict.warnings ?? []).flatMap((warning) => [
       `**Warning:** ${warning.headline}`,
       warning.trace.map(formatStep).join('\n'),
@@ -70,9 +72,9 @@ export function describeBounds({ verdict, bounds }: Verdict): string | undefined
   const limits = [
     `up to ${formatCountWithNoun(clients, 'client')} at a time`,
     faults > 0 ? `at most ${formatCountWithNoun(faults, 'fault')}` : 'no faults',
-    pauseSeconds > 0 ? `at most 1 pause of up to ${formatDesignSeconds(pauseSeconds)}` : 'no pauses',
+    pauseSeconds > 0 ? `at most 1 pause of up to ${formatSpokenDuration(pauseSeconds)}` : 'no pauses',
   ];
-  return `The Races test searched ${formatCountWithNoun(states, 'state')} in ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}. It waited up to ${formatDesignSeconds(horizonSeconds)} for timers and expirations.`;
+  return `The Races test searched ${formatCountWithNoun(states, 'state')} in ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}. It waited up to ${formatSpokenDuration(horizonSeconds)} for timers and expirations.`;
 }
 
 /** A rejection is about one thing, so it leaves out the bill unless the sizes are what failed. */
@@ -99,8 +101,17 @@ export function formatNotationErrors(errors: readonly NotationError[]): string {
   return [...lines, ...(omittedCount > 0 ? [`- And ${omittedCount} more.`] : [])].join('\n');
 }
 
-export const formatStep = ({ text, line }: CounterexampleStep, index: number): string =>
-  `${index + 1}. ${text}${line === undefined ? '' : ` (line ${line})`}`;
+/** Introduces the explanation of the step at which things went wrong. */
+export const CAUSE_LABEL = 'This is where it goes wrong.';
+
+/** Returns an item of a numbered Markdown list. */
+export const formatStep = ({ text, line, cause }: CounterexampleStep, index: number): string =>
+  `${index + 1}. ${text}${line === undefined ? '' : ` (line ${line})`}${cause ? ` ← **${CAUSE_LABEL}** ${cause}` : ''}`;
+
+/** Says how many steps were left out of a counterexample. Returns undefined if none was. */
+export const describeFoldedSteps = ({ foldedSteps }: Verdict): string | undefined =>
+  foldedSteps &&
+  `Not shown: ${formatCountWithNoun(foldedSteps.length, 'step')} that ${foldedSteps.length === 1 ? 'doesn’t' : 'don’t'} affect the result.`;
 
 const formatCost = ({ monthlyCost }: Verdict) =>
   monthlyCost !== null &&

@@ -50,10 +50,12 @@ export interface Verdict {
   /** The kind of mistake behind a rejection, if the judge can tell. Older stored verdicts have none. */
   readonly mistake?: DesignMistake;
   /**
-   * Why the design was rejected. For Races, this is the shortest sequence of events that breaks the requirement. For
-   * the other tests, it is the reasoning or the arithmetic.
+   * Why the design was rejected. For Races, this is the shortest sequence of events that breaks the requirement, without
+   * the steps that don't matter to it. For the other tests, it is the reasoning or the arithmetic.
    */
   readonly counterexample: readonly CounterexampleStep[];
+  /** The steps that were left out of `counterexample`, in order, if there are any. */
+  readonly foldedSteps?: readonly FoldedStep[];
   /** Mistakes in the text. If there are any, no test has run, and the verdict is `not-judged`. */
   readonly errors: readonly NotationError[];
   /** US dollars per month, without traffic to users. It is null if the Capacity test did not run. */
@@ -131,10 +133,17 @@ export interface CounterexampleStep {
   readonly text: string;
   /** The line of the design that the step concerns, starting at 1. */
   readonly line?: number;
+  /** Marks the step of a race at which things went wrong, with a sentence that says how. At most one step has it. */
+  readonly cause?: string;
   /** How a sequence diagram shows the step. Only the steps of a race have this. */
   readonly event?: SequenceEvent;
   /** The rows that differ from the step before. The first step of a race also has the rows that exist already. */
   readonly changes?: readonly RowChange[];
+}
+
+export interface FoldedStep extends Pick<CounterexampleStep, 'text' | 'line'> {
+  /** The number of the counterexample's step that it follows, or 0 if it comes before the first. */
+  readonly after: number;
 }
 
 export interface RowChange {
@@ -189,4 +198,5 @@ export interface TestFailure {
   readonly requirement?: string;
   readonly mistake?: DesignMistake;
   readonly counterexample: readonly CounterexampleStep[];
+  readonly foldedSteps?: readonly FoldedStep[];
 }

@@ -3,9 +3,12 @@ import { START_TIME } from '../src/problem/specification.ts';
 import { formatValue } from '../src/races/stored-values.ts';
 
 it('gives a time relative to the start, without a sign', () => {
-  expect([-3600, 0, 5].map((seconds) => formatValue(START_TIME + seconds))).toEqual([
-    '60 min before the start',
+  expect([-3600, 0, 0.001, 5, 90, 3 * 86_400].map((seconds) => formatValue(START_TIME + seconds))).toEqual([
+    '1 hour before the start',
     'the start',
-    '5 s after the start',
+    '1 ms after the start',
+    '5 seconds after the start',
+    '1 minute and 30 seconds after the start',
+    '3 days after the start',
   ]);
 });

@@ -195,11 +195,16 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
     await user.click('Close');
 
     await user.submit('Rejected by the Races test');
+    await page.getByText('Not shown: 7 steps').click();
+    await page.locator('.folded-steps').getByText('insert into counts').waitFor();
+    expect(await auditViewOn('phone', page, 'folded-steps')).toEqual([]);
     await user.click(/update links.*Show$/);
     expect(await page.locator('.entry[aria-current=true]').innerText()).toContain('update links');
     await user.click('Play on the diagram');
-    await page.getByRole('slider', { name: 'Step' }).fill('8');
+    await page.getByRole('slider', { name: 'Step' }).fill('6');
     await page.getByRole('region', { name: 'Stored values' }).getByText('changed').waitFor();
+    await page.getByRole('slider', { name: 'Step' }).fill('9');
+    await page.getByRole('dialog').getByText('This is where it goes wrong.').waitFor();
     expect(await auditViewOn('phone', page, 'counterexample')).toEqual([]);
     await page.context().close();
   }, 110_000);

@@ -37,7 +37,7 @@ describe('deposits', () => {
   it('the headline names a fault only if the violation needs one', () => {
     const getHeadline = (...steps: string[]) =>
       judgeDeposits('postgres', ['on deposit:', ...steps].join('\n  ')).headline;
-    expect(getHeadline(REMEMBER, ADD)).toContain('`api` crashes.');
+    expect(getHeadline(REMEMBER, ADD)).toContain('`api` crashes, and `deposit` is sent again.');
     expect(getHeadline(READ, WRITE)).not.toMatch(/crashes|pauses|sent twice/);
   });
 

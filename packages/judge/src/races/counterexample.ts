@@ -1,9 +1,10 @@
 /** Tells a violation as numbered steps, in terms of the learner's own components and lines. */
 
-import { formatCountWithNoun, formatDesignSeconds, getElementOrThrow, joinWithAnd } from '@quorum/util';
+import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/util';
 import { findCache, findStore } from '../notation/names.ts';
 import { type Flow, isTableStatement, LEASES_TABLE } from '../notation/syntax.ts';
 import type { Fields, Rule } from '../problem/specification.ts';
+import { formatSpokenDuration } from '../spoken-duration.ts';
 import type {
   CounterexampleStep,
   DesignMistake,
@@ -11,14 +12,17 @@ import type {
   TestFailure,
   VerdictWarning,
 } from '../verdict.ts';
+import { findCause } from './cause.ts';
 import type { StoredData } from './layout.ts';
 import type { Machine, Move } from './machine.ts';
 import { getInstruction } from './program.ts';
+import { findRelevantEvents } from './relevance.ts';
 import type { Deadlock, Violation } from './search.ts';
 import type { Run } from './state.ts';
 import { type Event, findClient } from './step.ts';
 import { listCacheChain } from './storage.ts';
 import { addRowChanges, formatValue } from './stored-values.ts';
+import { createTrace, type TraceEvent } from './trace.ts';
 
 /** This many steps are enough to show a loop. */
 const MAX_ENDLESS_STEPS = 14;
@@ -49,18 +53,22 @@ interface Actor {
   readonly caller: string;
 }
 
+/** A step, with the events that it tells and what the stores hold after it. */
+interface ToldStep {
+  readonly step: CounterexampleStep;
+  readonly events: readonly TraceEvent[];
+  readonly worldAfter: StoredData;
+}
+
 class Narrator {
   readonly #machine: Machine;
-  /** The world after a step, for the steps that have been told and at which it is known. */
-  readonly worldAfter = new Map<CounterexampleStep, StoredData>();
 
   constructor(machine: Machine) {
     this.#machine = machine;
   }
 
-  #getActor(run: Run): Actor {
+  #getActor(run: Run, client: string | undefined): Actor {
     const { flow } = getElementOrThrow(this.#machine.program.flows, run.flow);
-    const client = findClient(run);
     return {
       run,
       flow,
@@ -74,14 +82,12 @@ class Narrator {
     return findStore(this.#machine.program.design, table)?.name ?? LEASES_TABLE;
   }
 
-  describe(event: Event): CounterexampleStep | undefined {
+  describe({ event, attempt }: TraceEvent): CounterexampleStep | undefined {
     if (event.kind === 'time') {
-      const duration = formatDesignSeconds(event.seconds);
+      const duration = formatSpokenDuration(event.seconds);
       return {
-        text: event.isPause
-          ? `The work in progress is delayed, and ${duration} passes.`
-          : `${duration} passes.`,
-        event: { kind: 'time', label: `${duration} passes` },
+        text: event.isPause ? `The work in progress pauses for ${duration}.` : `Time passes: ${duration}.`,
+        event: { kind: 'time', label: event.isPause ? `pause of ${duration}` : `${duration} later` },
       };
     }
     if (!('run' in event)) {
@@ -93,7 +99,7 @@ class Narrator {
         event: { kind: 'fault', from: store.name, label: `loses ${loss}` },
       };
     }
-    const actor = this.#getActor(event.run);
+    const actor = this.#getActor(event.run, attempt?.client);
     const step = this.#describeRunEvent(event, actor);
     const line = 'statement' in event ? event.statement.line : actor.flow.line;
     return (
@@ -280,121 +286,150 @@ class Narrator {
     };
   }
 
-  /** Returns a sentence for each distinct crash, pause, duplicate or failover in the moves, in their order. */
-  summarizeFaults(moves: readonly Move[]): string[] {
-    const sentences = moves.flatMap(({ events }) =>
-      events.flatMap((event) => this.#summarizeFault(event) ?? []),
-    );
-    return [...new Set(sentences)];
-  }
-
-  #summarizeFault(event: Event): string | undefined {
-    if (event.kind === 'time') return event.isPause ? 'The work in progress pauses.' : undefined;
-    if (!('run' in event)) return this.describe(event)?.text;
-    const { trigger, service } = this.#getActor(event.run).flow;
+  /** Returns a sentence for the headline if the event is a disturbance, such as a crash, a pause or a duplicate. */
+  summarizeDisturbance(one: TraceEvent): string | undefined {
+    const { event } = one;
+    if (event.kind === 'time') return event.isPause ? this.describe(one)?.text : undefined;
+    if (!('run' in event)) return this.describe(one)?.text;
+    const { trigger, service } = this.#getActor(event.run, undefined).flow;
+    const work = trigger.kind === 'operation' ? `\`${trigger.operation}\`` : `a ${trigger.kind}`;
     switch (event.kind) {
       case 'crash':
+        return `\`${service}\` crashes${trigger.kind === 'operation' ? ` during ${work}` : ''}.`;
       case 'crash and retry':
-        return `\`${service}\` crashes.`;
+        return `\`${service}\` crashes, and ${work} is ${event.run.request ? 'sent' : 'delivered'} again.`;
       case 'lose lease':
         return `\`${service}\` pauses and loses its lease.`;
       case 'duplicate':
-        if (trigger.kind === 'operation') return `\`${trigger.operation}\` is sent twice.`;
-        return `\`${service}\` ${trigger.kind === 'timer' ? 'runs a tick' : `receives a ${trigger.kind}`} twice.`;
+        if (trigger.kind === 'operation') return `${work} is sent twice.`;
+        return `\`${service}\` ${trigger.kind === 'timer' ? 'runs a tick' : `receives ${work}`} twice.`;
       default:
         return undefined;
     }
   }
 
-  /** Leaves out the work between two waits if it only repeats the work before, as further retries do. */
-  omitRepeats(moves: readonly Move[]): Move[] {
-    const rounds: Move[][] = [[]];
-    for (const move of moves) {
-      if (move.events[0]?.kind === 'time') rounds.push([]);
-      rounds.at(-1)?.push(move);
+  /** Leaves out the concurrent work between two waits if it only repeats the work before, as further retries do. */
+  omitRepeats(trace: readonly TraceEvent[]): TraceEvent[] {
+    const rounds: TraceEvent[][] = [[]];
+    for (const one of trace.filter(({ phase }) => phase === 'clients')) {
+      if (one.event.kind === 'time') rounds.push([]);
+      rounds.at(-1)?.push(one);
     }
     // Every round but the first starts with its wait, which is always kept.
-    const stories = rounds.map((round) => JSON.stringify(this.describeAll(round.slice(1))));
-    return rounds.flatMap((round, index) =>
-      index > 1 && stories[index] === stories[index - 1] ? round.slice(0, 1) : round,
+    const stories = rounds.map((round) => JSON.stringify(round.slice(1).map((one) => this.describe(one))));
+    const repeats = new Set(
+      rounds.flatMap((round, index) =>
+        index > 1 && stories[index] === stories[index - 1] ? round.slice(1) : [],
+      ),
+    );
+    return trace.filter((one) => !repeats.has(one));
+  }
+
+  /** The requests that set a scenario up or observe its result are told only as they look from outside. */
+  isTold(one: TraceEvent): boolean {
+    const { phase, event } = one;
+    if (phase === 'clients') return true;
+    const kind = this.describe(one)?.event?.kind;
+    if (kind === 'request' || kind === 'reply') return true;
+    return (
+      phase === 'later' &&
+      (kind === 'call' || (event.kind === 'statement' && event.note === 'outdated cache hit'))
     );
   }
 
-  /** Tells the moves, and joins consecutive waits. With `kinds`, it tells only those kinds of diagram event, and outdated reads. */
-  describeAll(moves: readonly Move[], kinds?: readonly SequenceEvent['kind'][]): CounterexampleStep[] {
-    const events: { event: Event; world?: StoredData }[] = [];
-    for (const move of moves) {
-      // A move is atomic, so its effect appears from its last write on, and not at the request that leads to it.
-      const writeIndex = move.events.findLastIndex(isWrite);
-      for (const [index, event] of move.events.entries()) {
-        const world = index >= writeIndex ? this.#machine.layout.describe(move.state.world) : undefined;
-        const previous = events.at(-1)?.event;
-        if (event.kind === 'time' && previous?.kind === 'time')
-          events[events.length - 1] = {
-            event: { ...previous, seconds: previous.seconds + event.seconds },
-            world,
-          };
-        else events.push({ event, world });
-      }
+  /** Tells the events, and joins consecutive waits. */
+  describeAll(trace: readonly TraceEvent[]): ToldStep[] {
+    const groups: { last: TraceEvent; events: TraceEvent[] }[] = [];
+    for (const one of trace) {
+      const { event } = one;
+      const group = groups.at(-1);
+      const previous = group?.last.event;
+      if (
+        group &&
+        event.kind === 'time' &&
+        previous?.kind === 'time' &&
+        !event.isPause &&
+        !previous.isPause
+      ) {
+        group.last = { ...one, event: { ...event, seconds: previous.seconds + event.seconds } };
+        group.events.push(one);
+      } else groups.push({ last: one, events: [one] });
     }
-    let latestWorld: StoredData | undefined;
-    return events.flatMap(({ event, world }) => {
-      latestWorld = world ?? latestWorld;
-      const step = this.describe(event);
-      if (step && latestWorld) this.worldAfter.set(step, latestWorld);
-      const isOutdatedRead = event.kind === 'statement' && event.note === 'outdated cache hit';
-      return step && (!kinds || isOutdatedRead || (step.event && kinds.includes(step.event.kind)))
-        ? step
-        : [];
+    return groups.flatMap(({ last, events }) => {
+      const step = this.describe(last);
+      // A move is atomic, so its effect appears from its last write on, and not at the request that leads to it.
+      const position = last.move.events.indexOf(last.event);
+      const isBeforeWrite = position !== -1 && position < last.move.events.findLastIndex(isWrite);
+      const worldAfter = this.#machine.layout.describe(isBeforeWrite ? last.world : last.move.state.world);
+      return step ? { step, events, worldAfter } : [];
     });
   }
 }
 
-export function describeViolation({
-  scenario,
-  machine,
-  broken,
-  before,
-  moves,
-  later,
-}: Violation): TestFailure {
-  const narrator = new Narrator(machine);
-  const { withinSeconds } = scenario;
-  const laterSteps = narrator.describeAll(later, broken && ['request', 'reply', 'call']);
-  const laterTime =
-    withinSeconds === undefined ? 'Later' : `${formatDesignSeconds(withinSeconds)} after the start`;
-  const told = [
-    ...narrator.describeAll(before, ['request', 'reply']),
-    ...narrator.describeAll(broken ? narrator.omitRepeats(moves) : moves),
-    ...laterSteps,
-  ];
-  const steps = addRowChanges(
-    told,
-    machine.layout.describe(machine.initialState.world),
-    narrator.worldAfter,
-  ).map((step, index) =>
-    told[index] === laterSteps[0] ? { ...step, text: `${laterTime}, ${step.text}` } : step,
+/** Says when the requests that observe the result begin. */
+function introduceLaterSteps(steps: readonly ToldStep[], withinSeconds: number | undefined): ToldStep[] {
+  const first = steps.find(({ events }) => events[0]?.phase === 'later');
+  const time =
+    withinSeconds === undefined ? 'Later' : `${formatSpokenDuration(withinSeconds)} after the start`;
+  return steps.map((told) =>
+    told === first ? { ...told, step: { ...told.step, text: `${time}, ${told.step.text}` } } : told,
   );
-  if (broken)
-    return {
-      headline: [scenario.title, ...narrator.summarizeFaults(moves), broken.message].join(' '),
-      scenario: scenario.title,
-      requirement: broken.rule.requirement,
-      mistake: classifyViolation(broken.rule, moves, later),
-      counterexample: steps,
-    };
+}
 
+export function describeViolation(violation: Violation): TestFailure {
+  const { scenario, machine, broken, before, moves, later } = violation;
+  const narrator = new Narrator(machine);
+  const trace = createTrace(machine, { before, clients: moves, later });
+  if (!broken) return describeEndlessWork(violation, narrator, trace);
+
+  const disturbances = trace.filter((one) => narrator.summarizeDisturbance(one));
+  const relevance = findRelevantEvents(machine, broken.rule, trace, disturbances);
+  const cause = findCause(machine, broken.rule, relevance, disturbances);
+  const told = new Set(narrator.omitRepeats(trace).filter((one) => narrator.isTold(one)));
+  const relevant = new Set(relevance.events);
+  const cited = cause ? [cause.at, ...cause.cited] : [];
+  const shown = trace.filter((one) => cited.includes(one) || (told.has(one) && relevant.has(one)));
+  const steps = introduceLaterSteps(narrator.describeAll(shown), scenario.withinSeconds);
+  const getNumber = (one: TraceEvent) => steps.findIndex(({ events }) => events.includes(one)) + 1;
+  const foldedSteps = [...told].flatMap((one) => {
+    const step = !relevant.has(one) && narrator.describe(one);
+    const after = steps.filter(({ events }) => events.some(({ index }) => index < one.index)).length;
+    return step ? { text: step.text, line: step.line, after } : [];
+  });
+  const summaries = new Set(disturbances.map((one) => narrator.summarizeDisturbance(one)));
+  return {
+    headline: [scenario.title, ...summaries, broken.message].join(' '),
+    scenario: scenario.title,
+    requirement: broken.rule.requirement,
+    mistake: classifyViolation(broken.rule, moves, later),
+    counterexample: addRowChanges(steps).map((step, index) =>
+      cause && index + 1 === getNumber(cause.at)
+        ? { ...step, cause: cause.explain(...cause.cited.map(getNumber)) }
+        : step,
+    ),
+    ...(foldedSteps.length > 0 && { foldedSteps }),
+  };
+}
+
+function describeEndlessWork(
+  { scenario, machine, moves, later }: Violation,
+  narrator: Narrator,
+  trace: readonly TraceEvent[],
+): TestFailure {
+  const told = narrator.describeAll(trace.filter((one) => one.phase !== 'before' || narrator.isTold(one)));
+  const steps = addRowChanges(introduceLaterSteps(told.slice(0, MAX_ENDLESS_STEPS), scenario.withinSeconds));
   const lastState = [...moves, ...later].at(-1)?.state;
   const recent = moves
     .slice(-20)
     .flatMap(({ events }) => events.flatMap((event) => (event.kind === 'start' ? event.run : [])));
   const looping = moves.length > 100 ? recent : (lastState?.runs.map(({ value }) => value) ?? []);
   const triggers = new Set(looping.map(({ flow }) => `\`${machine.program.flows[flow]?.flow.text}\``));
+  const summaries = new Set(trace.flatMap((one) => narrator.summarizeDisturbance(one) ?? []));
   return {
-    headline: `${scenario.title} The work never finishes${triggers.size > 0 ? `: ${joinWithAnd(triggers)} ${triggers.size > 1 ? 'keep' : 'keeps'} running` : ''}.`,
+    headline: `${[scenario.title, ...summaries].join(' ')} The work never finishes${triggers.size > 0 ? `: ${joinWithAnd(triggers)} ${triggers.size > 1 ? 'keep' : 'keeps'} running` : ''}.`,
     scenario: scenario.title,
     requirement: 'Background work finishes once the requests stop.',
-    counterexample: [...steps.slice(0, MAX_ENDLESS_STEPS), { text: 'This goes on forever.' }],
+    counterexample: [...steps, { text: 'This goes on forever.' }],
   };
 }
 
@@ -436,6 +471,7 @@ function classifyViolation(
 /** Tells how transactions come to wait for each other, and ends with the statement at which each one is blocked. */
 export function describeDeadlock({ scenario, machine, before, moves }: Deadlock): VerdictWarning {
   const narrator = new Narrator(machine);
+  const told = createTrace(machine, { before, clients: moves }).filter((one) => narrator.isTold(one));
   const { state } = getElementOrThrow(moves, moves.length - 1);
   const waits = machine.listReadyRuns(state).flatMap(({ value: run }) => {
     const instruction = getInstruction(machine.program, run);
@@ -451,6 +487,6 @@ export function describeDeadlock({ scenario, machine, before, moves }: Deadlock)
   return {
     kind: 'deadlock',
     headline: `${scenario.title} The transactions can deadlock. The database aborts one of them, and the judge assumes that your service runs it again.`,
-    trace: [...narrator.describeAll(before, ['request', 'reply']), ...narrator.describeAll(moves), ...waits],
+    trace: [...narrator.describeAll(told).map(({ step }) => step), ...waits],
   };
 }

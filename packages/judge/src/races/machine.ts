@@ -283,6 +283,13 @@ export class Machine {
     return moves;
   }
 
+  /** Lists what the next step of a run reads or writes in a world. */
+  listReads(world: World, run: Run): Location[] {
+    const reads: Location[] = [];
+    this.#act('step', () => new Step(this, new WorldAccess(this.worlds, world, reads), run));
+    return reads;
+  }
+
   /** When every ready run is blocked, PostgreSQL aborts one of the transactions. */
   listDeadlockBreaks(state: State): Move[] {
     const moves: Move[] = [];

@@ -634,7 +634,12 @@ type Outcome = Pick<Extract<Event, { kind: 'statement' }>, 'isFound' | 'values' 
   readonly outputs?: Fields;
 };
 
-function describeRows(design: FlowDesign, statement: TableStatement, rows: readonly Fields[]): Outcome {
+/** Returns the outcome of a statement that has read or written these rows. */
+export function describeRows(
+  design: FlowDesign,
+  statement: TableStatement,
+  rows: readonly Fields[],
+): Outcome {
   if (statement.verb === 'delete') return { isFound: rows.length > 0 };
   const outputs = readOutputs(
     statement.outputs,

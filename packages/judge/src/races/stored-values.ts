@@ -1,19 +1,19 @@
 /** Shows what the stores hold during a counterexample. Each step has only what changed, so verdicts stay small. */
 
-import { formatDesignSeconds } from '@quorum/util';
 import { isEqual } from 'es-toolkit';
 import { type Fields, START_TIME, type Value } from '../problem/specification.ts';
+import { formatSpokenDuration } from '../spoken-duration.ts';
 import type { CounterexampleStep, RowChange } from '../verdict.ts';
 import { EXPIRES, type StoredData } from './layout.ts';
 import { getTableName } from './storage.ts';
 import { isList } from './values.ts';
 
-/** Formats a value. A time is given relative to the scenario's start, such as `5 s after the start`. */
+/** Formats a value. A time is given relative to the scenario's start, such as `5 seconds after the start`. */
 export function formatValue(value: Value): string {
   if (isList(value)) return `[${value.map(formatValue).join(', ')}]`;
   if (typeof value !== 'number' || value <= START_TIME / 2) return String(value);
   if (value === START_TIME) return 'the start';
-  return `${formatDesignSeconds(Math.abs(value - START_TIME))} ${value < START_TIME ? 'before' : 'after'} the start`;
+  return `${formatSpokenDuration(Math.abs(value - START_TIME))} ${value < START_TIME ? 'before' : 'after'} the start`;
 }
 
 const formatRow = (row: Fields) =>
@@ -44,13 +44,10 @@ function listStoredRows({ now, rows, locked, cached }: StoredData): Map<string, 
   return stored;
 }
 
-/** @param worldAfter A step that it doesn't have leaves the world as it was. */
+/** Gives each step the rows that differ from those of the step before. */
 export function addRowChanges(
-  steps: readonly CounterexampleStep[],
-  initialWorld: StoredData,
-  worldAfter: ReadonlyMap<CounterexampleStep, StoredData>,
+  steps: readonly { readonly step: CounterexampleStep; readonly worldAfter: StoredData }[],
 ): CounterexampleStep[] {
-  let world = initialWorld;
   let before = new Map<string, StoredRow>();
   const ids = new Map<string, number>();
   const getId = (address: string) => {
@@ -58,9 +55,8 @@ export function addRowChanges(
     ids.set(address, id);
     return id;
   };
-  return steps.map((step) => {
-    world = worldAfter.get(step) ?? world;
-    const after = listStoredRows(world);
+  return steps.map(({ step, worldAfter }) => {
+    const after = listStoredRows(worldAfter);
     const changes = [
       ...[...after].flatMap(([address, row]) =>
         isEqual(row, before.get(address)) ? [] : { id: getId(address), ...row },

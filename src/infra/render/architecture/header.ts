@@ -14,13 +14,18 @@ const HEADLINE = { size: 30, line: 38 };
 
 interface HeaderView {
   readonly headline: string;
+  /** A headline that needs more lines is cut. The default is 4. */
+  readonly maxLines?: number;
   readonly subtitle: string;
   readonly badge?: ResultBadgeView;
 }
 
-/** Draws the headline on at most four lines, then the subtitle with the badge next to it. */
-export function layoutDesignHeader(draft: DiagramBuilder, { headline, subtitle, badge }: HeaderView): number {
-  const lines = wrapText(headline, RIGHT - DIAGRAM_MARGIN_PX, HEADLINE.size, 4, 700);
+/** Draws the headline, then the subtitle with the badge next to it. */
+export function layoutDesignHeader(
+  draft: DiagramBuilder,
+  { headline, maxLines = 4, subtitle, badge }: HeaderView,
+): number {
+  const lines = wrapText(headline, RIGHT - DIAGRAM_MARGIN_PX, HEADLINE.size, maxLines, 700);
   lines.forEach((line, i) => {
     draft.addText(line, DIAGRAM_MARGIN_PX, 34 + i * HEADLINE.line, { size: HEADLINE.size, weight: 700 });
   });

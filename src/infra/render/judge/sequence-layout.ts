@@ -1,5 +1,6 @@
 /** Lays out a counterexample as a sequence diagram, with time running down and one row for each step. */
 
+import { CAUSE_LABEL } from '@quorum/judge/report';
 import { clamp } from 'es-toolkit/math';
 import { DESIGN_DIAGRAM_FONT_SIZE as FONT_SIZE } from '../architecture/font-size.ts';
 import { layoutDesignHeader } from '../architecture/header.ts';
@@ -11,7 +12,7 @@ import {
   roundPx,
 } from '../diagram-layout.ts';
 import type { ColorRole } from '../palette.ts';
-import { measureTextWidth, sanitizeLabel, truncateToWidth, wrapText } from '../text-metrics.ts';
+import { measureTextWidth, sanitizeLabel, wrapText } from '../text-metrics.ts';
 import { DIAGRAM_MARGIN_PX } from '../timeline/captions.ts';
 import { DIAGRAM_WIDTH_PX } from '../timeline/frame.ts';
 import type { SequenceRow, SequenceView } from './sequence.ts';
@@ -20,7 +21,9 @@ import type { SequenceRow, SequenceView } from './sequence.ts';
 const LEFT = DIAGRAM_MARGIN_PX + 48;
 const RIGHT = DIAGRAM_WIDTH_PX - DIAGRAM_MARGIN_PX;
 const ROW_HEIGHT = 64;
-const NAME_LINE_HEIGHT = 28;
+const LINE_HEIGHT = 28;
+/** Text wraps instead of being cut. This limit only keeps a hostile design from asking for a huge image. */
+const MAX_TEXT_LENGTH = 1000;
 const REPLY_DASH = [10, 7];
 const CLIENT_COLORS: Readonly<Record<string, ColorRole>> = {
   A: 'arrow data',
@@ -30,28 +33,33 @@ const CLIENT_COLORS: Readonly<Record<string, ColorRole>> = {
 
 type GetLifelineX = (participant: string) => number;
 
-export function layoutSequence({ headline, participants, rows }: SequenceView): DiagramLayout {
+export function layoutSequence({ headline, participants, rows, isPartial }: SequenceView): DiagramLayout {
   const draft = new DiagramBuilder(DIAGRAM_WIDTH_PX);
   const columnWidth = (RIGHT - LEFT) / participants.length;
   const getX: GetLifelineX = (name) => roundPx(LEFT + (participants.indexOf(name) + 0.5) * columnWidth);
   const headerBottom = layoutDesignHeader(draft, {
-    headline: sanitizeLabel(headline, 400),
-    subtitle: 'Each number is a step of the counterexample.',
+    headline: sanitizeLabel(headline, MAX_TEXT_LENGTH),
+    maxLines: Infinity,
+    subtitle: `Each number is a step of the counterexample.${isPartial ? ' The first are left out.' : ''}`,
     badge: { text: '✗ Rejected', tone: 'bad' },
   });
   const top = layoutParticipants(draft, participants, getX, columnWidth, headerBottom + 24);
-  const bottom = top + rows.length * ROW_HEIGHT + 8;
+  let bottom = top + 8;
+  for (const row of rows) {
+    const rowTop = bottom;
+    // The further lines of a label are above its arrow.
+    const y = rowTop + ROW_HEIGHT / 2 + (wrapLabel(row.label).length - 1) * LINE_HEIGHT;
+    draft.addText(String(row.number), LEFT - 14, y, { size: FONT_SIZE, weight: 700, align: 'right' });
+    layoutRow(draft, row, getX, columnWidth, y);
+    bottom = y + ROW_HEIGHT / 2;
+    if (row.cause) bottom = layoutCause(draft, row.cause, rowTop, bottom);
+  }
   for (const name of participants)
     draft.lines.push({
       path: formatLinePath(getX(name), top, getX(name), bottom),
       stroke: 'quiet',
       strokeWidth: 2,
     });
-  rows.forEach((row, index) => {
-    const y = top + 8 + (index + 0.5) * ROW_HEIGHT;
-    draft.addText(String(row.number), LEFT - 14, y, { size: FONT_SIZE, weight: 700, align: 'right' });
-    layoutRow(draft, row, getX, columnWidth, y);
-  });
   return draft.build(layoutLegend(draft, rows, bottom + 32));
 }
 
@@ -64,12 +72,12 @@ function layoutParticipants(
   top: number,
 ): number {
   const width = roundPx(Math.min(columnWidth - 8, 260));
-  const wrapName = (name: string) => wrapText(sanitizeLabel(name), width - 8, FONT_SIZE, 2, 600);
-  const height = 20 + NAME_LINE_HEIGHT * Math.max(...participants.map((name) => wrapName(name).length));
+  const wrapName = (name: string) => wrapText(sanitizeLabel(name), width - 8, FONT_SIZE, Infinity, 600);
+  const height = 20 + LINE_HEIGHT * Math.max(...participants.map((name) => wrapName(name).length));
   for (const name of participants) {
     draft.boxes.push({ x: roundPx(getX(name) - width / 2), y: top, width, height, fill: 'grid', radius: 8 });
     wrapName(name).forEach((line, index, lines) => {
-      const y = top + height / 2 + (index - (lines.length - 1) / 2) * NAME_LINE_HEIGHT;
+      const y = top + height / 2 + (index - (lines.length - 1) / 2) * LINE_HEIGHT;
       draft.addText(line, getX(name), y, { size: FONT_SIZE, weight: 600, align: 'center' });
     });
   }
@@ -99,17 +107,53 @@ function layoutRow(
     layoutArrow(draft, getX(from), getX(to), y + 16, color, { isReply: kind === 'reply', hasFailed });
     // A label in the middle of a long arrow would seem to belong to a lifeline that the arrow only crosses.
     const [nearX, farX] = kind === 'reply' ? [getX(to), getX(from)] : [getX(from), getX(to)];
-    const { text, x, width } = fitLabel(label, nearX + (Math.sign(farX - nearX) * columnWidth) / 2);
-    draft.boxes.push({ x: roundPx(x - width / 2), y: y - 25, width, height: 30, fill: 'background' });
-    draft.addText(text, x, y - 9, { size: FONT_SIZE, align: 'center' });
+    const { lines, x, width } = fitLabel(label, nearX + (Math.sign(farX - nearX) * columnWidth) / 2);
+    const height = 2 + lines.length * LINE_HEIGHT;
+    draft.boxes.push({ x: roundPx(x - width / 2), y: y + 5 - height, width, height, fill: 'background' });
+    layoutLines(draft, lines, x, y - 9);
   }
 }
 
-/** Centers a label on `centerX`, or as near to it as the edges allow. The width includes padding. */
+const wrapLabel = (label: string): string[] =>
+  wrapText(sanitizeLabel(label, MAX_TEXT_LENGTH), RIGHT - LEFT - 32, FONT_SIZE, Infinity);
+
+/** Wraps a label, and centers it on `centerX` or as near to it as the edges allow. The width includes padding. */
 function fitLabel(label: string, centerX: number, paddingPx = 6) {
-  const text = truncateToWidth(sanitizeLabel(label, 120), RIGHT - LEFT - 2 * paddingPx, FONT_SIZE);
-  const width = roundPx(measureTextWidth(text, FONT_SIZE) + 2 * paddingPx);
-  return { text, width, x: clamp(centerX, LEFT + width / 2, RIGHT - width / 2) };
+  const lines = wrapLabel(label);
+  const width = roundPx(
+    Math.max(0, ...lines.map((line) => measureTextWidth(line, FONT_SIZE))) + 2 * paddingPx,
+  );
+  return { lines, width, x: clamp(centerX, LEFT + width / 2, RIGHT - width / 2) };
+}
+
+/** Draws centered lines of text, the last of which is at `lastY`. */
+function layoutLines(
+  draft: DiagramBuilder,
+  lines: readonly string[],
+  x: number,
+  lastY: number,
+  paint: ColorRole = 'text',
+): void {
+  for (const [index, line] of lines.entries())
+    draft.addText(line, x, lastY - (lines.length - 1 - index) * LINE_HEIGHT, {
+      size: FONT_SIZE,
+      align: 'center',
+      paint,
+    });
+}
+
+/** Frames the row at which things went wrong, explains it below, and returns the new bottom edge. */
+function layoutCause(draft: DiagramBuilder, cause: string, rowTop: number, rowBottom: number): number {
+  const lines = wrapLabel(`${CAUSE_LABEL} ${cause}`);
+  const [left, top, height] = [DIAGRAM_MARGIN_PX, rowBottom + 4, 16 + lines.length * LINE_HEIGHT];
+  draft.boxes.push({ x: left, y: top, width: RIGHT - left, height, fill: 'warning' });
+  draft.links.push({
+    path: `M${left},${rowTop + 2}H${RIGHT}V${top + height}H${left}Z`,
+    stroke: 'warning',
+    strokeWidth: 4,
+  });
+  layoutLines(draft, lines, (left + RIGHT) / 2, top + height - 22, 'on warning');
+  return top + height + 8;
 }
 
 function layoutNote(
@@ -119,9 +163,10 @@ function layoutNote(
   y: number,
   tone: 'bad' | 'quiet',
 ): void {
-  const { text, x, width } = fitLabel(label, centerX, 16);
-  draft.boxes.push({ x: roundPx(x - width / 2), y: y - 20, width, height: 40, fill: tone, radius: 8 });
-  draft.addText(text, x, y, { size: FONT_SIZE, align: 'center', paint: `on ${tone}` });
+  const { lines, x, width } = fitLabel(label, centerX, 16);
+  const height = 12 + lines.length * LINE_HEIGHT;
+  draft.boxes.push({ x: roundPx(x - width / 2), y: y + 20 - height, width, height, fill: tone, radius: 8 });
+  layoutLines(draft, lines, x, y, `on ${tone}`);
 }
 
 function layoutArrow(

@@ -1,6 +1,6 @@
 /** Decides what the sequence diagram of a counterexample shows. `sequence-layout.ts` positions it. */
 
-import type { SequenceEvent, Verdict } from '@quorum/judge/verdict';
+import type { CounterexampleStep, SequenceEvent, Verdict } from '@quorum/judge/verdict';
 import { joinWithAnd } from '@quorum/util';
 import { uniq } from 'es-toolkit';
 
@@ -9,33 +9,62 @@ export interface SequenceView {
   /** The lifelines from left to right. */
   readonly participants: readonly string[];
   readonly rows: readonly SequenceRow[];
+  /** The first steps are left out for lack of room. */
+  readonly isPartial: boolean;
   readonly alt: string;
 }
 
 /** `number` is that of the step in the verdict's list, starting at 1. */
-export type SequenceRow = SequenceEvent & { readonly number: number };
+export type SequenceRow = SequenceEvent & Pick<CounterexampleStep, 'cause'> & { readonly number: number };
 
 /** More rows would make the image too tall to read in chat. The verdict's text still lists every step. */
 const MAX_ROWS = 24;
 
+/** A label wraps after about this many characters, and each further line takes half a row. */
+const CHARACTERS_PER_LINE = 50;
+
+const removeBackticks = (text: string): string => text.replaceAll('`', '');
+
 /** Returns the diagram of a verdict, or undefined if its counterexample is not a sequence of events. */
 export function buildSequenceView({ headline, counterexample }: Verdict): SequenceView | undefined {
   const hasSeveralClients = uniq(counterexample.flatMap(({ event }) => event?.client ?? [])).length > 1;
-  const rows = counterexample
-    .flatMap(({ event }, index) => (event ? [{ ...event, number: index + 1 }] : []))
+  const allRows = counterexample
+    .flatMap(toRow)
     .map((row) => (hasSeveralClients ? { ...row, label: addClientToLabel(row) } : row))
     // A refusal's label says so, and a cross would suggest that the reply was lost.
-    .map((row) => (row.kind === 'reply' ? { ...row, hasFailed: false } : row))
-    .slice(-MAX_ROWS);
+    .map((row) => (row.kind === 'reply' ? { ...row, hasFailed: false } : row));
+  const rows = selectRows(allRows);
   const participants = orderParticipants(rows);
   if (participants.length === 0) return undefined;
-  const plainHeadline = headline.replaceAll('`', '');
+  const plainHeadline = removeBackticks(headline);
+  const marked = rows.find(({ cause }) => cause);
   return {
     headline: plainHeadline,
     participants,
     rows,
-    alt: `Sequence diagram of steps ${rows[0]?.number} to ${rows.at(-1)?.number}, between ${joinWithAnd(participants)}. ${plainHeadline}`,
+    isPartial: rows.length < allRows.length,
+    alt: `Sequence diagram of steps ${rows[0]?.number} to ${rows.at(-1)?.number}, between ${joinWithAnd(participants)}. ${plainHeadline}${marked ? ` It goes wrong at step ${marked.number}.` : ''}`,
   };
+}
+
+/** The step at which things went wrong has a row even if it is no arrow, such as an `if`. */
+function toRow({ text, event, cause }: CounterexampleStep, index: number): SequenceRow[] {
+  const number = index + 1;
+  if (!cause) return event ? [{ ...event, number }] : [];
+  const shown = event ?? { kind: 'time', label: removeBackticks(text) };
+  return [{ ...shown, number, cause: removeBackticks(cause) }];
+}
+
+/** Keeps the step at which things went wrong, and as many of the last steps as fit. */
+function selectRows(rows: readonly SequenceRow[]): SequenceRow[] {
+  let room = MAX_ROWS - (rows.some(({ cause }) => cause) ? 2 : 0);
+  return rows
+    .toReversed()
+    .filter(({ label, cause }) => {
+      room -= 1 + Math.floor(label.length / CHARACTERS_PER_LINE) / 2;
+      return room >= 0 || cause;
+    })
+    .reverse();
 }
 
 /** A step inside the design names the client that caused it, so that color is not the only way to tell. */

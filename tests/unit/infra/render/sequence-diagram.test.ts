@@ -42,9 +42,30 @@ it('keeps the end of a long counterexample with long names inside an image that 
     }),
   );
   const view = buildView(events)!;
-  expect(view.alt).toMatch(/^Sequence diagram of steps 37 to 60/);
+  expect(view.alt).toMatch(/^Sequence diagram of steps 55 to 60/);
   const { width, height, texts } = layoutSequence(view);
   expect(height).toBeLessThanOrEqual(2000);
   for (const { x, text, size, weight } of texts.filter(({ align }) => align === 'center'))
     expect(Math.abs(x - width / 2) + measureTextWidth(text, size, weight) / 2).toBeLessThan(width / 2);
+});
+
+it('wraps a long headline and a long label instead of cutting them', () => {
+  const words = (word: string) => Array.from({ length: 60 }, (_, i) => `${word}${i}`).join(' ');
+  const view = buildView([{ kind: 'reply', from: 'api', to: 'client A', label: words('row') }])!;
+  const lines = layoutSequence({ ...view, headline: words('word') }).texts.map(({ text }) => text);
+  for (const word of ['row', 'word']) expect(lines.join(' ')).toContain(words(word));
+});
+
+it('always draws the step at which things went wrong, even an early one that is no arrow', () => {
+  const event: SequenceEvent = { kind: 'write', from: 'api', to: 'db', label: 'insert seats' };
+  const counterexample = [
+    { text: '`if found` is true.', cause: 'The run takes this exit.' },
+    ...Array.from({ length: 40 }, () => ({ text: 'A step.', event })),
+  ];
+  const view = buildSequenceView({ headline: 'It fails.', counterexample } as unknown as Verdict)!;
+  expect(view.rows[0]).toMatchObject({ number: 1, label: 'if found is true.' });
+  expect(view.isPartial).toBe(true);
+  expect(layoutSequence(view).texts.map(({ text }) => text)).toContain(
+    'This is where it goes wrong. The run takes this exit.',
+  );
 });
