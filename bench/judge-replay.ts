@@ -199,7 +199,7 @@ class Replay {
       const key = statement.idempotencyKey?.map((part) => evaluate(part, scope)).join(', ') ?? null;
       const result = environment.call(
         {
-          now: START_TIME,
+          callStartTime: START_TIME,
           history: environment.createHistory(this.#observations),
           findCall: (id) => this.#observations.calls[id],
           recordCall: (id, call) => {

@@ -139,6 +139,7 @@ const adClicks: Specification = {
         'A phone goes offline before it gets the reply, and sends its click again almost two days later.',
       clients: [['A', 'click']],
       withinSeconds: 47 * HOUR_SECONDS,
+      isWindow: true,
       later: [
         ['A', { operation: 'click', as: 'repeat' }],
         ['A', 'bill'],

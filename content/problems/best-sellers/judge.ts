@@ -55,7 +55,7 @@ const listIs = (...products: string[]): Rule => ({
 const SAME_DAY_SECONDS = 23 * 3600;
 
 function createScenarios(countRules: readonly Rule[]): Scenario[] {
-  const counting = { withinSeconds: SAME_DAY_SECONDS, later: [['A', 'units_sold']] } as const;
+  const counting = { withinSeconds: SAME_DAY_SECONDS, isWindow: true, later: [['A', 'units_sold']] } as const;
   const ranking = { withinSeconds: 60, later: [['C', 'best_sellers']] } as const;
   const twoPurchases = [
     ['A', 'purchase'],

@@ -93,7 +93,7 @@ const inSendingOrder: Rule = {
 
 const alertedInTime: Rule = {
   requirement: '`alert` is called for each message within 10 seconds, and only once `sync` can return it.',
-  holds: 'normally',
+  holds: 'without faults',
   checked: 'at the end',
   findViolation(history) {
     if (history.countCalls('alert', 'message-A') === 0) return 'Ten seconds later, nobody has been alerted.';
@@ -186,6 +186,7 @@ const chat = {
       shared: ['conversation'],
       clients: [['A', 'send']],
       withinSeconds: RETENTION_DAYS * 86_400 - 1,
+      isWindow: true,
       later: [['C', readAll]],
       rules: [succeeds(['A'], ['send'], SENDS_SUCCEED), neverLost, shownOnce],
     },

@@ -303,6 +303,7 @@ export default {
         clients: [['A', 'report']],
         ...readLatest,
         withinSeconds: 12 * 3600,
+        isWindow: true,
       },
       {
         title: 'Two thermostats report.',

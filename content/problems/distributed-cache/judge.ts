@@ -34,7 +34,7 @@ const checkIsCurrent = (client: Client): Rule => ({
 
 const readCatchesUp: Rule = {
   requirement: 'Five seconds after a write, `read` returns the same record as `check`.',
-  holds: 'normally',
+  holds: 'without faults',
   checked: 'at the end',
   findViolation(history) {
     const [read, current] = ['read', 'check'].map((request) => getRecord(history, 'C', request));
@@ -164,7 +164,7 @@ const distributedCache = {
   ],
   hints: [
     'At most one read in twenty may reach the database. How long must entries live for that, and how does a page then stay fresh?',
-    'A reader can fetch the old record, wait, and store it after the writer has invalidated the cache.',
+    'A reader can fetch the old record, wait, and store it after the writer has invalidated the cache, however long that was ago. The cache has to know that it must refuse it.',
     'The product on TV is one key, so it lives on one node. Where else could a copy live for a second?',
   ],
 } satisfies Specification;
@@ -180,6 +180,9 @@ export default {
         (rule): Rule => (rule === readCatchesUp ? { ...rule, holds: 'always' } : rule),
       ),
     })),
-    hints: ['The writer cannot commit and invalidate in one step. What else learns of every commit?'],
+    hints: [
+      'The writer cannot commit and invalidate in one step. What else learns of every commit?',
+      'A cache’s replica can take over without its last delete.',
+    ],
   },
 } satisfies Specification;

@@ -148,6 +148,7 @@ const fileSync = {
       shared: ['folder', 'file'],
       clients: [['A', 'save']],
       withinSeconds: YEAR_SECONDS,
+      isWindow: true,
       later: [['C', 'open']],
       rules: [neverLost],
     },

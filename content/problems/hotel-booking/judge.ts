@@ -153,6 +153,7 @@ const hotelBooking = {
         ['B', 'reserve'],
       ],
       withinSeconds: 590,
+      isWindow: true,
       later: [['C', 'reserve']],
       rules: [heldOnce],
     },

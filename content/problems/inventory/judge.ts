@@ -110,6 +110,7 @@ export default {
         ['B', 'reserve'],
       ],
       withinSeconds: 590,
+      isWindow: true,
       later: [['C', 'reserve']],
       rules: [heldOnce],
     },

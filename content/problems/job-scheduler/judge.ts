@@ -113,8 +113,11 @@ function listScenarios(once: Rule): Scenario[] {
     },
     {
       title: 'A team creates a job, and cancels it before its first run.',
+      // The first run is too far off for a pause to delay the cancellation past it.
+      fields: { first_run: START_TIME + 2 * HOUR_SECONDS },
       clients: [['A', 'create', 'cancel']],
-      withinSeconds: 600 + HOUR_SECONDS + RECOVERY_SECONDS,
+      withinSeconds: 3 * HOUR_SECONDS + RECOVERY_SECONDS,
+      isWindow: true,
       rules: [cancellationIsFinal],
     },
     {
@@ -122,6 +125,7 @@ function listScenarios(once: Rule): Scenario[] {
       fields: dueAtOnce,
       clients: [['A', 'create', 'cancel']],
       withinSeconds: HOUR_SECONDS + RECOVERY_SECONDS,
+      isWindow: true,
       rules: [cancellationIsFinal, succeeds(['A'], ['cancel'], SUCCEEDS)],
     },
     {

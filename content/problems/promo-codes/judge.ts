@@ -140,6 +140,7 @@ const promoCodes = {
       ...lastUse,
       clients: [['A', 'redeem']],
       withinSeconds: 590,
+      isWindow: true,
       later: [redeemAndCommit('B'), ['A', 'commit']],
       rules: [holdIsHonored],
     },
@@ -171,6 +172,7 @@ const promoCodes = {
         ],
       ],
       withinSeconds: 10,
+      isWindow: true,
       later: [redeemAndCommit('B'), redeemAndCommit('C')],
       rules: [
         succeeds(
@@ -187,6 +189,7 @@ const promoCodes = {
       ...lastTwoUses,
       clients: bothCommit,
       withinSeconds: 10,
+      isWindow: true,
       later: [redeemAndCommit('C')],
       rules: [capHolds, succeeds(['A', 'B'], ['redeem'], REFUSAL_IS_TRUE), holdIsHonored],
     },

@@ -70,6 +70,7 @@ const requests = {
   before: [['A', 'request']],
   clients: [['A', secondRequest]],
   withinSeconds: SAME_SECOND,
+  isWindow: true,
   hottest: { second: 1 },
   popularity: { api_key: [[10_000, 0.99]] },
 } satisfies Traffic;
@@ -121,6 +122,7 @@ export default {
         ['B', 'request'],
       ] as const,
       withinSeconds: SAME_SECOND,
+      isWindow: true,
       later: [['C', 'request', secondRequest]] as const,
       rules: allowsExactly(quota),
     })),

@@ -115,7 +115,7 @@ const sessions = {
       rules: [succeeds(['A', 'B'], ['login'], SUCCEEDS), staysLoggedIn(['A', 'B']), forgedIsRefused],
     },
     { ...logoutDuringCheck, withinSeconds: LOGOUT_SECONDS },
-    { ...logoutDuringCheck, withinSeconds: ALMOST_A_DAY_SECONDS },
+    { ...logoutDuringCheck, withinSeconds: ALMOST_A_DAY_SECONDS, isWindow: true },
   ],
   traffic: [
     {

@@ -163,6 +163,7 @@ const ticketSales = {
         ['B', 'hold'],
       ],
       withinSeconds: 470,
+      isWindow: true,
       later: [['C', 'hold']],
       rules: [heldOnce],
     },

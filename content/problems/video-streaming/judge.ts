@@ -39,7 +39,7 @@ const isPublished: Rule = {
 
 const publishedWhenReady: Rule = {
   requirement: 'A title is published within four hours, and only once it can be watched.',
-  holds: 'normally',
+  holds: 'without faults',
   checked: 'at the end',
   findViolation(history) {
     if (history.countCalls('publish') === 0) return 'Four hours later, the title has not been published.';
@@ -184,6 +184,7 @@ const videoStreaming: Specification = {
         ['B', 'ingest'],
       ],
       withinSeconds: 365 * 86_400 - 1,
+      isWindow: true,
       later: [
         ['A', watchTitle('A')],
         ['B', watchTitle('B')],

@@ -48,7 +48,7 @@ const creatorIsTold: Rule = {
 const publishedInTime: Rule = {
   requirement:
     'A video is published within five minutes, and its creator is notified only once it can be played.',
-  holds: 'normally',
+  holds: 'without faults',
   checked: 'at the end',
   findViolation(history) {
     if (history.countCalls('notify') === 0) return 'Five minutes later, the creator has heard nothing.';
@@ -173,6 +173,7 @@ const videoUpload = {
       title: 'A uploads a video, and comes back later.',
       clients: [['A', 'upload']],
       withinSeconds: YEAR_SECONDS,
+      isWindow: true,
       later: fetchBoth('A'),
       rules: [succeeds(['A'], ['upload'], SUCCEEDS), neverLost, creatorIsTold],
     },

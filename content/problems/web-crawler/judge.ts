@@ -1,5 +1,5 @@
 import type { History, Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { findForAnyClient, succeeds } from '@quorum/judge/problem';
+import { findForAnyClient, succeeds, TIMING } from '@quorum/judge/problem';
 
 const MONTH_SECONDS = 30 * 86_400;
 
@@ -33,12 +33,15 @@ const neverLost: Rule = {
     }),
 };
 
+/** Servers that share a schedule can keep it only as well as their clocks agree. */
+const isTooShort = (gap: number, seconds: number) => gap < seconds - 1.01 * TIMING.clockSkewSeconds;
+
 const isPolite: Rule = {
   requirement: 'Two fetches from one host start at least a second apart, however quickly it answers.',
   holds: 'normally',
   checked: 'at every step',
   findViolation: (history) =>
-    listGaps(history).some((gap) => gap < 1) && 'The host got two requests within a second.',
+    listGaps(history).some((gap) => isTooShort(gap, 1)) && 'The host got two requests within a second.',
 };
 
 const fetchedInTime = (urls: readonly string[]): Rule => ({
@@ -103,6 +106,7 @@ const webCrawler = {
   simplifications: [
     'The links that `parse` finds come back as `discover` requests, already normalized. One in 50 is new.',
     'The stores are sized for one month, which is 1 billion pages. We assume that the busiest host gets 0.05% of the links.',
+    'The time between two fetches may fall short by the clock skew.',
   ],
   fields: {
     url: { description: 'It takes 100 bytes.', distinct: 1e9, bytes: 100 },
@@ -148,6 +152,7 @@ const webCrawler = {
       title: 'A URL is discovered, and the indexer reads it later.',
       clients: [['A', 'discover']],
       withinSeconds: MONTH_SECONDS - 1,
+      isWindow: true,
       later: [['A', 'read']],
       rules: [succeeds(['A'], ['discover'], DISCOVERY_SUCCEEDS), neverLost],
     },
@@ -219,7 +224,7 @@ const obeysCrawlDelay: Rule = {
   holds: 'normally',
   checked: 'at every step',
   findViolation: (history) =>
-    listGaps(history).some((gap) => gap < 10) && 'The host got two requests within 10 seconds.',
+    listGaps(history).some((gap) => isTooShort(gap, 10)) && 'The host got two requests within 10 seconds.',
 };
 
 export default {

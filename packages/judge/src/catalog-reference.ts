@@ -1,7 +1,7 @@
 /** Generates `docs/reference/judge-catalog.md` from the figures that the judge uses. */
 
 import { estimateMonthlyCost, HOURS_PER_MONTH } from '@quorum/sim/aws/cost';
-import { formatPercent } from '@quorum/util';
+import { formatDesignSeconds, formatPercent } from '@quorum/util';
 import {
   BILLED_PRICES,
   BROKER_MB_PER_SECOND,
@@ -12,6 +12,8 @@ import { MIN_INSTANCES, TARGET_UTILIZATION } from './capacity/resources.ts';
 import { CATALOG_FIGURES, type CatalogFigure, COMPONENT_SIZES, SIZE_UNITS } from './catalog.ts';
 import { type Clause, CONTRACTS, type Contract } from './contracts.ts';
 import { COMPONENT_TYPES, type ComponentSize } from './notation/syntax.ts';
+import { TIMING } from './problem/timing.ts';
+import { MAX_PAUSE_SECONDS } from './races/clock.ts';
 
 const formatNumber = (value: number) => value.toLocaleString('en-US', { maximumFractionDigits: 10 });
 
@@ -23,6 +25,21 @@ const listFigureRows = () =>
     description,
     `${formatNumber(value)} ${unit}`,
     url ? `[Published](${url})` : 'Assumed',
+  ]);
+
+const TIMING_LABELS: Record<keyof typeof TIMING, string> = {
+  statementSeconds: 'A statement or a send',
+  deliverySeconds: 'The delivery of a message or a change, after any `batch`',
+  replicationSeconds: 'The lag of a replica or an index, and the age of a write that a failover loses',
+  clockSkewSeconds: 'The clock skew between two servers',
+  lateCallSeconds: 'The time until a call that has timed out takes effect',
+  retryWindowSeconds: 'The retry window: the time until a retry or a duplicate',
+};
+
+const listTimingRows = () =>
+  Object.entries(TIMING).map(([name, seconds]) => [
+    TIMING_LABELS[name as keyof typeof TIMING],
+    formatDesignSeconds(seconds),
   ]);
 
 const listSizeRows = () =>
@@ -56,6 +73,7 @@ const TOPICS: Record<Exclude<keyof Contract, 'title' | 'refusals' | 'differences
   failover: 'Losing a server',
   memory: 'Durability',
   expiry: 'Expiry',
+  clock: 'Clock',
   nulls: 'Nulls',
   changeStream: 'Change stream',
   partition: 'One key or partition',
@@ -88,6 +106,15 @@ export const buildCatalogMarkdown = (): string =>
     'Each store has one contract, which all five tests and the stress test read. The contracts are based on the linked documentation or, where there is no link, on our own model of the store. **They have not been run against real servers.** A row marked Difference says where the judge is deliberately stricter than the real store, or leaves something out.',
     'Unless its contract says otherwise, a store runs each statement atomically, only a read `on replica` lags, a failover loses nothing, a row keeps its TTL until a write gives it another, and null counts as 0 in arithmetic.',
     ...Object.values(CONTRACTS).map(formatContract),
+    '## Time',
+    'The Races test lets a timer, a TTL, a delay or a lease run out while other work is in flight. These bounds are our assumptions, and every brief states them.',
+    formatTable(['Bound', 'At most'], listTimingRows()),
+    [
+      '- **Without a disturbance,** one piece of work can take as long as its bounds add up to, or one step can read a clock that is behind. A call can take its p99. Every requirement must hold then.',
+      `- **A pause** holds up the work in flight, or replication, while any number of delays and leases run out. It lasts up to ${formatDesignSeconds(MAX_PAUSE_SECONDS)}, and no longer than the retry window in a run that also has a fault.`,
+      '- **A TTL or a sweeper that outlasts the retry window** is safe from a pause, unless the paused work took that row as a lock. A cache’s TTL starts when the entry is stored, so it bounds staleness whatever the pause.',
+      '- **Deadlines don’t count the time in which work was held up.** The Load test checks how long work usually takes.',
+    ].join('\n'),
     '## Figures',
     'A **published** figure is a limit that AWS documents. An **assumed** figure is our round estimate for ordinary hardware and small rows, so use it to compare designs and not to plan a real system. `npm run bench -- judge-catalog` compares the CPU times of PostgreSQL and Redis with real servers whose data fits in memory. Redis takes about as long for a command as assumed, and the other times are about a third to two thirds of ours. The other assumed figures have not been measured.',
     formatTable(['Figure', 'Value', 'Basis'], listFigureRows()),

@@ -4,8 +4,16 @@
  * The contracts follow the vendors' documentation, and have not been run against real servers.
  */
 import { type Catalog, getSize } from './catalog.ts';
-import { findStore } from './notation/names.ts';
-import type { Component, ComponentType, FlowDesign } from './notation/syntax.ts';
+import { findStore, listStatements } from './notation/names.ts';
+import {
+  type Component,
+  type ComponentType,
+  type FlowDesign,
+  isTableStatement,
+  listOperands,
+  type Statement,
+  type Table,
+} from './notation/syntax.ts';
 
 export interface Clause {
   /** Complete sentences about the store. */
@@ -63,6 +71,8 @@ export interface Contract {
   /** Data that is held in memory satisfies no retention requirement, and reading it is not a database read. */
   readonly memory?: Clause;
   readonly expiry?: Rule<{ isClearedByOverwrite: boolean }>;
+  /** Whether `now` is the store's own clock. Otherwise, it is that of the server that sends the statement. */
+  readonly clock?: Rule<{ isShared: boolean }>;
   /** Whether arithmetic on a null column and a sum of no values give null. Otherwise, null counts as 0. */
   readonly nulls?: Rule<{ doPropagate: boolean }>;
   readonly changeStream?: Clause;
@@ -127,6 +137,11 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       losses: ['lose last write'],
       text: 'A `standby` is synchronous, so a failover to it loses nothing. A replica is asynchronous, so promoting one can lose a commit that was acknowledged. That happens if there is no standby and the problem requires surviving the loss of a server.',
       url: `${POSTGRES}/warm-standby.html#SYNCHRONOUS-REPLICATION`,
+    },
+    clock: {
+      isShared: true,
+      text: '`now` is the database server’s clock, so the skew between the services’ clocks doesn’t affect it.',
+      url: `${POSTGRES}/functions-datetime.html#FUNCTIONS-DATETIME-CURRENT`,
     },
     nulls: {
       doPropagate: true,
@@ -229,6 +244,11 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       text: 'Rows expire on time. Replacing a whole row replaces or removes its TTL, as `SET` does. Changing some columns keeps it, as `HSET` does.',
       url: `${REDIS}/commands/expire/`,
     },
+    clock: {
+      isShared: true,
+      text: '`now` is the Redis server’s clock, which a script reads with `TIME`.',
+      url: `${REDIS}/commands/time/`,
+    },
     cache: { place: 'server', text: 'All instances share one cache, which a service fills after a miss.' },
   },
 
@@ -286,6 +306,11 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       text: 'Rows expire on time. Writing a row again replaces or removes its TTL.',
       url: CQL,
     },
+    clock: {
+      isShared: false,
+      text: 'Of two plain writes, Cassandra keeps the one with the higher timestamp. A write from a server whose clock is behind is therefore lost if it comes just after another.',
+      url: CASSANDRA_REPLICATION,
+    },
     changeStream: CHANGED_ROWS,
     partition: {
       maxGb: 'cassandraPartitionGb',
@@ -301,10 +326,6 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       },
       {
         text: 'Stricter: a plain CQL `UPDATE` creates a missing row. Here, `update` stands for the conditional form, which doesn’t and costs more. Use an upsert for the plain one.',
-      },
-      {
-        text: 'Not modeled: of two plain writes, Cassandra keeps the one with the higher timestamp, which is the earlier one if its writer’s clock is far enough ahead. The judge has one clock.',
-        url: CASSANDRA_REPLICATION,
       },
     ],
   },
@@ -462,4 +483,21 @@ export function listWriteLosses(component: Component, mustSurviveLoss: boolean):
   const promotesReplica =
     mustSurviveLoss && getSize(component, 'replicas') > 0 && getSize(component, 'standby') === 0;
   return ((contract?.memory || promotesReplica) && contract?.failover.losses) || [];
+}
+
+/** Whether a table's writes need consensus. They all do if one depends on the row that is there, or is in a transaction. */
+export function needsConsensus(design: FlowDesign, table: Table): boolean {
+  if (!findContract(design, table.name)?.consensus) return false;
+  const isOwn = (one: Statement) => isTableStatement(one) && one.table === table.name;
+  return listStatements(design).some((one) => {
+    if (one.verb === 'transaction') return one.statements.some(isOwn);
+    if (!isOwn(one)) return false;
+    if (one.verb === 'insert')
+      return (
+        typeof one.onConflict !== 'object' || one.onConflict.set !== undefined || one.where !== undefined
+      );
+    if (one.verb === 'delete')
+      return one.exit !== undefined || listOperands(one.where).length > 2 * table.key.length;
+    return one.verb === 'update';
+  });
 }

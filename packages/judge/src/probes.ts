@@ -166,7 +166,12 @@ function listTrials({ specification, design }: Program): Trial[] {
     scenario.withinSeconds !== undefined
       ? []
       : (['none', 'fault', 'pause'] as const).flatMap((disturbance) => {
-          const rules = scenario.rules.filter(({ holds }) => holds === 'always' || disturbance === 'none');
+          const rules = scenario.rules.filter(
+            ({ holds }) =>
+              holds === 'always' ||
+              disturbance === 'none' ||
+              (holds === 'without faults' && disturbance === 'pause'),
+          );
           if (rules.length === 0 || (disturbance === 'pause' && !usesTime(design))) return [];
           return { id: `${index}:${disturbance}`, scenario, disturbance, rules };
         }),
@@ -189,6 +194,9 @@ function describeDisturbance(disturbance: Disturbance, { design, failovers }: Pr
   const faults = [
     'a server crashes between two steps',
     'a request or message arrives twice',
+    ...(listStatements(design).some(({ verb }) => verb === 'call')
+      ? ['a call times out and takes effect later']
+      : []),
     ...(design.flows.some(({ lease }) => lease) ? ['a lease is lost'] : []),
     ...new Set(failovers.map(({ store }) => `${getContract(store)?.title} loses writes in a failover`)),
   ];

@@ -3,7 +3,7 @@
 import { requireDefined } from '@quorum/util';
 import { sum, sumBy, uniqBy } from 'es-toolkit';
 import { type Catalog, getSize } from '../catalog.ts';
-import { findContract, getContract } from '../contracts.ts';
+import { findContract, getContract, needsConsensus } from '../contracts.ts';
 import type { Lineage } from '../lineage.ts';
 import {
   type AccessPath,
@@ -11,19 +11,17 @@ import {
   findStatementPath,
   listLookupColumns,
 } from '../notation/access.ts';
-import { findStore, getComponent, getTable, hasCounter, listStatements } from '../notation/names.ts';
+import { findStore, getComponent, getTable, hasCounter } from '../notation/names.ts';
 import {
   type Cache,
   type Component,
   type Expression,
   type Flow,
-  type FlowDesign,
   flattenStatements,
   isIncrement,
   isNull,
   isTableStatement,
   listAssignments,
-  listOperands,
   type Statement,
   type Table,
   type TableStatement,
@@ -614,23 +612,6 @@ class TrafficEstimator {
 }
 
 const CACHE_ENTRY_BYTES = 100;
-
-/** Whether a table's writes need consensus. They all do if one depends on the row that is there, or is in a transaction. */
-function needsConsensus(design: FlowDesign, table: Table): boolean {
-  if (!findContract(design, table.name)?.consensus) return false;
-  const isOwn = (one: Statement) => isTableStatement(one) && one.table === table.name;
-  return listStatements(design).some((one) => {
-    if (one.verb === 'transaction') return one.statements.some(isOwn);
-    if (!isOwn(one)) return false;
-    if (one.verb === 'insert')
-      return (
-        typeof one.onConflict !== 'object' || one.onConflict.set !== undefined || one.where !== undefined
-      );
-    if (one.verb === 'delete')
-      return one.exit !== undefined || listOperands(one.where).length > 2 * table.key.length;
-    return one.verb === 'update';
-  });
-}
 
 interface Rate {
   readonly perSecond: number;

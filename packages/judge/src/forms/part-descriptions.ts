@@ -13,6 +13,7 @@ const DESCRIPTIONS: readonly (readonly [RegExp, string])[] = [
   [/^split /, 'Spreads a hot key over pieces. A write goes to one, and a read visits all.'],
   [/^standby$/, 'Takes over if the primary fails.'],
   [/^ttl /, 'Expires the row after this long.'],
+  [/^leases$/, 'Refuses to store what a reader loaded before the entry was invalidated.'],
   [/^returning /, 'Makes a column of the row known to later steps.'],
   [/^for update$/, 'Locks the rows until the transaction commits.'],
   [/^on replica$/, 'Reads from a replica, which can be behind.'],

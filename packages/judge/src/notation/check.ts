@@ -5,6 +5,7 @@ import {
   COPY_NUMBER_COLUMN,
   findCache,
   findKnownNames,
+  findStore,
   findTable,
   type KnownNames,
   listColumns,
@@ -132,8 +133,10 @@ class ReferenceChecker {
       yield* this.#checkColumns(table.name, [...table.uniqueKeys, ...table.indexes].flat());
   }
 
-  *#checkCache({ name, source, store }: FlowDesign['caches'][number]): Messages {
+  *#checkCache({ name, source, store, hasLeases }: FlowDesign['caches'][number]): Messages {
     yield* this.#checkComponent(store, CACHE_TYPES);
+    if (hasLeases && findStore(this.#design, name)?.type !== 'redis')
+      yield 'Only a cache in Redis can have `leases`.';
     if (source === LEASES_TABLE) yield 'The leases cannot be cached.';
     else if (findCache(this.#design, source) && !findTable(this.#design, name))
       yield 'A chain of caches must end at a table.';

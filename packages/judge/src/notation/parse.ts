@@ -112,7 +112,9 @@ function readCache(reader: TokenReader): Cache {
   reader.expect('in');
   const store = reader.readWord('a component');
   reader.expect(', ttl');
-  return { name, source, store, ttlSeconds: readDuration(reader), line: reader.line.number };
+  const ttlSeconds = readDuration(reader);
+  const hasLeases = reader.accept(', leases');
+  return { name, source, store, ttlSeconds, ...(hasLeases && { hasLeases }), line: reader.line.number };
 }
 
 function readTrigger(reader: TokenReader): Trigger {

@@ -69,6 +69,8 @@ export interface Cache {
   readonly source: string;
   readonly store: string;
   readonly ttlSeconds: number;
+  /** A miss gives the reader a lease, an invalidation cancels it, and the cache stores rows only under a valid one. */
+  readonly hasLeases?: boolean;
   readonly line: number;
 }
 

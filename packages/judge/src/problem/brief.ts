@@ -21,6 +21,7 @@ import {
   type Specification,
   type Traffic,
 } from './specification.ts';
+import { TIMING } from './timing.ts';
 
 export interface Brief {
   readonly simplifications: readonly string[];
@@ -29,9 +30,12 @@ export interface Brief {
   readonly data: Readonly<Record<string, DataSpecification>>;
   /** What some of the fields mean. */
   readonly fieldDescriptions: Readonly<Record<string, string>>;
-  /** The requirements that hold under faults, and those that hold only without them. */
+  /** The requirements that hold under faults, those that hold under pauses, and those that hold only without either. */
   readonly always: readonly string[];
+  readonly withoutFaults: readonly string[];
   readonly normally: readonly string[];
+  /** What a design may assume about time, as sentences. */
+  readonly timing: readonly string[];
   /** The peak load, the failures to survive and the budget, as sentences. */
   readonly load: readonly string[];
   readonly notJudged: readonly string[];
@@ -60,7 +64,9 @@ export function createBrief(specification: Specification): Brief {
         describeRetention(field, days),
       ),
     ],
+    withoutFaults: listRequirements('without faults'),
     normally: listRequirements('normally'),
+    timing: describeTiming(specification),
     load:
       traffic.length === 0
         ? []
@@ -72,6 +78,23 @@ export function createBrief(specification: Specification): Brief {
           ],
     notJudged,
   };
+}
+
+function describeTiming({ scenarios, calls = {} }: Specification): string[] {
+  const holds = scenarios.flatMap(({ rules }) => rules.map((rule) => rule.holds));
+  if (holds.length === 0) return [];
+  const times = mapValues(TIMING, (seconds) => formatDesignSeconds(seconds));
+  const canFail = holds.includes('always');
+  const hasThirdParty = Object.values(calls).some(({ party }) => party);
+  return [
+    `Normally, a statement takes up to ${times.statementSeconds}, a delivery ${times.deliverySeconds}, replication ${times.replicationSeconds} and a call its p99. Clocks differ by up to ${times.clockSkewSeconds}.`,
+    holds.some((one) => one !== 'normally') &&
+      'A pause or a spike in lag can outlast any delay or lease. Deadlines don’t count that time.',
+    canFail && `Retries and duplicates come within ${times.retryWindowSeconds}.`,
+    canFail &&
+      hasThirdParty &&
+      `A call that times out can still take effect up to ${times.lateCallSeconds} later.`,
+  ].filter((sentence) => sentence !== false);
 }
 
 function describeTraffic({
@@ -164,7 +187,9 @@ export function listBriefSections(
     },
     { title: 'Calls', items: Object.entries(brief.calls).map(describeCall) },
     { title: 'Always, even after a crash, a duplicate or a pause', items: brief.always },
+    { title: 'Even after a pause, if nothing fails', items: brief.withoutFaults },
     { title: 'When nothing fails', items: brief.normally },
+    { title: 'Time', items: brief.timing },
     { title: 'Load, failures and budget', items: brief.load },
     {
       title: 'Not judged',

@@ -25,3 +25,4 @@ export {
   type Traffic,
   type Value,
 } from './specification.ts';
+export { TIMING } from './timing.ts';

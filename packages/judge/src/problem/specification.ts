@@ -152,10 +152,15 @@ export interface Situation {
   /** Scripts that run at the same time. */
   readonly clients: readonly Script[];
   /**
-   * The clock stops after this many seconds, so slower timers, batches and expirations never happen. Without it, every
-   * deadline in the next three days passes.
+   * The clock stops after this many seconds, so slower timers, batches and expirations never happen. This is a deadline,
+   * and doesn't count the time in which work is held up. Without it, every deadline in the next three days passes.
    */
   readonly withinSeconds?: number;
+  /**
+   * Makes `withinSeconds` count all time. Set this if the rules say that something *lasts* that long, such as a hold, or
+   * if the requests must fall within that time. A delay then takes at most half of what is left.
+   */
+  readonly isWindow?: boolean;
   /** Scripts that run one at a time at the end, without faults, to observe the result. */
   readonly later?: readonly Script[];
 }
@@ -170,8 +175,11 @@ export interface Scenario extends Situation {
 export interface Rule {
   /** The requirement, as a complete sentence. Learners see it before they submit. */
   readonly requirement: string;
-  /** A rule that holds `normally` applies only to runs without a fault or a pause. */
-  readonly holds: 'always' | 'normally';
+  /**
+   * A rule that holds `normally` applies only to runs without a fault or a pause. One that holds `without faults` also
+   * applies to those with a pause or a spike in lag, so no sleep can satisfy it.
+   */
+  readonly holds: 'always' | 'without faults' | 'normally';
   /** A rule that is checked at every step may depend on a reply having arrived, but not on one being absent. */
   readonly checked: 'at every step' | 'at the end';
   /** Returns a sentence that says what went wrong, if anything did. It must treat clients A and B alike. */

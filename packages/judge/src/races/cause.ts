@@ -66,6 +66,7 @@ class CauseFinder {
   find(): Cause | undefined {
     return (
       this.#findRepeatedEffect() ??
+      this.#findLateEffect() ??
       this.#findAbandonedRepeat() ??
       this.#findLostWrite() ??
       this.#findInterruption() ??
@@ -145,6 +146,19 @@ class CauseFinder {
     );
   }
 
+  #findLateEffect(): Cause | undefined {
+    const timeout = this.#disturbances.find(({ event }) => event.kind.startsWith('time out'));
+    const at = this.#events.filter(isStatementEvent).find(({ event }) => event.run.landsBy !== undefined);
+    return (
+      timeout &&
+      at && {
+        at,
+        cited: [timeout],
+        explain: (step) => `This call takes effect although it timed out in step ${step}.`,
+      }
+    );
+  }
+
   /** The first attempt crashed or is still running, and the second takes its traces for a reason to stop. */
   #findAbandonedRepeat(): Cause | undefined {
     const [first, second] = this.#listRepeats().find(([a, b]) => !takesExit(a) && takesExit(b)) ?? [];
@@ -165,7 +179,7 @@ class CauseFinder {
   }
 
   #findInterruption(): Cause | undefined {
-    const crash = this.#disturbances.find(({ event }) => event.kind === 'crash');
+    const crash = this.#disturbances.find(({ event }) => event.kind === 'crash' || event.kind === 'time out');
     const last = this.#events.findLast(
       (one) => one.attempt === crash?.attempt && (one.event.kind === 'reply' || this.#hasEffect(one)),
     );

@@ -1,9 +1,11 @@
 /** Tells a violation as numbered steps, in terms of the learner's own components and lines. */
 
 import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/util';
+import { partition } from 'es-toolkit';
 import { findCache, findStore } from '../notation/names.ts';
-import { type Flow, isTableStatement, LEASES_TABLE } from '../notation/syntax.ts';
-import type { Fields, Rule } from '../problem/specification.ts';
+import { type Cache, type Flow, isTableStatement, LEASES_TABLE } from '../notation/syntax.ts';
+import type { Fields, Rule, Scenario } from '../problem/specification.ts';
+import { TIMING } from '../problem/timing.ts';
 import { formatSpokenDuration } from '../spoken-duration.ts';
 import type {
   CounterexampleStep,
@@ -27,6 +29,8 @@ import { createTrace, type TraceEvent } from './trace.ts';
 /** This many steps are enough to show a loop. */
 const MAX_ENDLESS_STEPS = 14;
 
+const SKEW = formatSpokenDuration(TIMING.clockSkewSeconds);
+
 const READ_SOURCES: Partial<Record<string, string>> = {
   'cache hit': ' from the cache',
   'outdated cache hit': ' from the cache, which a reader could have filled just before the change reached it',
@@ -41,6 +45,28 @@ const formatFields = (fields: Fields) =>
 const isWrite = (event: Event): boolean =>
   event.kind === 'fill cache' ||
   (event.kind === 'statement' && isTableStatement(event.statement) && event.statement.verb !== 'select');
+
+type TimeEvent = Extract<Event, { kind: 'time' }>;
+
+/** A late call holds nothing else up, so the time until it lands is a wait like any other. */
+const isWait = ({ delay }: TimeEvent): boolean => !delay || delay.cause === 'late call';
+
+function describeTime(event: TimeEvent): CounterexampleStep {
+  const duration = formatSpokenDuration(event.seconds);
+  const toStep = (text: string, label: string) => ({ text, event: { kind: 'time', label } as const });
+  const { cause, holdsWork, holdsReplication } = event.delay ?? {};
+  if (isWait(event)) return toStep(`Time passes: ${duration}.`, `${duration} later`);
+  if (cause === 'slow work')
+    return toStep(
+      `The work in progress takes ${duration}, which is within its normal bounds.`,
+      `takes ${duration}`,
+    );
+  if (!holdsWork) return toStep(`Replication stalls for ${duration}.`, `lag of ${duration}`);
+  return toStep(
+    `The work in progress pauses for ${duration}${holdsReplication ? ', and so does replication' : ''}.`,
+    `pause of ${duration}`,
+  );
+}
 
 /** The run that an event belongs to, as a reader knows it. */
 interface Actor {
@@ -78,18 +104,20 @@ class Narrator {
     };
   }
 
+  /** Returns the name of the call that a run is about to make. */
+  #getCallName(run: Run): string | undefined {
+    const instruction = getInstruction(this.#machine.program, run);
+    return 'statement' in instruction && instruction.statement.verb === 'call'
+      ? instruction.statement.name
+      : undefined;
+  }
+
   #getStoreName(table: string): string {
     return findStore(this.#machine.program.design, table)?.name ?? LEASES_TABLE;
   }
 
   describe({ event, attempt }: TraceEvent): CounterexampleStep | undefined {
-    if (event.kind === 'time') {
-      const duration = formatSpokenDuration(event.seconds);
-      return {
-        text: event.isPause ? `The work in progress pauses for ${duration}.` : `Time passes: ${duration}.`,
-        event: { kind: 'time', label: event.isPause ? `pause of ${duration}` : `${duration} later` },
-      };
-    }
+    if (event.kind === 'time') return describeTime(event);
     if (!('run' in event)) {
       const { store } = event;
       const loss = event.kind === 'lose last write' ? 'its last write' : 'its recent writes';
@@ -155,12 +183,22 @@ class Narrator {
         };
       case 'fill cache': {
         const caches = listCacheChain(this.#machine.program.design, event.statement.table);
+        const [refusing, storing] = partition(caches, ({ hasLeases }) =>
+          Boolean(event.isRefused && hasLeases),
+        );
+        const formatNames = (list: readonly Cache[]) => joinWithAnd(list.map((cache) => `\`${cache.name}\``));
+        const sentences = [
+          storing.length > 0 && `${name} stores what it read in ${formatNames(storing)}.`,
+          refusing.length > 0 &&
+            `${name} has lost its lease, so ${formatNames(refusing)} doesn’t store what it read.`,
+        ];
         return {
-          text: `${name} stores what it read in ${joinWithAnd(caches.map((cache) => `\`${cache.name}\``))}.`,
+          text: sentences.filter(Boolean).join(' '),
           event: {
             kind: 'write',
             to: this.#getStoreName(event.statement.table),
             label: `fill ${event.statement.table}`,
+            ...(storing.length === 0 && { hasFailed: true }),
           },
         };
       }
@@ -193,6 +231,18 @@ class Narrator {
           `${name} crashes, so ${run.request ? `${client} will send ${work} again` : `${work} will be delivered again`}.`,
           'crash',
         );
+      case 'time out':
+      case 'time out and retry': {
+        const call = this.#getCallName(run);
+        const giveUp = run.request && !run.hasReplied ? `${client} gives up` : 'it stops';
+        const retry = run.request ? `${client} will send ${work} again` : `${work} will be delivered again`;
+        return fault(
+          `${name} calls \`${call}\` and times out, so ${event.kind === 'time out' ? giveUp : retry}. The call is still on its way.`,
+          `${call} times out`,
+        );
+      }
+      case 'slow clock':
+        return fault(`${name} runs its next step on a server whose clock is ${SKEW} behind.`, 'slow clock');
       default:
         if (run.request)
           return {
@@ -241,7 +291,7 @@ class Narrator {
 
   #describeStatement(
     { statement, isFound, values = {}, note }: Extract<Event, { kind: 'statement' }>,
-    { name, flow }: Actor,
+    { name, flow, run }: Actor,
   ): { text: string; event?: SequenceEvent } | undefined {
     const { specification, design } = this.#machine.program;
     const details = Object.keys(values).length > 0 ? formatFields(values) : undefined;
@@ -260,7 +310,10 @@ class Narrator {
             : '';
       const to = specification.calls?.[statement.name]?.party ?? flow.service;
       return {
-        text: `${name} calls \`${statement.name}\` with ${details}${result}.`,
+        text:
+          run.landsBy === undefined
+            ? `${name} calls \`${statement.name}\` with ${details}${result}.`
+            : `The call that timed out reaches \`${to}\`: \`${statement.name}\` with ${details}${result}.`,
         event: { kind: 'call', to, label: statement.name, hasFailed: !isFound },
       };
     }
@@ -276,7 +329,7 @@ class Narrator {
       delete: isFound ? 'and deletes it' : 'but nothing matches',
     };
     return {
-      text: `${name} runs \`${statement.text}\` ${results[verb]}.`,
+      text: `${name} runs \`${statement.text}\` ${note === 'older timestamp' ? 'but the row has a higher timestamp, so the write is silently dropped' : results[verb]}.`,
       event: {
         kind: verb === 'select' ? 'read' : 'write',
         to: this.#getStoreName(table),
@@ -289,7 +342,7 @@ class Narrator {
   /** Returns a sentence for the headline if the event is a disturbance, such as a crash, a pause or a duplicate. */
   summarizeDisturbance(one: TraceEvent): string | undefined {
     const { event } = one;
-    if (event.kind === 'time') return event.isPause ? this.describe(one)?.text : undefined;
+    if (event.kind === 'time') return isWait(event) ? undefined : this.describe(one)?.text;
     if (!('run' in event)) return this.describe(one)?.text;
     const { trigger, service } = this.#getActor(event.run, undefined).flow;
     const work = trigger.kind === 'operation' ? `\`${trigger.operation}\`` : `a ${trigger.kind}`;
@@ -298,6 +351,11 @@ class Narrator {
         return `\`${service}\` crashes${trigger.kind === 'operation' ? ` during ${work}` : ''}.`;
       case 'crash and retry':
         return `\`${service}\` crashes, and ${work} is ${event.run.request ? 'sent' : 'delivered'} again.`;
+      case 'time out':
+      case 'time out and retry':
+        return `A call to \`${this.#getCallName(event.run)}\` times out.`;
+      case 'slow clock':
+        return `One server’s clock is ${SKEW} behind.`;
       case 'lose lease':
         return `\`${service}\` pauses and loses its lease.`;
       case 'duplicate':
@@ -344,13 +402,7 @@ class Narrator {
       const { event } = one;
       const group = groups.at(-1);
       const previous = group?.last.event;
-      if (
-        group &&
-        event.kind === 'time' &&
-        previous?.kind === 'time' &&
-        !event.isPause &&
-        !previous.isPause
-      ) {
+      if (group && event.kind === 'time' && previous?.kind === 'time' && isWait(event) && isWait(previous)) {
         group.last = { ...one, event: { ...event, seconds: previous.seconds + event.seconds } };
         group.events.push(one);
       } else groups.push({ last: one, events: [one] });
@@ -367,10 +419,14 @@ class Narrator {
 }
 
 /** Says when the requests that observe the result begin. */
-function introduceLaterSteps(steps: readonly ToldStep[], withinSeconds: number | undefined): ToldStep[] {
+function introduceLaterSteps(steps: readonly ToldStep[], { withinSeconds, isWindow }: Scenario): ToldStep[] {
   const first = steps.find(({ events }) => events[0]?.phase === 'later');
+  const isExtended =
+    !isWindow && steps.some(({ events }) => events.some(({ event }) => event.kind === 'time' && event.delay));
   const time =
-    withinSeconds === undefined ? 'Later' : `${formatSpokenDuration(withinSeconds)} after the start`;
+    withinSeconds === undefined
+      ? 'Later'
+      : `${formatSpokenDuration(withinSeconds)} after the start${isExtended ? ' (not counting the delay)' : ''}`;
   return steps.map((told) =>
     told === first ? { ...told, step: { ...told.step, text: `${time}, ${told.step.text}` } } : told,
   );
@@ -389,7 +445,7 @@ export function describeViolation(violation: Violation): TestFailure {
   const relevant = new Set(relevance.events);
   const cited = cause ? [cause.at, ...cause.cited] : [];
   const shown = trace.filter((one) => cited.includes(one) || (told.has(one) && relevant.has(one)));
-  const steps = introduceLaterSteps(narrator.describeAll(shown), scenario.withinSeconds);
+  const steps = introduceLaterSteps(narrator.describeAll(shown), scenario);
   const getNumber = (one: TraceEvent) => steps.findIndex(({ events }) => events.includes(one)) + 1;
   const foldedSteps = [...told].flatMap((one) => {
     const step = !relevant.has(one) && narrator.describe(one);
@@ -417,7 +473,7 @@ function describeEndlessWork(
   trace: readonly TraceEvent[],
 ): TestFailure {
   const told = narrator.describeAll(trace.filter((one) => one.phase !== 'before' || narrator.isTold(one)));
-  const steps = addRowChanges(introduceLaterSteps(told.slice(0, MAX_ENDLESS_STEPS), scenario.withinSeconds));
+  const steps = addRowChanges(introduceLaterSteps(told.slice(0, MAX_ENDLESS_STEPS), scenario));
   const lastState = [...moves, ...later].at(-1)?.state;
   const recent = moves
     .slice(-20)
@@ -451,7 +507,7 @@ function classifyViolation(
         ? 'repeated-request'
         : 'partial-failure';
     }
-    if (event.kind === 'crash') return 'partial-failure';
+    if (event.kind === 'crash' || event.kind.startsWith('time out')) return 'partial-failure';
     if (event.kind === 'lose lease') return 'lost-lease';
     if (event.kind === 'lose last write' || event.kind === 'lose all writes') return 'lost-server';
   }

@@ -17,9 +17,9 @@ const MAX_CALL_COUNT = 3;
 
 export type ScriptPhase = 'before' | 'clients' | 'later';
 
-/** What a third party knows of the calls so far. `now` and `history` may be getters that record the read. */
+/** What a third party knows of the calls so far. `callStartTime` and `history` may be getters that record the read. */
 export interface CallLog {
-  readonly now: number;
+  readonly callStartTime: number;
   readonly history: History;
   findCall(id: string): ThirdPartyCall | undefined;
   recordCall(id: string, call: ThirdPartyCall): void;
@@ -28,6 +28,8 @@ export interface CallLog {
 export class Environment {
   readonly specification: Specification;
   readonly situation: Situation;
+  /** The clients send the same request more than once, whatever the faults. */
+  readonly hasRepeatedRequest: boolean;
   readonly #scripts = new Map<string, Script>();
   readonly #fields: Map<Client, Fields>;
 
@@ -35,6 +37,19 @@ export class Environment {
     this.specification = specification;
     this.situation = situation;
     this.#fields = new Map(CLIENTS.map((client) => [client, this.#createFields(client)]));
+    const requests = [...(situation.before ?? []), ...situation.clients].flatMap(([client, ...script]) =>
+      script.map((request) => this.#identifyRequest(client, request)),
+    );
+    this.hasRepeatedRequest = new Set(requests).size < requests.length;
+  }
+
+  #identifyRequest(client: Client, request: Request): string {
+    const { operation, fields } = typeof request === 'string' ? { operation: request, fields: {} } : request;
+    const values = { ...this.getFields(client), ...(typeof fields === 'object' && fields) };
+    return JSON.stringify([
+      operation,
+      this.specification.operations[operation]?.fields.map((name) => values[name]),
+    ]);
   }
 
   #createFields(client: Client): Fields {
@@ -105,7 +120,7 @@ export class Environment {
     const [subjectField = ''] = call.fields;
     const subject = known[subjectField] ?? null;
     const isKeyed = call.deduplicates === 'always' || (call.deduplicates === 'by key' && key !== null);
-    const at = call.isTimed ? log.now : undefined;
+    const at = call.isTimed ? log.callStartTime : undefined;
     const id = `${name} ${call.deduplicates === 'by key' && isKeyed ? `key ${key}` : Object.values(known)} ${isKeyed ? '' : (at ?? '')}`;
     const earlier = log.findCall(id);
     if (earlier && isKeyed)

@@ -23,6 +23,31 @@ export interface CacheEntry {
   readonly isOutdated?: true;
 }
 
+/** An older version of a row, which is null if the row didn't exist. */
+export interface LaggingRow {
+  readonly row: Fields | null;
+  /** The time at which the primary replaced it. */
+  readonly writtenAt: number;
+}
+
+/** What a store held before its last write. It is empty if that write has been replicated. */
+export interface LastWrite {
+  readonly writtenAt?: number;
+  readonly rows?: RowChanges;
+  /** What an invalidation removed, by the id of the entry. */
+  readonly cached?: Readonly<Record<string, CacheEntry>>;
+  readonly fillLeases?: Readonly<Record<string, CacheEntry>>;
+}
+
+/** Why work is held up while time passes. Slow work stays within its bound, and is not a disturbance. */
+export type DelayCause = 'slow work' | 'pause' | 'late call';
+
+export interface Delay {
+  readonly seconds: number;
+  /** How many times the clock has jumped during it. */
+  readonly jumps: number;
+}
+
 /** A part that holds a single value has it under the empty key. */
 export class WorldLayout {
   /** The time in seconds, as a single value. */
@@ -31,12 +56,18 @@ export class WorldLayout {
   readonly tables: ReadonlyMap<string, Part<Fields>>;
   /** The rows that open transactions have locked, as those transactions see them. Null is a row that they have deleted. */
   readonly locked: Part<Fields | null>;
-  /** The older versions that a replica or an index may still return. Null is a row that it doesn't have yet. */
-  readonly lagging: Part<Fields | null>;
+  /** The older versions that a replica or an index may still return. */
+  readonly lagging: Part<LaggingRow>;
+  /** When rows were last written, for those that a writer with a slow clock could fail to replace. */
+  readonly writeTimes: Part<number>;
   /** The entries of all caches. Each holds the result of one query. */
   readonly cached: Part<CacheEntry>;
+  /** The entries that readers have loaded after a miss and may still store, in the caches that have leases. */
+  readonly fillLeases: Part<CacheEntry>;
   /** What each store that can lose writes held before its last one, by its name. It is empty if no failover can happen anymore. */
-  readonly beforeLastWrite: Part<RowChanges>;
+  readonly beforeLastWrite: Part<LastWrite>;
+  /** The delays so far, by their cause. */
+  readonly delays: Part<Delay>;
   /** For each ordered lane that has a run in progress, the messages that wait behind it. */
   readonly lanes: Part<readonly Run[]>;
   /** The sources of `uuid()` and `:offset`, and the count of short waits. */
@@ -52,8 +83,11 @@ export class WorldLayout {
     );
     this.locked = store.addPart();
     this.lagging = store.addPart();
+    this.writeTimes = store.addPart();
     this.cached = store.addPart();
+    this.fillLeases = store.addPart();
     this.beforeLastWrite = store.addPart();
+    this.delays = store.addPart();
     this.lanes = store.addPart();
     this.counters = store.addPart();
     this.replies = store.addPart();

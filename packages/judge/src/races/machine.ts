@@ -1,4 +1,4 @@
-/** Lists what can happen next in a state: a step of a run, a timer's tick, the passing of time or a fault. */
+/** Lists what can happen next in a state: a step of a run, a timer's tick or a fault. `clock.ts` adds the passing of time. */
 
 import { getElementOrThrow } from '@quorum/util';
 import { range } from 'es-toolkit';
@@ -6,31 +6,17 @@ import { findContract, getContract, type WriteLoss } from '../contracts.ts';
 import { COPY_NUMBER_COLUMN, findStore, getTable } from '../notation/names.ts';
 import { type Component, listReferences, type Statement } from '../notation/syntax.ts';
 import type { History } from '../problem/history.ts';
-import { type Fields, type Situation, START_TIME } from '../problem/specification.ts';
+import { type Situation, START_TIME } from '../problem/specification.ts';
 import { type Location, ReadMemo, WorldAccess } from './access.ts';
+import { Clock, hasExpired } from './clock.ts';
 import { Environment } from './environment.ts';
-import { EXPIRES, WorldLayout } from './layout.ts';
+import { WorldLayout } from './layout.ts';
 import { getInstruction, type Program } from './program.ts';
 import { type InternedRun, type Run, RunStore, type SearchBudget } from './state.ts';
 import { createRequestRun, createRun, type Event, type RunFault, Step } from './step.ts';
 import { getAddress, getTableName, listRows, toStoreScope } from './storage.ts';
 import { evaluate, evaluateAssignments } from './values.ts';
-import {
-  type Contents,
-  type Entry,
-  getContents,
-  type Part,
-  toRecord,
-  type World,
-  WorldStore,
-} from './world.ts';
-
-/** A pause is at most this long, so a design may rely on undoing something again an hour later. */
-export const MAX_PAUSE_SECONDS = 15 * 60;
-
-/** After this many waits that are short beside the time that has passed, each wait doubles that time, so polling ends. */
-const MAX_SHORT_WAITS = 6;
-const SHORT_WAITS = 'short waits';
+import { type Contents, type Entry, getContents, toRecord, type World, WorldStore } from './world.ts';
 
 /** Three clients cannot use up more copies of a row than this. */
 const MAX_COPIES = 8;
@@ -57,7 +43,7 @@ interface Effect {
   readonly events: readonly Event[];
 }
 
-type Action = 'step' | 'deadlock' | RunFault;
+type Action = 'step' | 'step with a slow clock' | 'deadlock' | RunFault;
 
 /** What has been worked out about one run. */
 interface RunRecord {
@@ -71,6 +57,9 @@ interface RunRecord {
   readonly awaitedCall: string | undefined;
   /** The run after time has passed and any wait has ended. */
   woken: InternedRun | undefined;
+  heldUp: InternedRun | undefined;
+  /** Its next instruction calls a third party. */
+  readonly canTimeOut: boolean;
 }
 
 /** A run that a timer would start. Many states begin with the same tick, so they share its events. */
@@ -78,8 +67,6 @@ interface Tick {
   readonly run: InternedRun;
   readonly events: readonly Event[];
 }
-
-const hasExpired = (row: Fields, now: number): boolean => Number(row[EXPIRES]) <= now;
 
 /** The replacements come last, as the newest. This runs for every move, so it allocates one list of the right size. */
 function replaceRun(
@@ -112,16 +99,14 @@ export class Machine {
   readonly worlds: WorldStore;
   readonly runs: RunStore;
   readonly layout: WorldLayout;
+  readonly clock: Clock;
   readonly initialState: State;
   readonly budget: SearchBudget;
   readonly #records: RunRecord[] = [];
   readonly #firstRuns = new Map<string, readonly InternedRun[]>();
   readonly #dueTicks = new ReadMemo<readonly Tick[]>();
   readonly #writeLosses: readonly { store: Component; kind: WriteLoss; memo: ReadMemo<readonly Entry[]> }[];
-  readonly #deadlines = new Map<Contents, readonly number[]>();
   readonly #histories = new Map<Contents, Map<Contents, History>>();
-  /** The parts that hold something with a time in it. */
-  readonly #timedParts: readonly Part[];
 
   /** @param canFail Whether faults will be injected, in which case the world must remember what a failover could lose. */
   constructor(program: Program, situation: Situation, budget: SearchBudget, canFail: boolean) {
@@ -131,7 +116,7 @@ export class Machine {
     this.worlds = new WorldStore(budget);
     this.runs = new RunStore(budget);
     this.layout = new WorldLayout(program.design, this.worlds);
-    this.#timedParts = [...this.layout.tables.values(), this.layout.cached];
+    this.clock = new Clock(this);
     this.#writeLosses = program.failovers.flatMap(({ store, losses }) =>
       losses.map((kind) => ({ store, kind, memo: new ReadMemo<readonly Entry[]>() })),
     );
@@ -201,14 +186,17 @@ export class Machine {
   #createRecord(run: Run): RunRecord {
     const { request, hasStarted, flow } = run;
     const instruction = getInstruction(this.program, run);
+    const statement = instruction.kind === 'statement' ? instruction.statement : undefined;
     return {
       stepMemo: new ReadMemo(),
       otherMemos: undefined,
       isTimer: getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer',
-      independentStatement:
-        instruction.kind === 'statement' && instruction.isIndependent ? instruction.statement : undefined,
+      independentStatement: instruction.isIndependent ? statement : undefined,
       awaitedCall: request && !hasStarted ? this.environment.findRequest(request)?.afterCall : undefined,
       woken: undefined,
+      heldUp: undefined,
+      canTimeOut:
+        statement?.verb === 'call' && Boolean(this.program.specification.calls?.[statement.name]?.party),
     };
   }
 
@@ -261,15 +249,24 @@ export class Machine {
   #act(action: Action, createStep: () => Step): Step[] {
     const step = createStep();
     if (action === 'deadlock') step.breakDeadlock();
+    else if (action === 'step with a slow clock') return step.advance('slow clock') ? [step] : [];
     else if (action !== 'step') step.injectFault(action);
-    else if (!step.advance(false)) return [];
+    else if (!step.advance()) return [];
     const stale = step.couldBeStale ? createStep() : undefined;
-    return stale?.advance(true) ? [step, stale] : [step];
+    return stale?.advance('stale read') ? [step, stale] : [step];
+  }
+
+  #getEffects(world: World, run: InternedRun, action: Action): readonly Effect[] {
+    return this.#getMemo(run, action).find(world) ?? this.#computeEffects(world, run, action);
+  }
+
+  /** Whether a ready run can go on, as opposed to waiting for a lock or a lease. */
+  canStep(world: World, run: InternedRun): boolean {
+    return this.#getEffects(world, run, 'step').length > 0;
   }
 
   #addMoves(moves: Move[], { world, runs }: State, run: InternedRun, action: Action): void {
-    const effects = this.#getMemo(run, action).find(world) ?? this.#computeEffects(world, run, action);
-    for (const effect of effects)
+    for (const effect of this.#getEffects(world, run, action))
       moves.push({
         state: { world: this.worlds.write(world, effect.changes), runs: replaceRun(runs, run, effect.runs) },
         events: effect.events,
@@ -288,6 +285,22 @@ export class Machine {
     const reads: Location[] = [];
     this.#act('step', () => new Step(this, new WorldAccess(this.worlds, world, reads), run));
     return reads;
+  }
+
+  /** Lists the steps that these runs can take on a server whose clock is behind. */
+  listSkewedSteps(state: State, runs: readonly InternedRun[]): Move[] {
+    const moves: Move[] = [];
+    for (const run of runs)
+      if (this.program.flowsWithOwnClock.has(run.value.flow))
+        this.#addMoves(moves, state, run, 'step with a slow clock');
+    return moves;
+  }
+
+  /** Returns the state after enough time for every clock to be past the writes so far. Nothing else can tell that from none. */
+  outlastClockSkew({ world, runs }: State): State {
+    const { entries } = getContents(world, this.layout.writeTimes);
+    const changes = entries.map(({ cell }) => this.worlds.getEntry(cell, undefined));
+    return { world: this.worlds.write(world, changes), runs };
   }
 
   /** When every ready run is blocked, PostgreSQL aborts one of the transactions. */
@@ -343,54 +356,8 @@ export class Machine {
     return moves;
   }
 
-  #listStoredDeadlines(world: World, part: Part): readonly number[] {
-    const contents = getContents(world, part);
-    return getOrCompute(this.#deadlines, contents, () =>
-      part === this.layout.cached
-        ? getContents(world, this.layout.cached).entries.map(({ value }) => value?.expires ?? 0)
-        : contents.entries
-            .flatMap(({ value }) => Object.values(value as Fields))
-            .filter((value): value is number => typeof value === 'number' && value > START_TIME / 2)
-            .flatMap((time) => this.program.timeOffsets.map((offset) => time + offset)),
-    );
-  }
-
-  /** Lists the future times at which something is due, earliest first. */
-  #listDeadlines({ world, runs }: State): number[] {
-    const now = this.layout.getTime(world);
-    const deadlines: number[] = [];
-    const add = (time: number) => time > now && !deadlines.includes(time) && deadlines.push(time);
-    for (const part of this.#timedParts) for (const time of this.#listStoredDeadlines(world, part)) add(time);
-    for (const { value } of runs) add(value.wakesAt ?? 0);
-    return deadlines.sort((a, b) => a - b);
-  }
-
-  #passTime(state: State, now: number, wait: 'pause' | 'short' | 'long'): Move {
-    const { worlds, layout } = this;
-    const changes: Entry[] = [worlds.getEntry(worlds.getCell(layout.clock, ''), now)];
-    const change = <Value>(part: Part<Value>, shouldChange: (value: Value) => boolean, newValue?: Value) => {
-      for (const { cell, value } of getContents(state.world, part).entries)
-        if (shouldChange(value as Value)) changes.push(worlds.getEntry(cell, newValue));
-    };
-    for (const rows of layout.tables.values()) change(rows, (row) => hasExpired(row, now));
-    change(layout.cached, ({ expires }) => expires <= now);
-    change(layout.lagging, () => true);
-    // The replicas have caught up, so a failover can no longer lose just the last write.
-    change(layout.beforeLastWrite, () => true, {});
-    if (wait === 'short')
-      changes.push(
-        worlds.getEntry(worlds.getCell(layout.counters, SHORT_WAITS), this.#countShortWaits(state.world) + 1),
-      );
-    return {
-      state: {
-        world: worlds.write(state.world, changes),
-        runs: state.runs.map((run) => this.#wake(run, now)),
-      },
-      events: [{ kind: 'time', seconds: now - layout.getTime(state.world), isPause: wait === 'pause' }],
-    };
-  }
-
-  #wake(run: InternedRun, now: number): InternedRun {
+  /** Returns the run as it is once the clock has moved to `now`. */
+  wake(run: InternedRun, now: number): InternedRun {
     const { wakesAt = Infinity, tick } = run.value;
     const record = this.#getRecord(run);
     const { isTimer } = record;
@@ -399,37 +366,23 @@ export class Machine {
     return record.woken;
   }
 
-  #countShortWaits(world: World): number {
-    return new WorldAccess(this.worlds, world).get(this.layout.counters, SHORT_WAITS) ?? 0;
-  }
-
-  /** Lets time pass until the next deadline, if one comes by `endTime`. This is for a state in which nothing else can happen. */
-  waitForDeadline(state: State, endTime: number): Move | undefined {
-    const now = this.layout.getTime(state.world);
-    const [deadline = Infinity] = this.#listDeadlines(state);
-    if (deadline > endTime) return undefined;
-    const doubled = now + (now - START_TIME);
-    if (deadline > doubled) return this.#passTime(state, deadline, 'long');
-    return this.#countShortWaits(state.world) < MAX_SHORT_WAITS
-      ? this.#passTime(state, deadline, 'short')
-      : this.#passTime(state, Math.min(doubled, endTime), 'long');
-  }
-
-  /** Lists the pauses in which a deadline passes while work is in progress. */
-  listPauses(state: State): Move[] {
-    return this.#listDeadlines(state)
-      .filter((deadline) => deadline - this.layout.getTime(state.world) <= MAX_PAUSE_SECONDS)
-      .map((deadline) => this.#passTime(state, deadline, 'pause'));
+  /** Returns the run as it is while a delay holds it up. */
+  holdUp(run: InternedRun): InternedRun {
+    const record = this.#getRecord(run);
+    record.heldUp ??= this.runs.intern({ ...run.value, isHeldUp: true });
+    return record.heldUp;
   }
 
   listRunFaults(state: State, runs: readonly InternedRun[]): Move[] {
     const moves: Move[] = [];
     for (const run of runs) {
       const { hasStarted, hasReplied, request, lease } = run.value;
-      const { isTimer } = this.#getRecord(run);
+      const { isTimer, canTimeOut } = this.#getRecord(run);
       if (!hasStarted) this.#addMoves(moves, state, run, 'duplicate');
       if (hasStarted && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'crash and retry');
       if (hasStarted && (isTimer || request)) this.#addMoves(moves, state, run, 'crash');
+      if (canTimeOut && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'time out and retry');
+      if (canTimeOut && (isTimer || request)) this.#addMoves(moves, state, run, 'time out');
       if (
         lease &&
         !getContents(state.world, this.layout.locked).entries.some(({ cell }) => cell.key === lease)
@@ -461,7 +414,15 @@ export class Machine {
 
   #loseLastWrite(access: WorldAccess, store: Component): void {
     const now = access.get(this.layout.clock) ?? 0;
-    for (const [address, row] of Object.entries(access.get(this.layout.beforeLastWrite, store.name) ?? {}))
+    const {
+      rows = {},
+      cached = {},
+      fillLeases = {},
+    } = access.get(this.layout.beforeLastWrite, store.name) ?? {};
+    for (const [id, entry] of Object.entries(cached))
+      access.set(this.layout.cached, id, entry.expires > now ? entry : undefined);
+    for (const [id, entry] of Object.entries(fillLeases)) access.set(this.layout.fillLeases, id, entry);
+    for (const [address, row] of Object.entries(rows))
       access.set(
         this.layout.getRows(getTableName(address)),
         address,
@@ -477,8 +438,8 @@ export class Machine {
       for (const { cell, value } of getContents(this.initialState.world, rows).entries)
         access.set(rows, cell.key, value);
     }
-    for (const [id, { cache }] of access.list(this.layout.cached))
-      if (isInStore(cache)) access.set(this.layout.cached, id, undefined);
+    for (const part of [this.layout.cached, this.layout.fillLeases])
+      for (const [id, { cache }] of access.list(part)) if (isInStore(cache)) access.set(part, id, undefined);
   }
 
   /** Whether a run's next step commutes with everything that the others can do, so that it may as well come first. */

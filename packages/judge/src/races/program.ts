@@ -1,7 +1,7 @@
 /** Compiles flows to flat instructions, each of which is one atomic step for the search. */
 
 import { getElementOrThrow } from '@quorum/util';
-import { findContract, listWriteLosses, type WriteLoss } from '../contracts.ts';
+import { findContract, listWriteLosses, needsConsensus, type WriteLoss } from '../contracts.ts';
 import { findStatementPath } from '../notation/access.ts';
 import {
   findCache,
@@ -28,6 +28,7 @@ import {
   toRowQuery,
 } from '../notation/syntax.ts';
 import type { Specification } from '../problem/specification.ts';
+import { countDeadlines, findStepBounds, listExpiringTables, type StepBound } from './step-bounds.ts';
 import { FOUND } from './values.ts';
 
 export type Instruction = (
@@ -80,6 +81,17 @@ export interface Program {
   readonly timeOffsets: readonly number[];
   /** A row's key or an idempotency key contains `now`, so it matters that a repeat happens a moment later. */
   readonly hasTimeInKey: boolean;
+  readonly stepBounds: ReadonlyMap<Instruction, StepBound>;
+  /** How many statements set a deadline. */
+  readonly deadlineCount: number;
+  /** The tables whose rows go away by themselves. */
+  readonly expiringTables: ReadonlySet<string>;
+  /** The tables in which the write with the highest timestamp wins, and not the last one. */
+  readonly timestampedTables: ReadonlySet<string>;
+  /** The statements that take the time from the server that runs them, so that clock skew affects them. */
+  readonly ownClockReads: ReadonlySet<Statement>;
+  /** The indexes of the flows that have such a statement. */
+  readonly flowsWithOwnClock: ReadonlySet<number>;
 }
 
 export const getInstruction = (program: Program, run: { flow: number; next: number }): Instruction =>
@@ -257,6 +269,17 @@ function hasTimeInKey(design: FlowDesign, statement: Statement): boolean {
   return listTerms(parts).some(({ kind }) => kind === 'now');
 }
 
+function readsOwnClock(
+  design: FlowDesign,
+  statement: Statement,
+  timestampedTables: ReadonlySet<string>,
+): boolean {
+  const readsClock = listTerms(listExpressions(statement)).some(({ kind }) => kind === 'now');
+  if (!isTableStatement(statement)) return readsClock;
+  if (statement.verb !== 'select' && timestampedTables.has(statement.table)) return true;
+  return readsClock && !findContract(design, statement.table)?.clock?.isShared;
+}
+
 function listFailovers({ faults }: Specification, design: FlowDesign): Failover[] {
   const mustSurviveLoss = faults.some(({ kind }) => kind === 'lose a server');
   return design.components
@@ -273,10 +296,20 @@ export function compileProgram(specification: Specification, design: FlowDesign)
     const query = toRowQuery(flow);
     return query && flow.trigger.kind !== 'timer' && canLag(design, query);
   });
+  const flows = design.flows.map((flow) => compileFlow(design, flow));
+  const timeOffsets = listTimeOffsets(design);
+  const timestampedTables = new Set(
+    design.tables
+      .filter((table) => findContract(design, table.name)?.consensus && !needsConsensus(design, table))
+      .map(({ name }) => name),
+  );
+  const ownClockReads = new Set(
+    listStatements(design).filter((statement) => readsOwnClock(design, statement, timestampedTables)),
+  );
   const program = {
     specification,
     design,
-    flows: design.flows.map((flow) => compileFlow(design, flow)),
+    flows,
     laggingReads: new Set(laggingReads),
     laggingFanOuts: new Set(laggingFanOuts),
     laggingTables: new Set(
@@ -285,8 +318,18 @@ export function compileProgram(specification: Specification, design: FlowDesign)
       ),
     ),
     failovers: listFailovers(specification, design),
-    timeOffsets: listTimeOffsets(design),
+    timeOffsets,
     hasTimeInKey: listStatements(design).some((statement) => hasTimeInKey(design, statement)),
+    stepBounds: findStepBounds({ specification, flows }, timeOffsets),
+    deadlineCount: countDeadlines(design),
+    expiringTables: listExpiringTables(design),
+    timestampedTables,
+    ownClockReads,
+    flowsWithOwnClock: new Set(
+      design.flows.flatMap(({ statements }, index) =>
+        flattenStatements(statements).some((statement) => ownClockReads.has(statement)) ? index : [],
+      ),
+    ),
   };
   findLiveNames(program);
   return program;

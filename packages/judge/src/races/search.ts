@@ -1,6 +1,6 @@
 /**
  * The Races test: a breadth-first search of every order in which a scenario's steps can happen, with up to one fault
- * and one pause. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
+ * and one pause. A run that has neither can have one slow step or slow clock. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
  *
  * It is fast for two reasons. A state is a few integers (`state-set.ts`) that refer to an interned world (`world.ts`) and
  * interned runs. And a step is executed only once for the values that it reads (`access.ts`), so nearly every move is a
@@ -13,12 +13,14 @@
  */
 
 import { getOrThrow, requireDefined } from '@quorum/util';
-import { isEqual } from 'es-toolkit';
+import { isEqual, sumBy } from 'es-toolkit';
 import { listStatements } from '../notation/names.ts';
 import type { History } from '../problem/history.ts';
 import { type Rule, type Scenario, type Script, START_TIME } from '../problem/specification.ts';
+import { TIMING } from '../problem/timing.ts';
 import type { SearchBounds } from '../verdict.ts';
-import { MAX_PAUSE_SECONDS, Machine, type Move, type State } from './machine.ts';
+import { type DelayLimits, MAX_PAUSE_SECONDS } from './clock.ts';
+import { Machine, type Move, type State } from './machine.ts';
 import type { Program } from './program.ts';
 import {
   EndlessWorkError,
@@ -35,9 +37,18 @@ import { IntList, StateSet } from './state-set.ts';
 /** The disturbances that a run has had, as bits. */
 const FAULT = 1;
 const PAUSE = 2;
+/** Slow work or clock skew. Every rule must hold under it, since nothing has failed. */
+const JITTER = 4;
 
 /** The order in which the sets of disturbances are searched. Each comes after its subsets. */
-const DISTURBANCE_ORDER = [0, PAUSE, FAULT, FAULT | PAUSE];
+const DISTURBANCE_ORDER = [0, JITTER, PAUSE, FAULT, FAULT | PAUSE];
+
+/** The disturbances under which each kind of rule must hold. */
+const TOLERATED: Record<Rule['holds'], number> = {
+  normally: JITTER,
+  'without faults': JITTER | PAUSE,
+  always: JITTER | PAUSE | FAULT,
+};
 
 const BYTES_PER_NODE = 100;
 
@@ -121,14 +132,17 @@ class ScenarioSearch {
   #firstDeadlockedNode: number | undefined;
 
   constructor(program: Program, scenario: Scenario, budget: SearchBudget, isReduced: boolean) {
-    const canFail = scenario.rules.some(({ holds }) => holds === 'always');
+    this.allowedDisturbances = scenario.rules.reduce((all, { holds }) => all | TOLERATED[holds], JITTER);
     this.#scenario = scenario;
-    this.#machine = new Machine(program, scenario, budget, canFail);
+    this.#machine = new Machine(program, scenario, budget, (this.allowedDisturbances & FAULT) !== 0);
     this.#states = new StateSet(this.#machine);
     this.#isReduced = isReduced;
     this.#checks = createChecks(scenario.rules);
-    // A deadline can't be kept during a pause of any length, so a scenario that has one gets no pause.
-    this.allowedDisturbances = canFail ? FAULT | (scenario.withinSeconds === undefined ? PAUSE : 0) : 0;
+  }
+
+  /** The disturbances of the last layer that this scenario has. */
+  get lastDisturbances(): number {
+    return this.allowedDisturbances & ~JITTER || JITTER;
   }
 
   get stateCount(): number {
@@ -152,15 +166,16 @@ class ScenarioSearch {
   /** Searches the runs that have exactly these disturbances. The sets that come earlier must have been searched. */
   search(disturbances: number): Violation | undefined {
     if (disturbances & ~this.allowedDisturbances) return undefined;
-    // Only the first layer has further rules, so the others can share their results.
-    if (this.#disturbances === 0 && disturbances !== 0)
-      this.#checks = createChecks(this.#scenario.rules.filter(({ holds }) => holds === 'always'));
+    const rules = this.#scenario.rules.filter(({ holds }) => !(disturbances & ~TOLERATED[holds]));
+    // Layers that have the same rules share their results.
+    if (rules.length < sumBy(Object.values(this.#checks), (check) => check.rules.length))
+      this.#checks = createChecks(rules);
     this.#disturbances = disturbances;
     const start = this.#states.size;
     let current = NO_NODE;
     try {
       if (disturbances === 0) this.#start();
-      const sources = [PAUSE, FAULT]
+      const sources = [JITTER, PAUSE, FAULT]
         .filter((bit) => bit & disturbances)
         .map((bit) => ({ bit, ...getOrThrow(this.#layers, disturbances & ~bit) }));
       let next = start;
@@ -197,7 +212,7 @@ class ScenarioSearch {
     const machine = this.#machine;
     this.#before = runScripts(machine, machine.initialState, 'before');
     const state = machine.startScripts(
-      getLastState(machine.initialState, this.#before),
+      machine.outlastClockSkew(getLastState(machine.initialState, this.#before)),
       machine.environment.listScripts('clients'),
     );
     // Work that feeds itself can make new states forever, so one run in a fixed order looks for it first.
@@ -239,10 +254,11 @@ class ScenarioSearch {
     }
     if (ready.length === 0 && !findUsefulTick(machine, state)) {
       this.#quietNodes.add(node);
-      const wait = machine.waitForDeadline(state, getEndTime(machine));
+      const wait = machine.clock.waitForDeadline(state, getEndTime(machine));
       if (!wait) return this.#finish(node, state);
       moves.push(wait);
     } else if (!independent) moves.push(...machine.listTicks(state));
+    if (!independent) moves.push(...this.#listLongerDelays(state, ready, this.#disturbances));
 
     for (const move of moves) this.#addEdge(node, this.#add(move.state, node));
     return undefined;
@@ -252,13 +268,33 @@ class ScenarioSearch {
     return this.#isReduced ? ready.find((run) => this.#machine.isIndependent(state, run)) : undefined;
   }
 
+  #getDelayLimits(disturbances: number): DelayLimits {
+    const pauseSeconds = disturbances & FAULT ? TIMING.retryWindowSeconds : MAX_PAUSE_SECONDS;
+    return { endTime: getEndTime(this.#machine), pauseSeconds };
+  }
+
+  #listLongerDelays(state: State, ready: readonly InternedRun[], disturbances: number): Move[] {
+    if (disturbances === 0) return [];
+    const cause = disturbances & PAUSE ? 'pause' : disturbances & JITTER ? 'slow work' : undefined;
+    return this.#machine.clock.listLongerDelays(state, cause, ready, this.#getDelayLimits(disturbances));
+  }
+
   #listDisturbances(node: number, bit: number): Move[] {
     const machine = this.#machine;
     const state = this.#states.getState(node);
     const ready = machine.listReadyRuns(state);
     // Any other disturbance can just as well come after the independent step.
     const independent = this.#findIndependentRun(state, ready);
-    if (bit === PAUSE) return independent || this.#quietNodes.has(node) ? [] : machine.listPauses(state);
+    if (bit !== FAULT) {
+      if (independent) return [];
+      const limits = this.#getDelayLimits(this.#states.getLabel(node) | bit);
+      if (bit === PAUSE) return machine.clock.listDelays(state, 'pause', ready, limits);
+      return [
+        ...machine.clock.listDelays(state, 'slow work', ready, limits),
+        ...machine.listSkewedSteps(state, ready),
+      ];
+    }
+    if (machine.clock.hasHadLongPause(state.world)) return [];
     if (independent) return machine.listRunFaults(state, [independent]);
     return [...machine.listRunFaults(state, ready), ...machine.listFailovers(state)];
   }
@@ -312,15 +348,19 @@ class ScenarioSearch {
     if (parent === NO_NODE) return { state: this.#states.getState(node), events: [] };
     const state = this.#states.getState(parent);
     const bit = this.#states.getLabel(node) & ~this.#states.getLabel(parent);
+    const ready = machine.listReadyRuns(state);
     const moves = bit
       ? this.#listDisturbances(parent, bit)
-      : this.#quietNodes.has(parent)
-        ? [machine.waitForDeadline(state, getEndTime(machine))]
-        : [
-            ...machine.listSteps(state, machine.listReadyRuns(state)),
-            ...machine.listDeadlockBreaks(state),
-            ...machine.listTicks(state),
-          ];
+      : [
+          ...(this.#quietNodes.has(parent)
+            ? [machine.clock.waitForDeadline(state, getEndTime(machine))]
+            : [
+                ...machine.listSteps(state, ready),
+                ...machine.listDeadlockBreaks(state),
+                ...machine.listTicks(state),
+              ]),
+          ...this.#listLongerDelays(state, ready, this.#states.getLabel(parent)),
+        ];
     return requireDefined(
       moves.find((move) => move && this.#states.isEqual(node, move.state)),
       'the move to a state that was reached',
@@ -379,7 +419,7 @@ export function searchForViolation(
       if (violation) return { violation, stateCount };
       deadlock ??= search.findDeadlock();
       // A scenario that has had all its disturbances gives its memory back.
-      if (disturbances === search.allowedDisturbances) searches.delete(search);
+      if (disturbances === search.lastDisturbances) searches.delete(search);
     }
   const bounds = {
     scenarios: scenarios.length,
@@ -406,7 +446,7 @@ export function searchScenario(
   budget: SearchBudget,
 ): Violation | undefined {
   const search = new ScenarioSearch(program, scenario, budget, true);
-  const violation = search.search(0);
+  const violation = search.search(0) ?? search.search(JITTER);
   if (violation || disturbance === 'none') return violation;
   return search.search(disturbance === 'fault' ? FAULT : PAUSE);
 }

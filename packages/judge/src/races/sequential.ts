@@ -74,7 +74,7 @@ export const runUntilQuiet = (machine: Machine, start: State, endTime: number): 
   runUntilStuck(
     machine,
     start,
-    (state) => findUsefulTick(machine, state) ?? machine.waitForDeadline(state, endTime),
+    (state) => findUsefulTick(machine, state) ?? machine.clock.waitForDeadline(state, endTime),
   );
 
 /** Runs the scripts that come before or after the concurrent ones. No time passes before. */

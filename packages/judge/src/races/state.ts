@@ -18,6 +18,10 @@ export interface Run {
   /** The time before which it cannot run. */
   readonly wakesAt?: number;
   readonly isRetry?: true;
+  /** Time has passed since it could have taken its next step. */
+  readonly isHeldUp?: true;
+  /** It is only a call that has timed out, and takes effect by this time. */
+  readonly landsBy?: number;
   /** The ordered lane that it occupies. */
   readonly lane?: string;
   /** The address of the lease that it holds. */
@@ -94,6 +98,8 @@ export const normalizeRun = (run: Run): Run & Record<keyof Run, unknown> => ({
   hasReplied: run.hasReplied,
   wakesAt: run.wakesAt,
   isRetry: run.isRetry,
+  isHeldUp: run.isHeldUp,
+  landsBy: run.landsBy,
   lane: run.lane,
   lease: run.lease,
   locks: run.locks,

@@ -4,8 +4,9 @@ import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { isEqual, pick } from 'es-toolkit';
 import { findContract, type WriteLoss } from '../contracts.ts';
 import { findStatementPath } from '../notation/access.ts';
-import { findCache, getComponent, getTable, isOrdered } from '../notation/names.ts';
+import { findCache, findStore, getComponent, getTable, isOrdered } from '../notation/names.ts';
 import {
+  type Cache,
   type Component,
   type Flow,
   type FlowDesign,
@@ -20,9 +21,10 @@ import {
 } from '../notation/syntax.ts';
 import { getReplyKey, type History, NO_REPLY, type Reply, type ThirdPartyCall } from '../problem/history.ts';
 import type { Fields, Value } from '../problem/specification.ts';
+import { TIMING } from '../problem/timing.ts';
 import type { WorldAccess } from './access.ts';
 import type { CallLog, Environment } from './environment.ts';
-import type { RowChanges, WorldLayout } from './layout.ts';
+import type { CacheEntry, DelayCause, LastWrite, RowChanges, WorldLayout } from './layout.ts';
 import { END, getInstruction, type Instruction, type Program } from './program.ts';
 import { CLIENT_SUFFIX, normalizeRun, type Run } from './state.ts';
 import {
@@ -41,14 +43,33 @@ import {
   type View,
 } from './storage.ts';
 import { CLOCK_TICK_SECONDS, evaluate, FOUND, isTrue, type Scope, toSingle } from './values.ts';
+import type { Part } from './world.ts';
 
 const RETRY_DELAY_SECONDS = 1;
 
-export type RunFault = 'duplicate' | 'crash and retry' | 'crash' | 'lose lease';
+export type RunFault =
+  | 'duplicate'
+  | 'crash and retry'
+  | 'crash'
+  | 'time out and retry'
+  | 'time out'
+  | 'lose lease';
+
+/** The ways in which a step can differ from the usual one without a fault. */
+type Variation = 'stale read' | 'slow clock';
 
 /** Something that happened. `run` is the run as it was before the step. */
 export type Event =
-  | { readonly kind: 'time'; readonly seconds: number; readonly isPause: boolean }
+  | {
+      readonly kind: 'time';
+      readonly seconds: number;
+      /** Why work was held up meanwhile, and whether that work was a flow's, replication or both. */
+      readonly delay?: {
+        readonly cause: DelayCause;
+        readonly holdsWork: boolean;
+        readonly holdsReplication: boolean;
+      };
+    }
   | { readonly kind: WriteLoss; readonly store: Component }
   | ({ readonly run: Run } & (
       | {
@@ -56,6 +77,7 @@ export type Event =
             | RunFault
             | 'tick'
             | 'start'
+            | 'slow clock'
             | 'commit'
             | 'rollback'
             | 'deadlock'
@@ -64,7 +86,11 @@ export type Event =
         }
       | { readonly kind: 'for each row'; readonly rows: readonly Fields[] }
       | { readonly kind: 'wait'; readonly statement: TableStatement }
-      | { readonly kind: 'fill cache'; readonly statement: StatementOf<'select'> }
+      | {
+          readonly kind: 'fill cache';
+          readonly statement: StatementOf<'select'>;
+          readonly isRefused: boolean;
+        }
       | { readonly kind: 'reply'; readonly statement: Statement; readonly reply: Reply }
       | {
           readonly kind: 'statement';
@@ -73,7 +99,13 @@ export type Event =
           readonly isFound: boolean;
           /** The values that were read or written. */
           readonly values?: Fields;
-          readonly note?: 'cache hit' | 'outdated cache hit' | 'stale' | 'repeated' | 'ignored';
+          readonly note?:
+            | 'cache hit'
+            | 'outdated cache hit'
+            | 'stale'
+            | 'repeated'
+            | 'ignored'
+            | 'older timestamp';
         }
     ));
 
@@ -153,7 +185,9 @@ export class Step implements Scope, CallLog {
   readonly #before: Run;
   readonly #flow: Flow;
   readonly #run: { -readonly [Key in keyof Run]: Run[Key] };
-  #isStale = false;
+  #variation: Variation | undefined;
+  /** The statement in progress reads a clock that is behind. */
+  #isClockSlow = false;
 
   constructor({ program, environment, layout }: StepContext, world: WorldAccess, run: Run) {
     this.#program = program;
@@ -165,8 +199,18 @@ export class Step implements Scope, CallLog {
     this.#flow = getElementOrThrow(program.flows, run.flow).flow;
   }
 
-  get now(): number {
+  get #trueTime(): number {
     return this.world.get(this.#layout.clock) ?? 0;
+  }
+
+  get now(): number {
+    return this.#trueTime - (this.#isClockSlow ? TIMING.clockSkewSeconds : 0);
+  }
+
+  /** A call that was slow began on time. */
+  get callStartTime(): number {
+    const delay = this.#before.isHeldUp && this.world.get(this.#layout.delays, 'slow work');
+    return this.#trueTime - (delay?.seconds ?? 0);
   }
 
   get names(): Fields {
@@ -196,11 +240,14 @@ export class Step implements Scope, CallLog {
   }
 
   /** Runs the next instruction and those joined to it. Returns false if the run must wait for a lock or a lease. */
-  advance(isStale: boolean): boolean {
-    this.#isStale = isStale;
+  advance(variation?: Variation): boolean {
+    if (this.#run.landsBy !== undefined) return this.#landLateCall();
+    this.#variation = variation;
     if (!this.#run.hasStarted) this.events.push({ kind: 'start', run: this.#before });
     this.#run.hasStarted = true;
     this.#run.isRetry = undefined;
+    this.#run.isHeldUp = undefined;
+    if (variation === 'slow clock') this.events.push({ kind: variation, run: this.#before });
     do {
       const next = this.#execute(getInstruction(this.#program, this.#run));
       if (next === 'blocked' && this.#run.awaitedRows === this.#before.awaitedRows) return false;
@@ -213,6 +260,17 @@ export class Step implements Scope, CallLog {
     else {
       this.#run.names = keepLiveNames(this.#run.names, getInstruction(this.#program, this.#run));
       this.runs.unshift(this.#run);
+    }
+    return true;
+  }
+
+  /** The caller is gone, so nobody gets the answer. */
+  #landLateCall(): true {
+    const instruction = getInstruction(this.#program, this.#run);
+    if (instruction.kind === 'statement' && instruction.statement.verb === 'call') {
+      const { statement } = instruction;
+      const { isFound, values, note } = this.#call(statement);
+      this.events.push({ kind: 'statement', run: this.#before, statement, isFound, values, note });
     }
     return true;
   }
@@ -230,10 +288,21 @@ export class Step implements Scope, CallLog {
       this.#releaseLease(1);
       this.runs.push(this.#run);
     } else {
+      if (kind === 'time out' || kind === 'time out and retry') {
+        const { flow, next, names, start } = run;
+        this.runs.push({
+          flow,
+          next,
+          names,
+          start,
+          hasStarted: true,
+          landsBy: this.now + TIMING.lateCallSeconds,
+        });
+      }
       this.#rollBack();
       // Otherwise the clock stands still between steps, which spares the search many states.
       if (this.#program.hasTimeInKey) this.world.set(this.#layout.clock, '', this.now + CLOCK_TICK_SECONDS);
-      if (kind === 'crash and retry') this.#startAgain(restart(run));
+      if (kind === 'crash and retry' || kind === 'time out and retry') this.#startAgain(restart(run));
       else this.#reply({ status: NO_REPLY, values: [] });
       this.#finish();
     }
@@ -278,9 +347,9 @@ export class Step implements Scope, CallLog {
         return instruction.next;
       case 'fill cache': {
         const { statement } = instruction;
-        this.#fill(statement, this.#run.loaded ?? []);
+        const isRefused = !this.#fillAfterMiss(statement, this.#run.loaded ?? []);
         this.#run.loaded = undefined;
-        this.events.push({ kind: 'fill cache', run, statement });
+        this.events.push({ kind: 'fill cache', run, statement, isRefused });
         return instruction.next;
       }
       default:
@@ -300,6 +369,7 @@ export class Step implements Scope, CallLog {
   }
 
   #executeStatement(instruction: Instruction, statement: Statement): number | 'blocked' {
+    this.#isClockSlow = this.#variation === 'slow clock' && this.#program.ownClockReads.has(statement);
     if (statement.verb === 'transaction') this.#run.locks = [];
     else if (statement.verb === 'send') this.#send(statement);
     else if (statement.verb === 'return') return this.#return(statement) ? instruction.next : END;
@@ -350,7 +420,13 @@ export class Step implements Scope, CallLog {
     if (result.rows.length === 0) rollBackToSavepoint();
     const outcome = describeRows(design, statement, result.rows);
     // A count of 0 is a result like any other, so a cache stores it.
-    if (outcome.isFound && findCache(design, statement.table)) this.#run.loaded = result.rows;
+    if (outcome.isFound && findCache(design, statement.table) && statement.verb === 'select') {
+      this.#run.loaded = result.rows;
+      for (const cache of listCacheChain(design, statement.table))
+        if (cache.hasLeases) this.#storeEntry(this.#layout.fillLeases, cache, statement, result.rows);
+    }
+    if (this.#isClockSlow && this.#hasLaterTimestamp(table, result.changes))
+      return { ...outcome, note: 'older timestamp' };
 
     if (this.#run.locks) {
       for (const [address, row] of Object.entries(result.changes)) {
@@ -361,6 +437,14 @@ export class Step implements Scope, CallLog {
     return lagging ? { ...outcome, note: 'stale' } : outcome;
   }
 
+  /** Whether a write meets a row that was written so recently that a slow clock gives the new write an earlier timestamp. */
+  #hasLaterTimestamp({ name }: Table, changes: RowChanges): boolean {
+    return (
+      this.#program.timestampedTables.has(name) &&
+      Object.keys(changes).some((address) => this.world.get(this.#layout.writeTimes, address) !== undefined)
+    );
+  }
+
   /** Returns the older versions of a table's rows if this step sees them. If it doesn't, the copy has caught up. */
   #readLagging(table: Table): RowChanges | undefined {
     const older = [...this.world.list(this.#layout.lagging)].filter(
@@ -368,7 +452,8 @@ export class Step implements Scope, CallLog {
     );
     if (older.length === 0) return undefined;
     this.couldBeStale = true;
-    if (this.#isStale) return Object.fromEntries(older);
+    if (this.#variation === 'stale read')
+      return Object.fromEntries(older.map(([address, { row }]) => [address, row]));
     for (const [address] of older) this.world.set(this.#layout.lagging, address, undefined);
     return undefined;
   }
@@ -405,20 +490,14 @@ export class Step implements Scope, CallLog {
 
   /** Returns undefined after a miss in every cache of the chain. */
   #accessCache(statement: TableStatement): Outcome | undefined {
-    if (statement.verb === 'delete') {
-      const { cached } = this.#layout;
-      const removed = [...this.world.list(cached)].filter(([, entry]) =>
-        isInvalidated(entry, statement, this),
-      );
-      for (const [id] of removed) this.world.set(cached, id, undefined);
-      this.#ageCaches(statement.table);
-      return { isFound: removed.length > 0 };
-    }
+    if (statement.verb === 'delete') return this.#invalidate(statement);
     if (statement.verb !== 'select') return undefined;
-    for (const [level, cache] of listCacheChain(this.#program.design, statement.table).entries()) {
+    const chain = listCacheChain(this.#program.design, statement.table);
+    for (const [level, cache] of chain.entries()) {
       const entry = this.world.get(this.#layout.cached, getEntryId(cache, statement, this));
       if (!entry) continue;
-      this.#fill(statement, entry.rows, level);
+      for (const nearer of chain.slice(0, level))
+        this.#storeEntry(this.#layout.cached, nearer, statement, entry.rows);
       return {
         ...describeRows(this.#program.design, statement, entry.rows),
         note: entry.isOutdated ? 'outdated cache hit' : 'cache hit',
@@ -427,19 +506,59 @@ export class Step implements Scope, CallLog {
     return undefined;
   }
 
-  #fill(statement: StatementOf<'select'>, rows: readonly Fields[], levels?: number): void {
-    const { design } = this.#program;
-    for (const cache of listCacheChain(design, statement.table).slice(0, levels))
-      this.world.set(
-        this.#layout.cached,
-        getEntryId(cache, statement, this),
-        createCacheEntry(design, cache, statement, rows, this),
-      );
+  #invalidate(statement: StatementOf<'delete'>): Outcome {
+    const removeFrom = (part: Part<CacheEntry>) => {
+      const removed = [...this.world.list(part)].filter(([, entry]) => isInvalidated(entry, statement, this));
+      for (const [id] of removed) this.world.set(part, id, undefined);
+      return Object.fromEntries(removed);
+    };
+    const cached = removeFrom(this.#layout.cached);
+    const fillLeases = removeFrom(this.#layout.fillLeases);
+    const store = findStore(this.#program.design, statement.table);
+    // Without a replica, a failover leaves an empty cache, which has nothing to invalidate.
+    if (store?.size.replicas && !isEqual([cached, fillLeases], [{}, {}]))
+      this.#rememberLastWrite(store.name, { cached, fillLeases });
+    this.#ageCaches(statement.table);
+    return { isFound: Object.keys(cached).length > 0 };
+  }
+
+  #storeEntry(
+    part: Part<CacheEntry>,
+    cache: Cache,
+    statement: StatementOf<'select'>,
+    rows: readonly Fields[],
+  ): void {
+    const entry = createCacheEntry(this.#program.design, cache, statement, rows, this);
+    this.world.set(part, getEntryId(cache, statement, this), entry);
+  }
+
+  /** Returns false if a cache refuses the rows, because an invalidation or a later miss has canceled their lease. */
+  #fillAfterMiss(statement: StatementOf<'select'>, rows: readonly Fields[]): boolean {
+    let isAccepted = true;
+    for (const cache of listCacheChain(this.#program.design, statement.table)) {
+      const id = getEntryId(cache, statement, this);
+      if (cache.hasLeases && !isEqual(this.world.get(this.#layout.fillLeases, id)?.rows, rows))
+        isAccepted = false;
+      else {
+        if (cache.hasLeases) this.world.set(this.#layout.fillLeases, id, undefined);
+        this.#storeEntry(this.#layout.cached, cache, statement, rows);
+      }
+    }
+    return isAccepted;
+  }
+
+  #rememberLastWrite(store: string, replaced: LastWrite): void {
+    const { beforeLastWrite } = this.#layout;
+    if (
+      this.#program.failovers.some((one) => one.store.name === store) &&
+      this.world.get(beforeLastWrite, store)
+    )
+      this.world.set(beforeLastWrite, store, { ...replaced, writtenAt: this.#trueTime });
   }
 
   #commit(writes: RowChanges): void {
-    const { design, laggingTables, failovers } = this.#program;
-    const { lagging, beforeLastWrite } = this.#layout;
+    const { design, laggingTables, timestampedTables } = this.#program;
+    const { lagging, writeTimes } = this.#layout;
     const oldRows: Record<string, Fields | null> = {};
     let store: string | undefined;
     for (const [address, row] of Object.entries(writes)) {
@@ -450,15 +569,15 @@ export class Step implements Scope, CallLog {
       if (isEqual(row, old)) continue;
       this.world.set(rows, address, row ?? undefined);
       if (laggingTables.has(table) && this.world.get(lagging, address) === undefined)
-        this.world.set(lagging, address, old);
+        this.world.set(lagging, address, { row: old, writtenAt: this.#trueTime });
+      if (timestampedTables.has(table)) this.world.set(writeTimes, address, this.#trueTime);
       oldRows[address] = old;
       store = getTable(design, table).store;
       this.#ageCaches(table);
       if (row) this.#publishChange(table, address, row);
     }
     // A commit stays in one store.
-    if (store && failovers.some((one) => one.store.name === store) && this.world.get(beforeLastWrite, store))
-      this.world.set(beforeLastWrite, store, oldRows);
+    if (store) this.#rememberLastWrite(store, { rows: oldRows });
   }
 
   #publishChange(table: string, address: string, row: Fields): void {

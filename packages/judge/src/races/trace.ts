@@ -61,7 +61,7 @@ const getWork = ({ flow, start, request }: Run): string =>
 
 /** Identifies a run by what the passing of time leaves alone. */
 const getSignature = (run: Run): string =>
-  JSON.stringify([getWork(run), run.next, run.names, run.hasStarted]);
+  JSON.stringify([getWork(run), run.next, run.names, run.hasStarted, run.landsBy]);
 
 /** Lists the signatures of the runs in a state, including those that wait in a lane. */
 const listSignatures = ({ layout }: Machine, { runs, world }: State): string[] =>

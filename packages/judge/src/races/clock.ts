@@ -1,0 +1,271 @@
+/**
+ * Lets time pass. The clock stands still between steps, and jumps only to a deadline: an expiry, the end of a delay, or a
+ * stored time. Nothing else can tell one moment from another, so the times in between need no states.
+ *
+ * It jumps in a *wait*, when nothing else can happen, and in a *delay*, which holds up the work in flight. A delay can go
+ * on past further deadlines for as long as that work is all that is left, so a chain of sleeps is no safer than one.
+ */
+import { getOrThrow } from '@quorum/util';
+import { sumBy } from 'es-toolkit';
+import { type Fields, START_TIME } from '../problem/specification.ts';
+import { TIMING } from '../problem/timing.ts';
+import { WorldAccess } from './access.ts';
+import { type Delay, type DelayCause, EXPIRES } from './layout.ts';
+import type { Machine, Move, State } from './machine.ts';
+import { getInstruction } from './program.ts';
+import type { InternedRun } from './state.ts';
+import { type Contents, type Entry, getContents, type Part, type World } from './world.ts';
+
+/** A pause is at most half of the three days that a scenario follows, which leaves the other half for the recovery. */
+export const MAX_PAUSE_SECONDS = 36 * 3600;
+
+/** After this many waits that are short beside the time that has passed, each wait doubles that time, so polling ends. */
+const MAX_SHORT_WAITS = 6;
+const SHORT_WAITS = 'short waits';
+
+/** Times are near a billion seconds, so their differences are not exact. */
+const ROUNDING_SECONDS = 1e-6;
+
+const NO_DELAY: Delay = { seconds: 0, jumps: 0 };
+
+export const hasExpired = (row: Fields, now: number): boolean => Number(row[EXPIRES]) <= now;
+
+/** A client can send a request at any moment, so one that has not begun is not work in flight. */
+const isInFlight = ({ value }: InternedRun): boolean => value.hasStarted === true || !value.request;
+
+const isLateCall = ({ value }: InternedRun): boolean => value.landsBy !== undefined;
+
+export class Clock {
+  readonly #machine: Machine;
+  readonly #deadlines = new Map<Contents, readonly number[]>();
+  /** The parts that hold something with a time in it. */
+  readonly #timedParts: readonly Part[];
+  /** The scenario's end is a deadline for the design, and so doesn't count the time in which work was held up. */
+  readonly #hasDeadline: boolean;
+
+  constructor(machine: Machine) {
+    const { withinSeconds, isWindow } = machine.environment.situation;
+    this.#machine = machine;
+    this.#timedParts = [...machine.layout.tables.values(), machine.layout.cached];
+    this.#hasDeadline = withinSeconds !== undefined && !isWindow;
+  }
+
+  #listStoredDeadlines(world: World, part: Part): readonly number[] {
+    const { layout, program } = this.#machine;
+    const contents = getContents(world, part);
+    let deadlines = this.#deadlines.get(contents);
+    if (!deadlines) {
+      deadlines =
+        part === layout.cached
+          ? getContents(world, layout.cached).entries.map(({ value }) => value?.expires ?? 0)
+          : contents.entries
+              .flatMap(({ value }) => Object.values(value as Fields))
+              .filter((value): value is number => typeof value === 'number' && value > START_TIME / 2)
+              .flatMap((time) => program.timeOffsets.map((offset) => time + offset));
+      this.#deadlines.set(contents, deadlines);
+    }
+    return deadlines;
+  }
+
+  /** Lists the future times at which something is due, earliest first. */
+  #listDeadlines({ world, runs }: State): number[] {
+    const now = this.#machine.layout.getTime(world);
+    const deadlines: number[] = [];
+    const add = (time: number) => time > now && !deadlines.includes(time) && deadlines.push(time);
+    for (const part of this.#timedParts) for (const time of this.#listStoredDeadlines(world, part)) add(time);
+    for (const { value } of runs) add(value.wakesAt ?? 0);
+    return deadlines.sort((a, b) => a - b);
+  }
+
+  #getDelay(world: World, cause: DelayCause): Delay {
+    const { entries } = getContents(world, this.#machine.layout.delays);
+    return entries.find(({ cell }) => cell.key === cause)?.value ?? NO_DELAY;
+  }
+
+  /** Whether a pause has outlasted the retry window, after which there can be no fault. */
+  hasHadLongPause(world: World): boolean {
+    return this.#getDelay(world, 'pause').seconds > TIMING.retryWindowSeconds;
+  }
+
+  /** Returns the changes by which the clock moves to `now`, and what has expired by then goes away. */
+  #listExpirations(world: World, now: number, isPause: boolean): Entry[] {
+    const { worlds, layout } = this.#machine;
+    const changes: Entry[] = [worlds.getEntry(worlds.getCell(layout.clock, ''), now)];
+    const change = <Value>(part: Part<Value>, shouldChange: (value: Value) => boolean, newValue?: Value) => {
+      for (const { cell, value } of getContents(world, part).entries)
+        if (shouldChange(value as Value)) changes.push(worlds.getEntry(cell, newValue));
+    };
+    const hasReplicated = (writtenAt: number) =>
+      writtenAt + TIMING.replicationSeconds < now - ROUNDING_SECONDS;
+    for (const rows of layout.tables.values()) change(rows, (row) => hasExpired(row, now));
+    change(layout.cached, ({ expires }) => expires <= now);
+    change(layout.writeTimes, (writtenAt) => writtenAt + TIMING.clockSkewSeconds <= now);
+    // Replication can be the work that a pause holds up, which is a spike in lag.
+    if (!isPause) change(layout.lagging, ({ writtenAt }) => hasReplicated(writtenAt));
+    change(layout.beforeLastWrite, ({ writtenAt = -Infinity }) => hasReplicated(writtenAt), {});
+    return changes;
+  }
+
+  #wait(state: State, now: number, isShort: boolean): Move {
+    const { worlds, layout } = this.#machine;
+    const changes = this.#listExpirations(state.world, now, false);
+    if (isShort)
+      changes.push(
+        worlds.getEntry(worlds.getCell(layout.counters, SHORT_WAITS), this.#countShortWaits(state.world) + 1),
+      );
+    // Forgetting a delay that no longer matters lets the run merge with those that had none.
+    if (!this.#hasDeadline && !this.hasHadLongPause(state.world))
+      for (const { cell } of getContents(state.world, layout.delays).entries)
+        changes.push(worlds.getEntry(cell, undefined));
+    return {
+      state: {
+        world: worlds.write(state.world, changes),
+        runs: state.runs.map((run) => this.#machine.wake(run, now)),
+      },
+      events: [{ kind: 'time', seconds: now - layout.getTime(state.world) }],
+    };
+  }
+
+  #countShortWaits(world: World): number {
+    const { worlds, layout } = this.#machine;
+    return new WorldAccess(worlds, world).get(layout.counters, SHORT_WAITS) ?? 0;
+  }
+
+  /** Lets time pass until the next deadline, if one comes by the end. This is for a state in which nothing else can happen. */
+  waitForDeadline(state: State, plannedEndTime: number): Move | undefined {
+    const { layout } = this.#machine;
+    const delays = this.#hasDeadline ? getContents(state.world, layout.delays).entries : [];
+    const endTime = plannedEndTime + sumBy(delays, ({ value }) => (value?.seconds ?? 0) + ROUNDING_SECONDS);
+    const now = layout.getTime(state.world);
+    const [deadline = Infinity] = this.#listDeadlines(state);
+    if (deadline > endTime) return undefined;
+    const doubled = now + (now - START_TIME);
+    if (deadline > doubled) return this.#wait(state, deadline, false);
+    return this.#countShortWaits(state.world) < MAX_SHORT_WAITS
+      ? this.#wait(state, deadline, true)
+      : this.#wait(state, Math.min(doubled, endTime), false);
+  }
+
+  /** Whether a copy is further behind than it can be without a spike in lag. */
+  #hasLagSpike(world: World): boolean {
+    const { layout } = this.#machine;
+    const oldestNormal = layout.getTime(world) - TIMING.replicationSeconds - ROUNDING_SECONDS;
+    return getContents(world, layout.lagging).entries.some(
+      ({ value }) => Number(value?.writtenAt) < oldestNormal,
+    );
+  }
+
+  /**
+   * Returns the time before which a pause must end, so that it doesn't outlast a deduplication record or other data that
+   * is kept for longer than the retry window. A row that expires is a lease, which a pause can outlast, only if the one
+   * run in flight took it as a lock, and the scenario sends no request twice.
+   */
+  #findRetentionEnd(world: World, work: readonly InternedRun[], startTime: number): number {
+    const { program, layout, environment } = this.#machine;
+    const [holder] = work.length === 1 && !environment.hasRepeatedRequest ? work : [];
+    const bound = holder && getOrThrow(program.stepBounds, getInstruction(program, holder.value));
+    let endTime = Infinity;
+    for (const table of program.expiringTables)
+      if (!bound?.lockedTables.has(table))
+        for (const time of this.#listStoredDeadlines(world, layout.getRows(table)))
+          if (time > startTime + TIMING.retryWindowSeconds) endTime = Math.min(endTime, time);
+    return endTime;
+  }
+
+  /** Returns the latest time until which a delay that began at `startTime` can hold up these runs. */
+  #findDelayEnd(
+    { world, runs }: State,
+    cause: DelayCause,
+    held: readonly InternedRun[],
+    startTime: number,
+    limits: DelayLimits,
+  ): number {
+    const { program } = this.#machine;
+    const work = held.filter((run) => isInFlight(run) && !isLateCall(run));
+    const ends = runs.map(({ value }) => value.landsBy ?? Infinity);
+    if (!this.#hasDeadline) ends.push((startTime + limits.endTime) / 2);
+    if (cause === 'pause')
+      ends.push(
+        startTime + limits.pauseSeconds,
+        this.#findRetentionEnd(world, work, startTime) - 2 * ROUNDING_SECONDS,
+      );
+    if (cause === 'slow work') {
+      if (work.length === 0) return startTime;
+      for (const { value } of work) {
+        const instruction = getInstruction(program, value);
+        // An independent step may as well come first, and the steps after it answer for its time.
+        ends.push(
+          startTime + (instruction.isIndependent ? 0 : getOrThrow(program.stepBounds, instruction).seconds),
+        );
+      }
+    }
+    return Math.min(...ends) + ROUNDING_SECONDS;
+  }
+
+  /** Lists the ways in which a delay can hold up the ready runs until a deadline has passed. */
+  listDelays(state: State, cause: DelayCause, ready: readonly InternedRun[], limits: DelayLimits): Move[] {
+    const machine = this.#machine;
+    const { worlds, layout } = machine;
+    const { seconds, jumps } = this.#getDelay(state.world, cause);
+    if (jumps > machine.program.deadlineCount) return [];
+    const deadlines = this.#listDeadlines(state);
+    if (deadlines.length === 0) return [];
+    const now = layout.getTime(state.world);
+    const held = ready.filter((run) => machine.canStep(state.world, run));
+    if (
+      held.length === 0 &&
+      (cause !== 'pause' || getContents(state.world, layout.lagging).entries.length === 0)
+    )
+      return [];
+    const endTime = this.#findDelayEnd(state, cause, held, now - seconds, limits);
+    return deadlines
+      .filter((deadline) => deadline <= endTime)
+      .map((deadline) => {
+        const changes = this.#listExpirations(state.world, deadline, cause === 'pause');
+        changes.push(
+          worlds.getEntry(worlds.getCell(layout.delays, cause), {
+            seconds: seconds + deadline - now,
+            jumps: jumps + 1,
+          }),
+        );
+        const runs = state.runs.map((run) => {
+          const woken = machine.wake(run, deadline);
+          return held.includes(run) && !isLateCall(run) ? machine.holdUp(woken) : woken;
+        });
+        const world = worlds.write(state.world, changes);
+        const delay = { cause, holdsWork: held.length > 0, holdsReplication: this.#hasLagSpike(world) };
+        return {
+          state: { world, runs },
+          events: [{ kind: 'time', seconds: deadline - now, delay }],
+        };
+      });
+  }
+
+  /**
+   * Lists the ways in which a delay can go on, if what it holds up is all that is left.
+   *
+   * @param cause The delay that this run has had, if any. A late call needs none.
+   */
+  listLongerDelays(
+    state: State,
+    cause: DelayCause | undefined,
+    ready: readonly InternedRun[],
+    limits: DelayLimits,
+  ): Move[] {
+    const isHeldUp =
+      ready.some(({ value }) => value.isHeldUp) || (cause === 'pause' && this.#hasLagSpike(state.world));
+    if (!isHeldUp && !ready.some(isLateCall)) return [];
+    const canOtherWorkRun = ready.some(
+      (run) => !run.value.isHeldUp && !isLateCall(run) && this.#machine.canStep(state.world, run),
+    );
+    return canOtherWorkRun
+      ? []
+      : this.listDelays(state, isHeldUp && cause ? cause : 'late call', ready, limits);
+  }
+}
+
+export interface DelayLimits {
+  /** The time at which the scenario ends if nothing is held up. */
+  readonly endTime: number;
+  readonly pauseSeconds: number;
+}

@@ -1,0 +1,129 @@
+/** Works out from a design's text how long each step can be in flight without a disturbance, and which locks it holds then. */
+import { getElementOrThrow } from '@quorum/util';
+import { listStatements } from '../notation/names.ts';
+import {
+  type FlowDesign,
+  flattenStatements,
+  isTableStatement,
+  listAssignments,
+  listTerms,
+  receivesFrom,
+  type Statement,
+} from '../notation/syntax.ts';
+import { TIMING } from '../problem/timing.ts';
+import type { Instruction, Program } from './program.ts';
+
+export interface StepBound {
+  /**
+   * The clock stands still between steps, so a step also answers for the time of those before it. This is the longer of
+   * its own bound and the longest deadline that the work can have used up since it set that deadline.
+   */
+  seconds: number;
+  /** The tables in which the work has taken a lock that expires. */
+  readonly lockedTables: Set<string>;
+}
+
+/** Returns the time until the deadline that a statement sets, or undefined if it sets none. A computed one counts as 0. */
+function findDeadlineSeconds(statement: Statement): number | undefined {
+  if (statement.verb === 'send') return statement.delaySeconds;
+  if (statement.verb === 'insert' && statement.ttlSeconds) return statement.ttlSeconds;
+  const terms = listTerms(listAssignments(statement).map(({ value }) => value));
+  if (!terms.some(({ kind }) => kind === 'now')) return undefined;
+  return Math.max(
+    0,
+    ...terms.map((term) => (term.kind === 'literal' && term.isDuration ? Number(term.value) : 0)),
+  );
+}
+
+/** Counts the statements that set a deadline. Each of them can add one more wait to a chain of delays. */
+export const countDeadlines = (design: FlowDesign): number =>
+  listStatements(design).filter((statement) => findDeadlineSeconds(statement) !== undefined).length;
+
+/** Lists the tables whose rows go away by themselves: by a TTL, or by a timer that does nothing but delete them. */
+export function listExpiringTables(design: FlowDesign): Set<string> {
+  const swept = design.flows.flatMap(({ trigger, statements }) => {
+    const work = flattenStatements(statements).filter(({ verb }) => verb !== 'return');
+    return trigger.kind === 'timer' && work.every(({ verb }) => verb === 'delete') ? work : [];
+  });
+  const withTtl = listStatements(design).filter((one) => one.verb === 'insert' && one.ttlSeconds);
+  return new Set([...swept, ...withTtl].filter(isTableStatement).map(({ table }) => table));
+}
+
+type Flows = Pick<Program, 'specification' | 'flows'>;
+
+function getOwnSeconds({ specification, flows }: Flows, flow: number, index: number): number {
+  const { flow: source, instructions } = getElementOrThrow(flows, flow);
+  const instruction = getElementOrThrow(instructions, index);
+  const statement = instruction.kind === 'statement' ? instruction.statement : undefined;
+  const isDelivered = index === 0 && ['message', 'change'].includes(source.trigger.kind);
+  const deliverySeconds = isDelivered ? TIMING.deliverySeconds + (source.batchSeconds ?? 0) : 0;
+  if (statement?.verb === 'call')
+    return deliverySeconds + (specification.calls?.[statement.name]?.p99Ms ?? 0) / 1000;
+  const isInService = statement?.verb === 'if' || statement?.verb === 'return';
+  return deliverySeconds + (isInService ? 0 : TIMING.statementSeconds);
+}
+
+/** Calls `visit` for each instruction that can follow one, in its own flow or in those that it sets off, with the time until its end. */
+function visitLaterSteps(
+  program: Flows,
+  start: { flow: number; index: number },
+  visit: (instruction: Instruction, seconds: number) => void,
+): void {
+  const enteredFlows = new Set([start.flow]);
+  const pending = [{ ...start, seconds: 0 }];
+  for (const { flow, index, seconds } of pending) {
+    const instruction = getElementOrThrow(getElementOrThrow(program.flows, flow).instructions, index);
+    const statement = instruction.kind === 'statement' ? instruction.statement : undefined;
+    const following = [instruction.next, instruction.exit ?? -1]
+      .filter((next) => next >= 0)
+      .map((next) => ({ flow, index: next }));
+    for (const [other, { flow: receiver }] of program.flows.entries()) {
+      const { trigger } = receiver;
+      const isSetOff =
+        statement?.verb === 'send'
+          ? receivesFrom(receiver, statement.queue)
+          : statement &&
+            isTableStatement(statement) &&
+            statement.verb !== 'select' &&
+            trigger.kind === 'change' &&
+            trigger.table === statement.table;
+      if (!isSetOff || enteredFlows.has(other)) continue;
+      enteredFlows.add(other);
+      following.push({ flow: other, index: 0 });
+    }
+    for (const next of following) {
+      const total = seconds + getOwnSeconds(program, next.flow, next.index);
+      visit(getElementOrThrow(getElementOrThrow(program.flows, next.flow).instructions, next.index), total);
+      pending.push({ ...next, seconds: total });
+    }
+  }
+}
+
+/** @param timeOffsets The durations that conditions add to a stored time, which turn a plain `now` into a deadline. */
+export function findStepBounds(program: Flows, timeOffsets: readonly number[]): Map<Instruction, StepBound> {
+  const steps = program.flows.flatMap(({ instructions }, flow) =>
+    instructions.map((instruction, index) => ({ instruction, flow, index })),
+  );
+  const bounds = new Map(
+    steps.map(({ instruction, flow, index }): [Instruction, StepBound] => [
+      instruction,
+      { seconds: getOwnSeconds(program, flow, index), lockedTables: new Set() },
+    ]),
+  );
+  for (const { instruction, ...position } of steps) {
+    if (instruction.kind !== 'statement') continue;
+    const { statement } = instruction;
+    const deadlineSeconds = findDeadlineSeconds(statement);
+    if (deadlineSeconds === undefined) continue;
+    const isUnconditional =
+      statement.verb === 'insert' && typeof statement.onConflict === 'object' && !statement.where;
+    const durations =
+      statement.verb === 'send' ? [deadlineSeconds] : timeOffsets.map((offset) => deadlineSeconds + offset);
+    visitLaterSteps(program, position, (later, seconds) => {
+      const bound = bounds.get(later) as StepBound;
+      bound.seconds = Math.max(bound.seconds, ...durations.filter((duration) => duration <= seconds));
+      if (isTableStatement(statement) && !isUnconditional) bound.lockedTables.add(statement.table);
+    });
+  }
+  return bounds;
+}
