@@ -31,7 +31,7 @@ describe('an accepted verdict', () => {
       scenarios: digitalWallet.scenarios.length,
       clients: 2,
       faults: 1,
-      pauseSeconds: 900,
+      pauseSeconds: 36 * 3600,
     });
     expect(formatVerdict(verdict)).toContain('up to 2 clients at a time');
   });

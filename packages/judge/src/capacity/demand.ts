@@ -17,6 +17,7 @@ import {
   type Component,
   type Expression,
   type Flow,
+  type FlowDesign,
   flattenStatements,
   isIncrement,
   isNull,

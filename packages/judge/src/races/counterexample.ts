@@ -242,7 +242,10 @@ class Narrator {
         );
       }
       case 'slow clock':
-        return fault(`${name} runs its next step on a server whose clock is ${SKEW} behind.`, 'slow clock');
+        return fault(
+          `${name} will handle ${work === 'the timer' ? 'the tick' : work} on a server whose clock is ${SKEW} behind.`,
+          'slow clock',
+        );
       default:
         if (run.request)
           return {

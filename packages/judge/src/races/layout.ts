@@ -58,7 +58,7 @@ export class WorldLayout {
   readonly locked: Part<Fields | null>;
   /** The older versions that a replica or an index may still return. */
   readonly lagging: Part<LaggingRow>;
-  /** When rows were last written, for those that a writer with a slow clock could fail to replace. */
+  /** The timestamps of the rows that a writer with a slow clock could fail to replace. */
   readonly writeTimes: Part<number>;
   /** The entries of all caches. Each holds the result of one query. */
   readonly cached: Part<CacheEntry>;

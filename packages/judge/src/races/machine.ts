@@ -43,7 +43,7 @@ interface Effect {
   readonly events: readonly Event[];
 }
 
-type Action = 'step' | 'step with a slow clock' | 'deadlock' | RunFault;
+type Action = 'step' | 'deadlock' | RunFault;
 
 /** What has been worked out about one run. */
 interface RunRecord {
@@ -249,11 +249,10 @@ export class Machine {
   #act(action: Action, createStep: () => Step): Step[] {
     const step = createStep();
     if (action === 'deadlock') step.breakDeadlock();
-    else if (action === 'step with a slow clock') return step.advance('slow clock') ? [step] : [];
     else if (action !== 'step') step.injectFault(action);
-    else if (!step.advance()) return [];
+    else if (!step.advance(false)) return [];
     const stale = step.couldBeStale ? createStep() : undefined;
-    return stale?.advance('stale read') ? [step, stale] : [step];
+    return stale?.advance(true) ? [step, stale] : [step];
   }
 
   #getEffects(world: World, run: InternedRun, action: Action): readonly Effect[] {
@@ -287,13 +286,17 @@ export class Machine {
     return reads;
   }
 
-  /** Lists the steps that these runs can take on a server whose clock is behind. */
-  listSkewedSteps(state: State, runs: readonly InternedRun[]): Move[] {
-    const moves: Move[] = [];
-    for (const run of runs)
-      if (this.program.flowsWithOwnClock.has(run.value.flow))
-        this.#addMoves(moves, state, run, 'step with a slow clock');
-    return moves;
+  /** Lists the ways in which one of these runs can begin on a server whose clock is behind. */
+  listSkews({ world, runs }: State, ready: readonly InternedRun[]): Move[] {
+    return ready
+      .filter(({ value }) => !value.hasStarted && this.program.flowsWithOwnClock.has(value.flow))
+      .map((run) => ({
+        state: {
+          world,
+          runs: replaceRun(runs, run, [this.runs.intern({ ...run.value, hasSlowClock: true })]),
+        },
+        events: [{ kind: 'slow clock', run: run.value }],
+      }));
   }
 
   /** Returns the state after enough time for every clock to be past the writes so far. Nothing else can tell that from none. */

@@ -1,6 +1,6 @@
 /**
  * The Races test: a breadth-first search of every order in which a scenario's steps can happen, with up to one fault
- * and one pause. A run that has neither can have one slow step or slow clock. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
+ * and one pause. A run that has neither can have slow work or one slow clock. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
  *
  * It is fast for two reasons. A state is a few integers (`state-set.ts`) that refer to an interned world (`world.ts`) and
  * interned runs. And a step is executed only once for the values that it reads (`access.ts`), so nearly every move is a
@@ -286,13 +286,13 @@ class ScenarioSearch {
     // Any other disturbance can just as well come after the independent step.
     const independent = this.#findIndependentRun(state, ready);
     if (bit !== FAULT) {
-      if (independent) return [];
       const limits = this.#getDelayLimits(this.#states.getLabel(node) | bit);
-      if (bit === PAUSE) return machine.clock.listDelays(state, 'pause', ready, limits);
-      return [
-        ...machine.clock.listDelays(state, 'slow work', ready, limits),
-        ...machine.listSkewedSteps(state, ready),
-      ];
+      const delays = independent
+        ? []
+        : machine.clock.listDelays(state, bit === PAUSE ? 'pause' : 'slow work', ready, limits);
+      return bit === PAUSE
+        ? delays
+        : [...delays, ...machine.listSkews(state, independent ? [independent] : ready)];
     }
     if (machine.clock.hasHadLongPause(state.world)) return [];
     if (independent) return machine.listRunFaults(state, [independent]);

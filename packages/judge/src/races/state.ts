@@ -20,6 +20,8 @@ export interface Run {
   readonly isRetry?: true;
   /** Time has passed since it could have taken its next step. */
   readonly isHeldUp?: true;
+  /** It runs on a server whose clock is behind. */
+  readonly hasSlowClock?: true;
   /** It is only a call that has timed out, and takes effect by this time. */
   readonly landsBy?: number;
   /** The ordered lane that it occupies. */
@@ -99,6 +101,7 @@ export const normalizeRun = (run: Run): Run & Record<keyof Run, unknown> => ({
   wakesAt: run.wakesAt,
   isRetry: run.isRetry,
   isHeldUp: run.isHeldUp,
+  hasSlowClock: run.hasSlowClock,
   landsBy: run.landsBy,
   lane: run.lane,
   lease: run.lease,

@@ -55,9 +55,6 @@ export type RunFault =
   | 'time out'
   | 'lose lease';
 
-/** The ways in which a step can differ from the usual one without a fault. */
-type Variation = 'stale read' | 'slow clock';
-
 /** Something that happened. `run` is the run as it was before the step. */
 export type Event =
   | {
@@ -185,7 +182,7 @@ export class Step implements Scope, CallLog {
   readonly #before: Run;
   readonly #flow: Flow;
   readonly #run: { -readonly [Key in keyof Run]: Run[Key] };
-  #variation: Variation | undefined;
+  #isStale = false;
   /** The statement in progress reads a clock that is behind. */
   #isClockSlow = false;
 
@@ -240,14 +237,13 @@ export class Step implements Scope, CallLog {
   }
 
   /** Runs the next instruction and those joined to it. Returns false if the run must wait for a lock or a lease. */
-  advance(variation?: Variation): boolean {
+  advance(isStale: boolean): boolean {
     if (this.#run.landsBy !== undefined) return this.#landLateCall();
-    this.#variation = variation;
+    this.#isStale = isStale;
     if (!this.#run.hasStarted) this.events.push({ kind: 'start', run: this.#before });
     this.#run.hasStarted = true;
     this.#run.isRetry = undefined;
     this.#run.isHeldUp = undefined;
-    if (variation === 'slow clock') this.events.push({ kind: variation, run: this.#before });
     do {
       const next = this.#execute(getInstruction(this.#program, this.#run));
       if (next === 'blocked' && this.#run.awaitedRows === this.#before.awaitedRows) return false;
@@ -369,7 +365,7 @@ export class Step implements Scope, CallLog {
   }
 
   #executeStatement(instruction: Instruction, statement: Statement): number | 'blocked' {
-    this.#isClockSlow = this.#variation === 'slow clock' && this.#program.ownClockReads.has(statement);
+    this.#isClockSlow = this.#run.hasSlowClock === true && this.#program.ownClockReads.has(statement);
     if (statement.verb === 'transaction') this.#run.locks = [];
     else if (statement.verb === 'send') this.#send(statement);
     else if (statement.verb === 'return') return this.#return(statement) ? instruction.next : END;
@@ -441,7 +437,9 @@ export class Step implements Scope, CallLog {
   #hasLaterTimestamp({ name }: Table, changes: RowChanges): boolean {
     return (
       this.#program.timestampedTables.has(name) &&
-      Object.keys(changes).some((address) => this.world.get(this.#layout.writeTimes, address) !== undefined)
+      Object.keys(changes).some(
+        (address) => (this.world.get(this.#layout.writeTimes, address) ?? 0) > this.now,
+      )
     );
   }
 
@@ -452,8 +450,7 @@ export class Step implements Scope, CallLog {
     );
     if (older.length === 0) return undefined;
     this.couldBeStale = true;
-    if (this.#variation === 'stale read')
-      return Object.fromEntries(older.map(([address, { row }]) => [address, row]));
+    if (this.#isStale) return Object.fromEntries(older.map(([address, { row }]) => [address, row]));
     for (const [address] of older) this.world.set(this.#layout.lagging, address, undefined);
     return undefined;
   }
@@ -570,7 +567,7 @@ export class Step implements Scope, CallLog {
       this.world.set(rows, address, row ?? undefined);
       if (laggingTables.has(table) && this.world.get(lagging, address) === undefined)
         this.world.set(lagging, address, { row: old, writtenAt: this.#trueTime });
-      if (timestampedTables.has(table)) this.world.set(writeTimes, address, this.#trueTime);
+      if (timestampedTables.has(table)) this.world.set(writeTimes, address, this.now);
       oldRows[address] = old;
       store = getTable(design, table).store;
       this.#ageCaches(table);
