@@ -1,4 +1,4 @@
-/** Designs for the payments problem, in the order in which a learner might write them. */
+/** Designs as a learner might write them. They are for the payments problem unless they say otherwise. */
 
 /** A crash between the insert and the send loses the purchase, because the retry finds the row and returns. */
 export const LOST_CHARGE_DESIGN = `db: postgres, 8 vCPUs, standby
@@ -16,6 +16,26 @@ on receipts:
   return :count`;
 
 export const RIGHT_DESIGN = LOST_CHARGE_DESIGN.replace('else return ok', 'on conflict do nothing');
+
+/** A right design for the digital wallet. It locks the sender first, so transfers in opposite directions deadlock. */
+export const DEADLOCKING_WALLET_DESIGN = `db: postgres, 64 vCPUs, standby, 5 replicas
+table wallets in db, key (account), starts with (:account, balance = :opening_balance)
+table transfers in db, key (transfer_id)
+
+on transfer:
+  transaction:
+    select balance from wallets where account = :account for update
+    select 1 from wallets where account = :recipient for update
+    insert into transfers (:transfer_id, :account, :recipient, :amount, :details) else return ok
+    if :balance < :amount: return insufficient
+    update wallets set balance = balance - :amount where account = :account
+    update wallets set balance = balance + :amount where account = :recipient
+  return ok
+
+on balance:
+  select balance from wallets where account = :account
+  return :balance
+`;
 
 const ARROW_DESIGN = 'buyers: client, 10/s\nshop: service\nbuyers -> shop';
 

@@ -1,5 +1,11 @@
 import type { Client, Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
-import { CLIENTS, findForAnyClient, type History, succeeds } from '@quorum/judge/problem';
+import {
+  CLIENTS,
+  createOverlappingRetry,
+  findForAnyClient,
+  type History,
+  succeeds,
+} from '@quorum/judge/problem';
 
 const SMALL = 1;
 const LARGE = 2;
@@ -162,6 +168,13 @@ const scenarios: Scenario[] = [
     later: [deliver('C'), ['A', 'pickup']],
     rules: [...safety, succeeds(['C'], ['reserve'], HAS_ROOM), repeatGetsSameAnswer],
   },
+  ...[atOneSite(SMALL), atOneSite(SMALL, SMALL)].flatMap((site) => {
+    const onePackage = { ...site, shared: ['site', 'package_id'] };
+    return [
+      createOverlappingRetry('reserve', onePackage),
+      createOverlappingRetry('deposit', { ...onePackage, before: [['C', 'reserve']] }),
+    ];
+  }),
   {
     title: 'A customer opens the only compartment, but leaves the package in it.',
     ...atOneSite(SMALL),

@@ -1,5 +1,5 @@
 import type { Client, History, Request, Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { findForAnyClient, succeeds } from '@quorum/judge/problem';
+import { createOverlappingRetry, findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const YEAR_SECONDS = 365 * 86_400;
 
@@ -244,6 +244,7 @@ export default {
     scenarios: [
       ...fileSync.scenarios,
       { title: 'Only A edits a file.', ...syncedFile, clients: [['A', 'save']], rules: [noFalseConflict] },
+      createOverlappingRetry('save', { shared: ['folder', 'file', 'save_id', 'content', 'hash'] }),
     ],
     hints: ['The commit succeeds, but its reply is lost. How could the retry recognize its own version?'],
   },

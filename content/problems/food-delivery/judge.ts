@@ -1,5 +1,12 @@
 import type { Client, Request, Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
-import { CLIENTS, findForAnyClient, type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
+import {
+  CLIENTS,
+  createOverlappingRetry,
+  findForAnyClient,
+  type History,
+  NO_REPLY,
+  succeeds,
+} from '@quorum/judge/problem';
 
 const mayHaveAccepted = (history: History, client: Client) =>
   history.isOk(client, 'accept') || history.getStatus(client, 'accept') === NO_REPLY;
@@ -130,6 +137,10 @@ function listScenarios(limit: number): Scenario[] {
       clients: [['A', 'place', 'accept']],
       rules: [afterOk('place', acceptSucceeds('A')), succeeds(['A'], ['place'], SUCCEEDS)],
     },
+    createOverlappingRetry('accept', {
+      shared: ['courier', 'order_id'],
+      before: [...leaveRoomForOne, ['C', 'place']],
+    }),
     {
       title: 'An order is delivered, and then another courier accepts it.',
       shared: ['order_id'],

@@ -1,5 +1,5 @@
 import type { Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
-import { findForAnyClient, succeeds } from '@quorum/judge/problem';
+import { createOverlappingRetry, findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const capHolds: Rule = {
   requirement: 'No more orders commit a code than its cap allows.',
@@ -94,6 +94,23 @@ const listLimitScenarios = (field: 'customer' | 'card'): Scenario[] => {
     },
   ];
 };
+
+/** Lists the situations in which A and B are copies of one request, so that they share the order's fields. */
+function listRetryScenarios(...orderFields: string[]): Scenario[] {
+  const shared = ['code', 'order_id', ...orderFields];
+  const anotherOrder = Object.fromEntries(['order_id', ...orderFields].map((name) => [name, `${name}-C`]));
+  return [
+    createOverlappingRetry('redeem', { ...lastUse, shared }),
+    createOverlappingRetry('redeem', {
+      ...lastTwoUses,
+      shared,
+      clientFields: { C: anotherOrder },
+      later: [['C', 'redeem']],
+      rules: [succeeds(['C'], ['redeem'], REFUSAL_IS_TRUE)],
+    }),
+    createOverlappingRetry('commit', { ...lastUse, shared, before: [['C', 'redeem']] }),
+  ];
+}
 
 const promoCodes = {
   simplifications: [
@@ -224,6 +241,7 @@ const { redeem, commit } = promoCodes.operations;
 
 export default {
   ...promoCodes,
+  scenarios: [...promoCodes.scenarios, ...listRetryScenarios('customer')],
   followUp: {
     change: 'People are opening extra accounts, so a code is now also limited to one use per payment card.',
     fields: { ...promoCodes.fields, card: { distinct: 10e6 } },
@@ -231,7 +249,11 @@ export default {
       redeem: { ...redeem, fields: [...redeem.fields, 'card'] },
       commit: { ...commit, fields: [...commit.fields, 'card'] },
     },
-    scenarios: [...promoCodes.scenarios, ...listLimitScenarios('card')],
+    scenarios: [
+      ...promoCodes.scenarios,
+      ...listLimitScenarios('card'),
+      ...listRetryScenarios('customer', 'card'),
+    ],
     notJudged: [
       'discount rules and changes to them',
       'uses that a crash leaves stranded',

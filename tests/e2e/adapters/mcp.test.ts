@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { encodeToolResult } from '../../../adapters/mcp/encode.ts';
 import { createEchoBot, describeAdapterContract } from '../../contracts/adapter.ts';
 import { getRequirement } from '../../support/interviews.ts';
-import { LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
+import { DEADLOCKING_WALLET_DESIGN, LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
 import {
   connectMcpClient,
   createMcpTestChat,
@@ -114,8 +114,16 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     const { tools } = await client.listTools();
     expect(tools.find(({ name }) => name === 'design_submit')?.annotations?.readOnlyHint).not.toBe(true);
     const result = await call('design_submit', { problem: 'payments', design: LOST_CHARGE_DESIGN });
-    expect(getResultText(result)).toMatch(/Rejected by the Races test.*Attempted/s);
+    expect(getResultText(result)).toMatch(/Rejected by the Races test.*where it goes wrong.*Attempted/s);
     expect(getResultImages(result)).toHaveLength(1);
+  });
+
+  it('states the bounds of an accepted design, and warns of its deadlock', async () => {
+    const result = await call('design_submit', {
+      problem: 'digital-wallet',
+      design: DEADLOCKING_WALLET_DESIGN,
+    });
+    expect(getResultText(result)).toMatch(/Accepted.*searched.*Warning:.*deadlock.*is blocked at/s);
   });
 
   it('accepts the examples in its own tool descriptions', async () => {

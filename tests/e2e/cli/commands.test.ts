@@ -104,7 +104,14 @@ describe('design', () => {
     const accepted = await judge(RIGHT_DESIGN, '--format', 'json');
     expect([accepted.status, JSON.parse(accepted.text)]).toMatchObject([
       0,
-      { verdict: 'accepted', test: null, counterexample: [], monthlyCost: expect.any(Number) },
+      {
+        verdict: 'accepted',
+        test: null,
+        counterexample: [],
+        monthlyCost: expect.any(Number),
+        warnings: [],
+        bounds: { clients: 2 },
+      },
     ]);
     expect(await judge(RIGHT_DESIGN, '--follow-up')).toMatchObject({ status: 1 });
   });

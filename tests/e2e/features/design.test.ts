@@ -11,7 +11,12 @@ import {
   type VisibleMessage,
 } from '../../contracts/adapter.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
-import { BAD_DESIGNS, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
+import {
+  BAD_DESIGNS,
+  DEADLOCKING_WALLET_DESIGN,
+  LOST_CHARGE_DESIGN,
+  RIGHT_DESIGN,
+} from '../../support/judged-designs.ts';
 import { BotProcess } from '../../support/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
@@ -116,7 +121,7 @@ describe.each(['Discord', 'Slack'])('the judge on %s', (platform) => {
     const submit = await openPayments('Cleo');
     expect((await submit({})).text).toContain('Rejected by the Paths test');
     const race = await submit({ design: LOST_CHARGE_DESIGN });
-    expect(race.text).toMatch(/Rejected by the Races test.*Requirement:.*crash/s);
+    expect(race.text).toMatch(/Rejected by the Races test.*Requirement:.*crash.*where it goes wrong/s);
     expect(race.images.map(({ alt }) => alt)).toEqual([expect.stringContaining('Sequence diagram')]);
     const accepted = await submit({}, { file: createUpload('payments.txt', RIGHT_DESIGN) });
     expect(accepted.text).toMatch(/Accepted.*per month.*Headroom.*Not judged.*Solved/s);
@@ -151,6 +156,21 @@ it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
       all.some(({ id, buttons }) => !earlierIds.includes(id) && buttons.includes('Write design')),
     );
     expect((await readReply('Write design')).text).toContain('Status: Not started');
+  },
+);
+
+it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
+  'states the bounds and warns of a deadlock on %s',
+  async (platform) => {
+    const user = { Discord: discord, Slack: slack }[platform]?.person('Wim') ?? page.person('Wim');
+    const readReply = createReplyReader(user);
+    await user.command('/design submit digital-wallet');
+    await user.press(await readReply('Write design'), 'Write design');
+    await user.getOpenForm();
+    await user.submit({ design: DEADLOCKING_WALLET_DESIGN });
+    expect((await readReply('Edit design')).text).toMatch(
+      /Accepted.*searched.*Warning:.*deadlock.*is blocked at.*:recipient for update/s,
+    );
   },
 );
 

@@ -173,11 +173,13 @@ describe('the static demo', () => {
 
       await submitTutorialDesign(page, 'rejected/1-check-then-write');
       await waitForText('Rejected by the Races test');
+      await waitForText('This is where it goes wrong.');
       await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
       expect(await page.getByRole('button', { name: /Dispute/ }).count()).toBe(0);
 
       await submitTutorialDesign(page, 'accepted/1-insert-decides');
       await waitForText('The design meets every requirement');
+      await waitForText('The Races test searched');
       await page.getByRole('tab', { name: 'Stress test' }).click();
       await page.getByRole('button', { name: 'Kill postgres' }).first().click();
       await waitForText('no other server has its rows');

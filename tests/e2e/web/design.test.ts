@@ -6,7 +6,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { BOOKING_DRAWING, createExcalidrawBox, createExcalidrawFile } from '../../support/drawings.ts';
-import { RIGHT_DESIGN } from '../../support/judged-designs.ts';
+import { DEADLOCKING_WALLET_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import {
   auditView,
@@ -349,3 +349,18 @@ it.runIf(IS_FULL_SWEEP)(
     await page.context().close();
   },
 );
+
+it.runIf(IS_FULL_SWEEP)('shows the bounds and the deadlock of an accepted design on a phone', async () => {
+  const page = await workspace.openPage('Wim', '/problems/digital-wallet?tab=design', {
+    viewport: VIEWPORTS.phone,
+  });
+  await click(page, 'Text');
+  await findEditor(page).press('ControlOrMeta+a');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.insertText(DEADLOCKING_WALLET_DESIGN);
+  await click(page, 'Submit');
+  await page.getByText('The Races test searched').waitFor();
+  await click(page, /for B\) is blocked at/);
+  expect(await auditViewOn('phone', page, 'deadlock')).toEqual([]);
+  await page.context().close();
+});

@@ -1,29 +1,13 @@
 import { judgeDesign } from '@quorum/judge';
+import { createBrief } from '@quorum/judge/notation';
 import { formatVerdict } from '@quorum/judge/report';
 import { describe, expect, it } from 'vitest';
 import digitalWallet from '../../../content/problems/digital-wallet/judge.ts';
-
-const LOCKS_SENDER_FIRST = `db: postgres, 64 vCPUs, standby, 5 replicas
-table wallets in db, key (account), starts with (:account, balance = :opening_balance)
-table transfers in db, key (transfer_id)
-
-on transfer:
-  transaction:
-    select balance from wallets where account = :account for update
-    select 1 from wallets where account = :recipient for update
-    insert into transfers (:transfer_id, :account, :recipient, :amount, :details) else return ok
-    if :balance < :amount: return insufficient
-    update wallets set balance = balance - :amount where account = :account
-    update wallets set balance = balance + :amount where account = :recipient
-  return ok
-
-on balance:
-  select balance from wallets where account = :account
-  return :balance
-`;
+import promoCodes from '../../../content/problems/promo-codes/judge.ts';
+import { DEADLOCKING_WALLET_DESIGN } from '../../support/judged-designs.ts';
 
 describe('an accepted verdict', () => {
-  const verdict = judgeDesign(digitalWallet, LOCKS_SENDER_FIRST);
+  const verdict = judgeDesign(digitalWallet, DEADLOCKING_WALLET_DESIGN);
 
   it('states the bounds of the search', () => {
     expect(verdict.verdict).toBe('accepted');
@@ -47,7 +31,7 @@ describe('an accepted verdict', () => {
 
   it('has no warning if transactions only wait for each other', () => {
     const scenarios = digitalWallet.scenarios.slice(0, -1);
-    expect(judgeDesign({ ...digitalWallet, scenarios }, LOCKS_SENDER_FIRST)).toMatchObject({
+    expect(judgeDesign({ ...digitalWallet, scenarios }, DEADLOCKING_WALLET_DESIGN)).toMatchObject({
       verdict: 'accepted',
       warnings: [],
     });
@@ -57,5 +41,41 @@ describe('an accepted verdict', () => {
     const { bounds: _bounds, warnings: _warnings, ...stored } = verdict;
     expect(formatVerdict(stored)).toMatch(/^Accepted/);
     expect(formatVerdict(stored)).not.toMatch(/searched|Warning/);
+  });
+});
+
+/** It recognizes a retry up front, but two copies of a request can both pass that check. */
+const LOOKS_FOR_RETRY_FIRST = `db: postgres, 16 vCPUs, standby
+table codes in db, key (code), starts with (:code, remaining = :cap), split 50 ways
+table uses in db, key (customer, code), index (status, expires)
+
+on redeem:
+  select 1 from uses where customer = :customer and code = :code and order_id = :order_id
+  if found: return ok
+  transaction:
+    update codes set remaining = remaining - 1 where code = :code and remaining > 0 else return refused
+    insert into uses (:customer, :code, :order_id, status = 'held', expires = now + 10 min) else return refused
+  return ok
+
+on commit:
+  update uses set status = 'committed' where customer = :customer and code = :code and order_id = :order_id else return refused
+  return ok
+
+every 1 s, for each row in uses where status = 'held' and expires < now:
+  transaction:
+    delete from uses where customer = :customer and code = :code and status = 'held' and expires < now else return
+    update codes set remaining = remaining + 1 where code = :code
+`;
+
+describe('the promise that a retry gets the same answer', () => {
+  it('is judged for copies that overlap, and is in the brief', () => {
+    const { verdict, headline, requirement, counterexample } = judgeDesign(promoCodes, LOOKS_FOR_RETRY_FIRST);
+    expect(verdict).toBe('rejected');
+    expect(headline).toContain('A got `ok`, but B got `refused`.');
+    expect(createBrief(promoCodes).normally).toContain(requirement);
+    expect(counterexample.find(({ cause }) => cause)).toMatchObject({
+      text: expect.stringContaining('no row matches'),
+      cause: 'The run gets here because the read in step 5 did not see step 8.',
+    });
   });
 });

@@ -5,6 +5,7 @@ export {
   atMostOnce,
   chargedAtMostOnce,
   createCardCalls,
+  createOverlappingRetry,
   declineCard,
   findForAnyClient,
   isPaid,

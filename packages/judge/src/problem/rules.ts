@@ -1,6 +1,6 @@
 /** The rules and third parties that many problems share. A problem writes any others as functions of the history. */
-import { CLIENTS, type History } from './history.ts';
-import type { CallSpecification, Client, Rule, Value } from './specification.ts';
+import { CLIENTS, type History, NO_REPLY } from './history.ts';
+import type { CallSpecification, Client, Rule, Scenario, Situation, Value } from './specification.ts';
 
 /** Returns the first violation that a check finds for any client. */
 export const findForAnyClient = (check: (client: Client) => string | false | undefined): string | undefined =>
@@ -41,6 +41,46 @@ export const succeeds = (
     return undefined;
   },
 });
+
+/** No hold or lease runs out in this time, so nothing but the copies themselves can change the answer. */
+const RETRY_OVERLAP_SECONDS = 10;
+
+const describeReply = (history: History, client: Client, request: string): string =>
+  history.listValues(client, request).join(', ') || (history.getStatus(client, request) ?? NO_REPLY);
+
+/**
+ * Returns the scenario for a promise that a retry gets the same answer. A and B send copies of one request, in every
+ * order and overlap, and both replies are compared. A duplicate can't show this, because a client hears only one reply.
+ *
+ * @param situation `shared` must have every field that would otherwise differ between the copies. `rules` are checked too.
+ */
+export function createOverlappingRetry(
+  operation: string,
+  {
+    rules = [],
+    ...situation
+  }: Omit<Situation, 'clients' | 'withinSeconds'> & Partial<Pick<Scenario, 'rules'>>,
+): Scenario {
+  const getsSameAnswer: Rule = {
+    requirement: `A retry of \`${operation}\` gets the same answer, even if it overlaps the first attempt.`,
+    holds: 'normally',
+    checked: 'at the end',
+    findViolation(history) {
+      const [a, b] = [describeReply(history, 'A', operation), describeReply(history, 'B', operation)];
+      return a !== b && `A got \`${a}\`, but B got \`${b}\`.`;
+    },
+  };
+  return {
+    title: `A and B are two copies of the same \`${operation}\` request.`,
+    ...situation,
+    clients: [
+      ['A', operation],
+      ['B', operation],
+    ],
+    withinSeconds: RETRY_OVERLAP_SECONDS,
+    rules: [getsSameAnswer, ...rules],
+  };
+}
 
 /** Counts how many times money was taken for a subject, whether in one step or by capturing an authorization. */
 const countPayments = (history: History, subject: Value | undefined): number =>

@@ -76,6 +76,7 @@ class CauseFinder {
       this.#findSkippedCall() ??
       this.#findDisturbance() ??
       this.#findOverwrite() ??
+      this.#findOutdatedRefusal() ??
       this.#findSymptom()
     );
   }
@@ -343,6 +344,27 @@ class CauseFinder {
         };
       if (isTableStatement(statement) && !isIncrement(statement))
         return { at: write, cited: [earlier], explain: (step) => `It replaces what step ${step} wrote.` };
+    }
+    return undefined;
+  }
+
+  /** A request is refused because of a change that its earlier read was too early to see, such as its own retry's. */
+  #findOutdatedRefusal(): Cause | undefined {
+    for (const { event, attempt } of this.#observed) {
+      if (event.kind !== 'reply' || event.reply.status === 'ok') continue;
+      const own = this.#events.filter(isStatementEvent).filter((one) => one.attempt === attempt);
+      const at = own.find(takesExit);
+      for (const read of own.filter(isRead)) {
+        const change =
+          at && this.#listChanges(read).find(({ index }) => index > read.index && index < at.index);
+        if (change)
+          return {
+            at,
+            cited: [read, this.#findChangingStep(read, change)],
+            explain: (readStep, changeStep) =>
+              `The run gets here because the read in step ${readStep} did not see step ${changeStep}.`,
+          };
+      }
     }
     return undefined;
   }

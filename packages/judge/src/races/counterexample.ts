@@ -545,7 +545,7 @@ export function describeDeadlock({ scenario, machine, before, moves }: Deadlock)
   });
   return {
     kind: 'deadlock',
-    headline: `${scenario.title} The transactions can deadlock. The database aborts one of them, and the judge assumes that your service runs it again.`,
+    headline: `Transactions can deadlock. ${scenario.title} The database aborts one transaction, and the judge assumes that your service runs it again.`,
     trace: [...narrator.describeAll(told).map(({ step }) => step), ...waits],
   };
 }
