@@ -117,6 +117,17 @@ program
   });
 
 program
+  .command('judge-mutants')
+  .description(
+    'Judges the mutants of the right designs of each problem, and lists those that are not rejected.',
+  )
+  .argument('[problems...]', 'the problems, such as payments (default: all)')
+  .action(async (ids) => {
+    const { benchmarkMutants } = await import('./judge-mutants.ts');
+    reportAndExit(await benchmarkMutants(ids), program.opts().json);
+  });
+
+program
   .command('footprint')
   .description('Compares idle memory, and the first reply after a quiet period, with another checkout.')
   .argument('<folder>', 'the other checkout, already built')

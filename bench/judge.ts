@@ -4,17 +4,14 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { judgeDesign, stressDesign } from '@quorum/judge';
+import { listMutants } from '@quorum/judge/mutants';
+import { createBrief } from '@quorum/judge/notation';
 import { getFollowUp } from '@quorum/judge/problem';
 import { TRAFFIC_STOPS } from '@quorum/judge/stress-report';
 import { createRandomStream } from '@quorum/sim';
 import { meanBy, range } from 'es-toolkit';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
-import {
-  createRandomDesign,
-  listMutants,
-  loadAllJudgedProblems,
-  searchRaces,
-} from '../tests/support/judge.ts';
+import { createRandomDesign, loadAllJudgedProblems, searchRaces } from '../tests/support/judge.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 
 const RANDOM_DESIGNS_PER_PROBLEM = 200;
@@ -22,7 +19,7 @@ const RANDOM_DESIGNS_PER_PROBLEM = 200;
 /** Most random texts have a mistake, such as a column that nothing writes. Those don't count. */
 const MAX_ATTEMPTS_PER_PROBLEM = 5000;
 
-const loadJudgeableProblems = async () =>
+export const loadJudgeableProblems = async () =>
   (await loadAllJudgedProblems()).filter(
     ({ specification, tutorial }) => !tutorial && !specification.sizingOnly,
   );
@@ -81,12 +78,13 @@ export async function benchmarkRandomDesigns(): Promise<BenchmarkResult[]> {
   ];
 }
 
-/** Searches every listed design, and every accepted one with a part removed, with and without the reductions. */
+/** Searches every listed design, and the mutants of each first accepted one, with and without the reductions. */
 export async function benchmarkSearchReductions(): Promise<BenchmarkResult[]> {
   let [compared, disagreements, tooLarge, reducedStates, unreducedStates] = [0, 0, 0, 0, 0];
   for (const { id, specification, designs } of await loadJudgeableProblems())
-    for (const { folder, name, text } of designs)
-      for (const variant of [text, ...(name === designs[0]?.name ? listMutants(text) : [])]) {
+    for (const { folder, name, text } of designs) {
+      const mutants = name === designs[0]?.name ? listMutants(createBrief(specification), text) : [];
+      for (const variant of [text, ...mutants.map((mutant) => mutant.text)]) {
         const judged = (folder === 'follow-up' && getFollowUp(specification)) || specification;
         const [reduced, unreduced] = [true, false].map((isReduced) =>
           searchRaces(judged, variant, isReduced),
@@ -103,6 +101,7 @@ export async function benchmarkSearchReductions(): Promise<BenchmarkResult[]> {
         disagreements++;
         process.stderr.write(`The searches disagree on this design for ${id}:\n${variant}\n`);
       }
+    }
   return [
     { name: 'designs compared', value: compared, unit: 'designs' },
     { name: 'too large to search without the reductions', value: tooLarge, unit: 'designs' },

@@ -1,4 +1,4 @@
-/** Loads the judged problems, and makes designs that nobody wrote: random ones, and right ones with a part missing. */
+/** Loads the judged problems, and makes random designs for them. */
 
 import type { Flow } from '@quorum/judge/notation';
 import {
@@ -49,23 +49,6 @@ export function searchRaces(
     if (!(error instanceof SearchLimitError)) throw error;
     return { outcome: 'too large', stateCount: 0 };
   }
-}
-
-/** Lists the designs that lack one statement, one exit, one condition or one idempotency key of the given design. */
-export function listMutants(text: string): string[] {
-  const removable = [
-    /^ {2,}[a-z].*\n/gm,
-    / else .*/g,
-    / and \w+ [!<>=]+ \S+(?=\s)/g,
-    / idempotency key \S+/g,
-  ];
-  return uniq(
-    removable.flatMap((pattern) =>
-      [...text.matchAll(pattern)].map(
-        ({ index, 0: match }) => text.slice(0, index) + text.slice(index + match.length),
-      ),
-    ),
-  );
 }
 
 /**

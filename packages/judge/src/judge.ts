@@ -14,6 +14,7 @@
  *   stress/      What the models of tests 3 to 5 say at more traffic, or with servers killed.
  *   outline.ts   What a design does, whatever its names and layout, by which copies are recognized.
  *   forms/       The menus with which the web app edits a design.
+ *   mutants.ts   A design with one part dropped or swapped, by which a problem is tested.
  *   probes.ts    Questions about a design, which an interviewer asks before and after the verdict.
  */
 import { formatCountWithNoun } from '@quorum/util';

@@ -1,10 +1,12 @@
 /** Each store behavior and each fault must expose the design that ignores it, and spare the design that allows for it. */
 
 import { judgeDesign } from '@quorum/judge';
+import { listMutants } from '@quorum/judge/mutants';
+import { createBrief } from '@quorum/judge/notation';
 import { createRandomStream } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { createRandomDesign, listMutants, searchRaces } from '../../../tests/support/judge.ts';
+import { createRandomDesign, searchRaces } from '../../../tests/support/judge.ts';
 import { chooseSweepSize, sampleSweep } from '../../../tests/support/sweep.ts';
 
 const { specification: deposits } = (await loadJudgedProblem('tutorial-3-transactions'))!;
@@ -212,7 +214,8 @@ it.each(sampleSweep(['payments', 'ticket-sales', 'inventory'], 1))(
     const randomDesigns = Array.from({ length: chooseSweepSize({ quick: 50, full: 300 }) }, () =>
       createRandomDesign(specification, text, random),
     );
-    for (const variant of [text, ...listMutants(text), ...randomDesigns])
+    const mutants = listMutants(createBrief(specification), text).map((mutant) => mutant.text);
+    for (const variant of [text, ...mutants, ...randomDesigns])
       expect(searchRaces(specification, variant)?.outcome, variant).toBe(
         searchRaces(specification, variant, false)?.outcome,
       );

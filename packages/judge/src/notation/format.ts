@@ -1,0 +1,243 @@
+/** Writes a syntax tree as text, which parses to the same tree. Comments and layout are not kept. */
+import { SIZE_UNITS } from '../catalog.ts';
+import type {
+  Assignment,
+  Cache,
+  Component,
+  ComponentSize,
+  Condition,
+  Expression,
+  Flow,
+  FlowDesign,
+  Output,
+  Statement,
+  Table,
+  Trigger,
+} from './syntax.ts';
+
+/** A clause that a line doesn't have is false or undefined. */
+type Clause = string | false | undefined;
+
+const joinClauses = (separator: string, ...clauses: Clause[]) => clauses.filter(Boolean).join(separator);
+const formatList = (items: readonly string[]) => `(${items.join(', ')})`;
+
+function formatSeconds(seconds: number): string {
+  const [unit, length] = Object.entries({ days: 86_400, h: 3600, min: 60, s: 1 }).find(
+    ([, one]) => seconds % one === 0,
+  ) ?? ['s', 1];
+  return `${seconds / length} ${unit}`;
+}
+
+export function formatExpression(expression: Expression): string {
+  switch (expression.kind) {
+    case 'name':
+      return `:${expression.name}`;
+    case 'column':
+      return expression.name;
+    case 'now':
+      return 'now';
+    case 'uuid':
+      return 'uuid()';
+    case 'literal': {
+      const { value, isDuration } = expression;
+      if (typeof value === 'string') return `'${value}'`;
+      return value !== null && isDuration ? formatSeconds(value) : String(value);
+    }
+    default:
+      return `${formatExpression(expression.left)} ${expression.kind} ${formatExpression(expression.right)}`;
+  }
+}
+
+export function formatCondition(condition: Condition): string {
+  switch (condition.kind) {
+    case 'found':
+      return condition.isNegated ? 'not found' : 'found';
+    case 'null':
+      return `${formatExpression(condition.value)} is ${condition.isNegated ? 'not null' : 'null'}`;
+    case 'comparison': {
+      const { left, operator, right, isNotIn } = condition;
+      const values = right.map(formatExpression);
+      if (isNotIn) return `${formatExpression(left)} not in ${formatList(values)}`;
+      return `${formatExpression(left)} ${values.length > 1 ? `in ${formatList(values)}` : `${operator} ${values[0]}`}`;
+    }
+    default:
+      return condition.operands
+        .map((operand) =>
+          'operands' in operand ? `(${formatCondition(operand)})` : formatCondition(operand),
+        )
+        .join(` ${condition.kind} `);
+  }
+}
+
+const formatWhere = (where: Condition | undefined) => where && `where ${formatCondition(where)}`;
+
+export const formatAssignment = ({ column, value }: Assignment): string =>
+  `${column} = ${formatExpression(value)}`;
+
+const formatSet = (values: readonly Assignment[]) => `set ${values.map(formatAssignment).join(', ')}`;
+
+const formatRow = (values: readonly Assignment[]) =>
+  formatList(
+    values.map((one) =>
+      one.value.kind === 'name' && one.value.name === one.column ? `:${one.column}` : formatAssignment(one),
+    ),
+  );
+
+const formatOutputs = (outputs: readonly Output[]) =>
+  outputs
+    .map(({ name, column, aggregate }) =>
+      joinClauses(
+        ' as ',
+        aggregate ? `${aggregate}(${column ?? '*'})` : column,
+        name !== (aggregate ?? column) && name,
+      ),
+    )
+    .join(', ');
+
+const formatReturning = (outputs: readonly Output[]) =>
+  outputs.length > 0 && `returning ${formatOutputs(outputs)}`;
+
+const formatLimit = (limit: number | undefined) => limit !== undefined && `limit ${limit}`;
+
+function listClauses(statement: Statement): Clause[] {
+  switch (statement.verb) {
+    case 'insert': {
+      const { table, values, ttlSeconds, onConflict, where, outputs } = statement;
+      return [
+        `insert into ${table} ${formatRow(values)}`,
+        ttlSeconds !== undefined && `ttl ${formatSeconds(ttlSeconds)}`,
+        onConflict && `on conflict do ${onConflict === 'nothing' ? 'nothing' : 'update'}`,
+        typeof onConflict === 'object' && onConflict.set && formatSet(onConflict.set),
+        formatWhere(where),
+        formatReturning(outputs),
+      ];
+    }
+    case 'update': {
+      const { table, values, where, limit, skipsLocked, outputs } = statement;
+      return [
+        `update ${table} ${formatSet(values)}`,
+        formatWhere(where),
+        formatLimit(limit),
+        skipsLocked && 'skip locked',
+        formatReturning(outputs),
+      ];
+    }
+    case 'delete':
+      return [`delete from ${statement.table}`, formatWhere(statement.where)];
+    case 'select': {
+      const { outputs, table, where, orderBy, limit, isForUpdate, skipsLocked, isOnReplica } = statement;
+      return [
+        `select ${formatOutputs(outputs) || 1} from ${table}`,
+        formatWhere(where),
+        orderBy && `order by ${orderBy.column}`,
+        orderBy?.isDescending && 'desc',
+        formatLimit(limit),
+        isForUpdate && 'for update',
+        skipsLocked && 'skip locked',
+        isOnReplica && 'on replica',
+      ];
+    }
+    case 'transaction':
+      return ['transaction'];
+    case 'send': {
+      const { queue, delaySeconds } = statement;
+      return [`send to ${queue}`, delaySeconds !== undefined && `after ${formatSeconds(delaySeconds)}`];
+    }
+    case 'call': {
+      const key = statement.idempotencyKey?.map(formatExpression);
+      return [
+        `call ${statement.name}`,
+        key && `idempotency key ${key.length > 1 ? formatList(key) : key[0]}`,
+      ];
+    }
+    case 'if':
+      return [`if ${formatCondition(statement.condition)}`];
+    case 'return':
+      return ['return', statement.values.map(formatExpression).join(', ') || statement.status];
+  }
+}
+
+/** Writes a statement without its exit or its nested statements. */
+export const formatStep = (statement: Statement): string => joinClauses(' ', ...listClauses(statement));
+
+const formatBlock = (statements: readonly Statement[]): string[] =>
+  statements
+    .flatMap((statement) =>
+      statement.verb === 'transaction'
+        ? ['transaction:', ...formatBlock(statement.statements)]
+        : joinClauses(
+            statement.verb === 'if' ? ': ' : ' else ',
+            formatStep(statement),
+            statement.exit?.map(formatStep).join('; '),
+          ),
+    )
+    .map((line) => `  ${line}`);
+
+function formatTrigger(trigger: Trigger): string {
+  switch (trigger.kind) {
+    case 'operation':
+      return `on ${trigger.operation}`;
+    case 'message':
+      return `on message in ${trigger.queue}`;
+    case 'change':
+      return joinClauses(' ', `on change in ${trigger.table}`, formatWhere(trigger.where));
+    case 'timer':
+      return `every ${formatSeconds(trigger.periodSeconds)}`;
+  }
+}
+
+function formatFlow({ trigger, forEachRow, lease, batchSeconds, service, statements }: Flow): string {
+  const heading = joinClauses(
+    ', ',
+    formatTrigger(trigger),
+    forEachRow && joinClauses(' ', `for each row in ${forEachRow.table}`, formatWhere(forEachRow.where)),
+    lease && `with lease on :${lease}`,
+    batchSeconds !== undefined && `batch ${formatSeconds(batchSeconds)}`,
+    service !== (trigger.kind === 'operation' ? 'api' : 'worker') && `in ${service}`,
+  );
+  return [`${heading}:`, ...formatBlock(statements)].join('\n');
+}
+
+function formatComponent({ name, type, size, key }: Component): string {
+  const sizes = Object.entries(size).map(([unit, count]) => {
+    const { singular, plural } = SIZE_UNITS[unit as keyof ComponentSize];
+    return plural ? `${count} ${count === 1 ? singular : plural}` : singular;
+  });
+  return joinClauses(', ', `${name}: ${type}`, ...sizes, key && `key ${formatList(key)}`);
+}
+
+const formatTable = ({ name, store, key, uniqueKeys, indexes, initialRows, newest, pieces }: Table) =>
+  joinClauses(
+    ', ',
+    `table ${name} in ${store}`,
+    `key ${formatList(key)}`,
+    ...uniqueKeys.map((columns) => `unique ${formatList(columns)}`),
+    ...indexes.map((columns) => `index ${formatList(columns)}`),
+    initialRows &&
+      joinClauses(
+        ' ',
+        'starts with',
+        initialRows.copies && `${formatExpression(initialRows.copies)} rows`,
+        formatRow(initialRows.values),
+      ),
+    newest !== undefined && `newest ${newest}`,
+    pieces !== undefined && `split ${pieces} ways`,
+  );
+
+const formatCache = ({ name, source, store, ttlSeconds, hasLeases }: Cache) =>
+  joinClauses(
+    ', ',
+    `cache ${name} of ${source} in ${store}`,
+    `ttl ${formatSeconds(ttlSeconds)}`,
+    hasLeases && 'leases',
+  );
+
+/** Writes a design from its parts. The `text` and `line` of its nodes are ignored, so they may be out of date. */
+export function formatFlowDesign({ components, tables, caches, flows }: FlowDesign): string {
+  const declarations = [
+    ...components.map(formatComponent),
+    ...tables.map(formatTable),
+    ...caches.map(formatCache),
+  ];
+  return `${[declarations.join('\n'), ...flows.map(formatFlow)].join('\n\n')}\n`;
+}
