@@ -117,12 +117,38 @@ const repeatGetsSameAnswer: Rule = {
 const HAS_ROOM =
   'A reservation is refused only if other packages have reserved or still occupy every compartment that it could use.';
 
+const doorIsFreed = createRule(
+  'Once `collected` is acknowledged, the compartment can be reserved again.',
+  (history) =>
+    history.isOk('A', 'collected') &&
+    history.getStatus('C', 'reserve') === 'full' &&
+    "A's compartment is empty, but the site stays full.",
+);
+
 const safety = [onePackagePerDoor, reservationIsHonored, pickupOpensOwnDoor, customerIsNotified];
 const deliver = (client: Client): Script => [client, 'reserve', 'deposit'];
 const bothPickUp: Script[] = [
   ['A', 'pickup'],
   ['B', 'pickup'],
 ];
+
+/** Each site has one compartment of this size. What happens at the second site must not change the first. */
+const createTwoSiteScenario = (size: number): Scenario => ({
+  title: `A and B want the last ${size === LARGE ? 'large ' : ''}compartment of one site, and C uses another site.`,
+  ...atOneSite(size),
+  data: createSites([size], ['site-1', 'site-2']),
+  clientFields: { C: { site: 'site-2' } },
+  before: [['A', 'reserve']],
+  clients: [deliver('B')],
+  later: [
+    ['A', 'deposit'],
+    deliver('C'),
+    ['C', 'collected'],
+    ['B', { operation: 'reserve', as: 'second reserve' }, 'deposit'],
+    ['A', 'pickup'],
+  ],
+  rules: [...safety, succeeds(['A', 'C'], ['reserve'], HAS_ROOM)],
+});
 
 const scenarios: Scenario[] = [
   {
@@ -198,15 +224,14 @@ const scenarios: Scenario[] = [
     rules: safety,
   },
   {
-    title: 'A and B want the last compartment of one site, and C uses another site.',
-    ...atOneSite(SMALL),
-    data: createSites([SMALL], ['site-1', 'site-2']),
-    clientFields: { C: { site: 'site-2' } },
-    before: [deliver('A')],
-    clients: [deliver('B')],
-    later: [deliver('C'), ['C', 'collected'], ['A', 'pickup']],
-    rules: [...safety, succeeds(['C'], ['reserve'], HAS_ROOM)],
+    title: "A's package is collected, and B's stays in the other compartment.",
+    ...atOneSite(SMALL, SMALL),
+    before: [deliver('B'), deliver('A')],
+    clients: [['A', 'collected']],
+    later: [deliver('C'), ['B', 'pickup']],
+    rules: [...safety, doorIsFreed],
   },
+  createTwoSiteScenario(SMALL),
 ];
 
 const amazonLocker = {
@@ -352,6 +377,7 @@ export default {
         clients: [deliver('A'), deliver('B')],
         rules: [...safety, succeeds(['A', 'B'], ['reserve'], HAS_ROOM)],
       },
+      createTwoSiteScenario(LARGE),
     ],
     hints: ['Among the free compartments that fit, which one leaves the most room for later packages?'],
   },

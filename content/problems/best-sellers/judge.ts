@@ -103,6 +103,14 @@ function createScenarios(countRules: readonly Rule[]): Scenario[] {
       ...ranking,
       rules: [listIs('kettle')],
     },
+    {
+      title: 'The kettle sold 5 units yesterday, and the toaster 3 today. Now a shopper buys two kettles.',
+      fields: { product: 'kettle' },
+      before: [['C', sell('kettle', 5, { day: 'yesterday' }), sell('toaster', 3)]],
+      clients: [['A', 'purchase']],
+      ...ranking,
+      rules: [listIs('toaster', 'kettle')],
+    },
   ];
 }
 

@@ -4,12 +4,15 @@ import {
   findForAnyClient,
   type Request,
   type Rule,
+  type Script,
   type Specification,
   START_TIME,
   succeeds,
 } from '@quorum/judge/problem';
+import { range } from 'es-toolkit';
 
 const RETENTION_DAYS = 365;
+const PAGE_SIZE = 100;
 
 /** Lists the messages in a reply, in the order in which the app shows them. */
 const listMessages = (history: History, client: Client, request: string) =>
@@ -126,6 +129,21 @@ const catchesUp: Rule = {
   },
 };
 
+const replyIsOnePage: Rule = {
+  requirement: `A reply to \`sync\` has at most ${PAGE_SIZE} messages, however long the conversation is.`,
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    listMessages(history, 'C', 'history').length > PAGE_SIZE && 'One reply has the whole conversation.',
+};
+
+const longConversation = range(PAGE_SIZE + 1).map(
+  (number): Script => [
+    'C',
+    { operation: 'send', fields: { message_id: `message-${number}`, text: `text-${number}` } },
+  ],
+);
+
 const SENDS_SUCCEED = 'Sending succeeds.';
 
 const chat = {
@@ -163,10 +181,10 @@ const chat = {
     },
     sync: {
       description:
-        'Returns the `message_id`, the `text` and the position of the messages after the cursor, oldest first. A page of 100 is enough. A position is a positive number of your choice, and the reply must have no other numbers.',
+        'Returns the `message_id`, the `text` and the position of the messages after the cursor, oldest first. A reply has the first 100, or as many as there are. A position is a positive number of your choice, and the reply must have no other numbers.',
       fields: ['conversation', 'cursor'],
       returns: ['message_id', 'text'],
-      pageSize: 100,
+      pageSize: PAGE_SIZE,
     },
   },
   calls: {
@@ -237,6 +255,13 @@ const chat = {
       ],
       later: [['C', readAll]],
       rules: [succeeds(['A', 'B'], ['send'], SENDS_SUCCEED), neverLost, shownOnce, sameOrder],
+    },
+    {
+      title: `A new device opens a conversation that has ${longConversation.length} messages.`,
+      // Time passes between later scripts, so no design is left with a hundred delayed messages to put in every order.
+      clients: [],
+      later: [...longConversation, ['C', readAll]],
+      rules: [replyIsOnePage],
     },
   ],
   traffic: [

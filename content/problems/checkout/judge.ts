@@ -54,6 +54,14 @@ const acknowledgedShips: Rule = {
     'An order was acknowledged, but nothing ever ships.',
 };
 
+/** B's order has a good card and finds its stock, whatever happens to A's. */
+const otherOrderShips: Rule = {
+  ...acknowledgedShips,
+  holds: 'normally',
+  findViolation: (history) =>
+    !hasCall(history, 'ship', 'B') && "Nothing was wrong with B's order, but it never ships.",
+};
+
 const shipsInTime: Rule = {
   requirement: 'An order that nothing holds up goes to shipping within a minute.',
   holds: 'normally',
@@ -89,6 +97,7 @@ const checkout = {
   simplifications: [
     'An order is one unit of one item.',
     'The database keeps 90 days of orders. Older ones are archived.',
+    'We assume one canceled order for every hundred others.',
   ],
   fields: {
     order_id: {
@@ -171,7 +180,36 @@ const checkout = {
         ['B', 'place'],
       ],
       withinSeconds: 60,
-      rules: [succeeds(['A', 'B'], ['place'], 'An order for an item in stock is acknowledged.'), shipsInTime],
+      rules: [
+        succeeds(['A', 'B'], ['place'], 'An order for an item in stock is acknowledged.'),
+        shipsInTime,
+        { ...shippedIsComplete, holds: 'normally' },
+      ],
+    },
+    {
+      title: 'Two customers order different items, and A cancels.',
+      clients: [
+        ['A', 'place', 'cancel'],
+        ['B', 'place'],
+      ],
+      rules: [otherOrderShips],
+    },
+    {
+      title: "Two customers order different items, and A's card is declined.",
+      clients: [
+        ['A', 'place'],
+        ['B', 'place'],
+      ],
+      refusedCalls: declineCard('A'),
+      rules: [otherOrderShips],
+    },
+    {
+      title: "A's card is declined, and B orders the same item days later.",
+      shared: ['sku'],
+      clients: [['A', 'place']],
+      refusedCalls: declineCard('A'),
+      later: [['B', 'place']],
+      rules: [otherOrderShips],
     },
     {
       title: 'Two customers order the last unit.',
@@ -191,6 +229,7 @@ const checkout = {
       hottest: { sku: 0.5 },
       deadlineSeconds: 60,
     },
+    { name: 'canceled orders', perSecond: 12, clients: [['A', 'place', 'cancel']] },
   ],
   peakToAverage: 10,
   faults: [

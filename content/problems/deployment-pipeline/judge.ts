@@ -150,6 +150,13 @@ const rollouts: Rollout[] = [
     canary: 2,
     fleet: 1,
   },
+  {
+    title: 'Version 2 is released when another service is already at version 3.',
+    before: [...ship(2), ...ship(3)].map(ofAnotherService),
+    changes: [[release(2)]],
+    canary: 2,
+    fleet: 1,
+  },
 ];
 
 const scenarios = [

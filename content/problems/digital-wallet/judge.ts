@@ -274,6 +274,18 @@ const onlyOneFits: Rule = {
   },
 };
 
+const bothAreReturned: Rule = {
+  ...onlyOneFits,
+  holds: 'normally',
+  findViolation(history) {
+    const [balance] = listBalances(history);
+    return (
+      balance !== OPENING_BALANCE &&
+      `Neither transfer fits, but the sender is left with ${balance} instead of ${OPENING_BALANCE}.`
+    );
+  },
+};
+
 export default {
   ...digitalWallet,
   followUp: {
@@ -290,6 +302,13 @@ export default {
         ...twoTransfers,
         clientFields: { A: send(80, 1, 3), B: send(90, 2, 3) },
         rules: [oneSucceeds, onlyOneFits],
+      },
+      {
+        title: `The second account already has ${MAX_BALANCE}. A and B each send it 30 from the first, which has 100.`,
+        ...twoTransfers,
+        data: { accounts: data.accounts.with(1, { account: 'account-2', opening_balance: MAX_BALANCE }) },
+        clientFields: { A: send(30, 1, 2), B: send(30, 1, 2) },
+        rules: [bothAreReturned],
       },
     ],
     hints: [

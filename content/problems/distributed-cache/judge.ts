@@ -148,7 +148,13 @@ const distributedCache = {
         ],
       },
     },
-    { name: 'writes', perSecond: 50_000, clients: [['A', 'write']], deadlineSeconds: STALE_SECONDS },
+    {
+      name: 'writes',
+      perSecond: 50_000,
+      // A write of the record that is already there would not reach a change stream.
+      clients: [['A', { operation: 'write', fields: { record: 'new-record' } }]],
+      deadlineSeconds: STALE_SECONDS,
+    },
     { name: 'checks', perSecond: 1000, clients: [['A', 'check']] },
   ],
   maxDatabaseReadsPerSecond: 50_000,

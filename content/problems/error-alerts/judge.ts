@@ -74,7 +74,8 @@ const errorAlerts: Specification = {
     service: { distinct: 2000, has: { window: WINDOWS_PER_DAY } },
     host: { distinct: 20_000, has: { window: WINDOWS_PER_DAY } },
     window: {
-      description: 'It identifies the 10 seconds that the report covers.',
+      description:
+        "It identifies the 10 seconds that the report covers. One host's report can arrive after another's for the next window.",
       distinct: WINDOWS_PER_DAY,
       bytes: 8,
       has: { service: 2000, host: 20_000 },
@@ -142,6 +143,18 @@ const errorAlerts: Specification = {
       shared: ['service', 'host'],
       ...twoReports,
       rules: [noExtraPages],
+    },
+    {
+      title:
+        "Two hosts report 60 errors each for one window, and the threshold is 100. Before B's report arrives, A's host reports the next window.",
+      shared: ['service', 'window'],
+      clientFields: { C: { host: 'host-A', window: 'window-2' } },
+      before: [
+        ['A', 'report'],
+        ['C', 'report'],
+      ],
+      clients: [['B', 'report']],
+      rules: [{ ...spikeIsPaged, holds: 'normally' }],
     },
     {
       title: "Two services report 150 errors each for the same window. A's threshold is 100, and B's is 200.",

@@ -96,7 +96,17 @@ const bothBook = [
   ['A', 'reserve', 'pay'],
   ['B', 'reserve', 'pay'],
 ] as const;
+const HOLD_ENDS = 'An unpaid room can be reserved again within two minutes after its hold ends.';
 const CAN_BOOK = 'A guest with a valid card can book a free room.';
+
+/** B has booked the last room of another type than A's, and C wants that one. */
+const otherTypeIsFull = {
+  fields: { rooms: 1 },
+  clientFields: { C: { room_type: 'room_type-B' } },
+  before: [['B', 'reserve', 'pay']],
+  later: [['C', 'reserve', 'pay']],
+  rules: [succeeds(['A', 'B'], ['reserve'], CAN_BOOK), { ...neverOverbooked, holds: 'normally' }],
+} satisfies Partial<Scenario>;
 
 const hotelBooking = {
   simplifications: [
@@ -163,13 +173,25 @@ const hotelBooking = {
       clients: [['A', 'reserve']],
       withinSeconds: 720,
       later: [['C', 'reserve']],
-      rules: [
-        succeeds(
-          ['C'],
-          ['reserve'],
-          'An unpaid room can be reserved again within two minutes after its hold ends.',
-        ),
+      rules: [succeeds(['C'], ['reserve'], HOLD_ENDS)],
+    },
+    {
+      title: 'Two guests reserve the last two rooms and leave.',
+      ...lastRoom,
+      fields: { rooms: 2 },
+      clients: [
+        ['A', 'reserve'],
+        ['B', 'reserve'],
       ],
+      withinSeconds: 720,
+      later: [
+        [
+          'C',
+          'reserve',
+          { operation: 'reserve', as: 'second reserve', fields: { booking_id: 'booking-2-C' } },
+        ],
+      ],
+      rules: [succeeds(['C'], ['reserve', 'second reserve'], HOLD_ENDS)],
     },
     {
       title: 'A guest books the last room.',
@@ -191,6 +213,11 @@ const hotelBooking = {
       fields: { rooms: 2 },
       clients: bothBook,
       rules: [...rules, succeeds(['A', 'B'], ['reserve', 'pay'], CAN_BOOK)],
+    },
+    {
+      title: 'B has booked the last room of one type, which C wants. A reserves another type and leaves.',
+      ...otherTypeIsFull,
+      clients: [['A', 'reserve']],
     },
   ],
   traffic: [{ name: 'bookings', perSecond: 75, clients: [['A', 'reserve', 'pay', 'status']] }],
@@ -239,6 +266,11 @@ export default {
           canceledIsUndone,
           succeeds(['A'], ['cancel'], 'A confirmed booking can be canceled.'),
         ],
+      },
+      {
+        title: 'B has booked the last room of one type, which C wants. A books another type and cancels.',
+        ...otherTypeIsFull,
+        clients: [['A', 'reserve', 'pay', 'cancel']],
       },
     ],
     notJudged: ['search', 'stays of several nights', 'prices', 'cancellation deadlines'],

@@ -170,6 +170,13 @@ export default {
         ['B', 'receive'],
       ],
     },
+    {
+      title: 'An order is abandoned, and C asks about another SKU.',
+      ...lastUnit,
+      shared: [],
+      clients: [['A', 'reserve']],
+      rules: [{ ...countIsExact, holds: 'normally' }],
+    },
   ],
   traffic: listTraffic(1500),
   peakToAverage: 4,

@@ -211,7 +211,7 @@ const leaderboard: Specification = {
       before: [['C', { operation: 'submit', as: 'old result', fields: { season: 'last season' } }]],
       clients: [['A', 'submit']],
       later: [['C', 'total', 'top']],
-      rules: [totalIsExact, boardAddsNothing],
+      rules: [totalIsExact, boardAddsNothing, boardIsFresh],
     },
   ],
   traffic: [
@@ -256,6 +256,12 @@ const leaderboard: Specification = {
   ],
 };
 
+const boardIsRepaired: Rule = {
+  ...boardIsFresh,
+  requirement: 'An hour after a failure, `top` and `players_ahead` are right again.',
+  holds: 'always',
+};
+
 export default {
   ...leaderboard,
   followUp: {
@@ -270,13 +276,18 @@ export default {
         clients: [['A', 'submit']],
         withinSeconds: 3600,
         later: readRanks,
-        rules: [
-          {
-            ...boardIsFresh,
-            requirement: 'An hour after a failure, `top` and `players_ahead` are right again.',
-            holds: 'always',
-          },
+        rules: [boardIsRepaired],
+      },
+      {
+        ...overtaking,
+        title: 'Cy leads with 40 points. Ana has 20, and wins 30 more.',
+        before: [
+          ['C', 'submit'],
+          ['B', 'submit'],
         ],
+        clients: [['A', 'submit']],
+        withinSeconds: 3600,
+        rules: [boardIsRepaired],
       },
     ],
     notJudged: leaderboard.notJudged.slice(1),

@@ -6,12 +6,12 @@ const POINTS_PER_SERIES_PER_DAY = 8640;
 const SERIES = 10e6;
 const ONE_DAY = { timestamp: POINTS_PER_SERIES_PER_DAY };
 
-/** Lists the values of the points in A's series and on A's day whose `write` had one of these replies. */
-const listWritten = (history: History, statuses: readonly string[]) =>
+/** Lists the values of the points in A's series and in A's day or hour whose `write` had one of these replies. */
+const listWritten = (history: History, statuses: readonly string[], period: 'day' | 'hour' = 'day') =>
   (['A', 'B'] as const)
     .filter(
       (client) =>
-        ['series', 'day'].every(
+        ['series', period].every(
           (field) => history.getFields(client)[field] === history.getFields('A')[field],
         ) && statuses.includes(history.getStatus(client, 'write') ?? ''),
     )
@@ -184,13 +184,18 @@ const metrics: Specification = {
   ],
 };
 
-const findWrongPeak = (history: History) => {
-  const [peak] = history.listValues('A', 'peak');
-  const least = Math.max(...listWritten(history, ['ok']));
-  if (least === -Infinity) return undefined;
-  const isRight = Number(peak) >= least && listWritten(history, ['ok', NO_REPLY]).includes(Number(peak));
-  return !isRight && `\`peak\` says ${peak ?? 'nothing'}, but the highest acknowledged value is ${least}.`;
-};
+function findWrongPeak(history: History): string | false {
+  const shown = history.listValues('A', 'peak').filter((value) => typeof value === 'number');
+  const [peak] = shown;
+  const least = Math.max(...listWritten(history, ['ok'], 'hour'));
+  if ((peak ?? -Infinity) < least)
+    return `\`peak\` says ${peak ?? 'nothing'}, but the highest acknowledged value is ${least}.`;
+  // A design may say 0 for an hour without points.
+  const extra = shown.find(
+    (value) => value !== 0 && !listWritten(history, ['ok', NO_REPLY], 'hour').includes(value),
+  );
+  return extra !== undefined && `\`peak\` says ${extra}, which is not a value of that series in that hour.`;
+}
 
 const peakIsRight: Rule = {
   requirement: 'Once all work has finished, `peak` is the highest value of its hour.',
@@ -216,30 +221,25 @@ export default {
     retentionDays: { timestamp: 7, hour: 365 },
     scenarios: [
       ...metrics.scenarios,
-      {
-        ...createScenario('A series gets the values 70 and 90 in the same hour.', [
+      ...[
+        createScenario('A series gets the values 70 and 90 in the same hour.', [
           ...SAME_SERIES,
           'hour',
           'day',
         ]),
-        later: [['A', 'peak']],
-        rules: [peakIsRight],
-      },
-      {
-        ...createScenario('A series gets the value 70 in one hour, and 90 in the next.', [
+        createScenario('A series gets the value 70 in one hour, and 90 in the next.', [
           ...SAME_SERIES,
           'day',
         ]),
-        later: [['A', 'peak']],
-        rules: [
-          {
-            ...peakIsRight,
-            findViolation: (history) =>
-              history.listValues('A', 'peak').includes(90) &&
-              '`peak` says 90, which belongs to the next hour.',
-          },
-        ],
-      },
+        createScenario("A host reports 70 for A's metric and 90 for another at the same time.", [
+          'host',
+          ...SAME_TIME,
+        ]),
+        createScenario("A's host reports 70 for a metric, and another host 90 at the same time.", [
+          'metric',
+          ...SAME_TIME,
+        ]),
+      ].map((scenario): Scenario => ({ ...scenario, later: [['A', 'peak']], rules: [peakIsRight] })),
     ],
     traffic: [
       // A rollup may take longer than a minute. The scenarios still check that graphs are fresh.

@@ -1,5 +1,5 @@
-import type { Client, History, Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { succeeds } from '@quorum/judge/problem';
+import type { Client, History, Request, Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
+import { CLIENTS, succeeds } from '@quorum/judge/problem';
 import { range } from 'es-toolkit';
 
 const PAGE_SIZE = 20;
@@ -80,16 +80,38 @@ const postIsKept: Rule = {
 
 const olderPosts = range(1, PAGE_SIZE + 1).map((number) => String(number).padStart(2, '0'));
 
-const feedHasNewest: Rule = {
+const postEarlier = (number: string): Request => ({
+  operation: 'post',
+  as: `post ${number}`,
+  fields: { post_id: `post-${number}`, body: `body-${number}` },
+});
+
+const feedHasNewest = (author: Client): Rule => ({
   requirement: 'A feed has the 20 newest posts.',
   holds: 'normally',
   checked: 'at the end',
   findViolation(history) {
-    const expected = ['body-B', ...olderPosts.slice(1).map((number) => `body-${number}`)];
+    const expected = [author, ...olderPosts.slice(1)].map((suffix) => `body-${suffix}`);
     const count = expected.filter((body) => history.listValues('A', 'feed').includes(body)).length;
     return count < PAGE_SIZE && `A's feed has ${count} of the 20 newest posts.`;
   },
-};
+});
+
+/** A design may fetch a reader's own posts, ordinary ones and a celebrity's separately, and then has to merge them. */
+const fullPageScenarios = (['B', 'C', 'A'] as const).map(
+  (author): Scenario => ({
+    title: `A follows B, who is ordinary, and C, who is a celebrity. Each has an old post. ${author} has made 20 since, and makes one more.`,
+    ...network,
+    before: [
+      ...CLIENTS.map((client, index): Script => [client, postEarlier(`00${index}`)]),
+      [author, ...olderPosts.map(postEarlier)],
+    ],
+    clients: [[author, 'post']],
+    withinSeconds: DELAY_SECONDS,
+    later: [['A', 'feed']],
+    rules: [feedHasNewest(author)],
+  }),
+);
 
 const newsFeed = {
   simplifications: [
@@ -211,24 +233,7 @@ const newsFeed = {
       later: [['A', 'feed']],
       rules: [followersSeePosts],
     },
-    {
-      title: 'B has made 20 posts, and makes one more.',
-      ...network,
-      before: [
-        [
-          'B',
-          ...olderPosts.map((number) => ({
-            operation: 'post',
-            as: `post ${number}`,
-            fields: { post_id: `post-${number}`, body: `body-${number}` },
-          })),
-        ],
-      ],
-      clients: [['B', 'post']],
-      withinSeconds: DELAY_SECONDS,
-      later: [['A', 'feed']],
-      rules: [feedHasNewest],
-    },
+    ...fullPageScenarios,
   ],
   traffic: [
     {

@@ -227,14 +227,17 @@ const notifications = {
       later: [['B', endOutage]],
       rules: [{ ...optOutIsHonored, holds: 'normally' }],
     },
-    {
-      title: 'An order update is waiting for the provider to come back.',
-      clientFields: { A: { notification_id: DELAYED_ID } },
-      clients: [['A', 'submit']],
-      withinSeconds: 2,
-      later: [['B', endOutage]],
-      rules: [waitingIsPending],
-    },
+    ...Object.entries(KIND_NAMES).map(
+      ([kind, name]): Scenario => ({
+        title: `A submits ${name}, which has to wait for the provider to come back.`,
+        fields: { kind },
+        clientFields: { A: { notification_id: DELAYED_ID } },
+        clients: [['A', 'submit']],
+        withinSeconds: 2,
+        later: [['B', endOutage]],
+        rules: [waitingIsPending],
+      }),
+    ),
     {
       title: 'A and B submit order updates for the same customer.',
       shared: ['customer'],

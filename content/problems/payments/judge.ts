@@ -183,6 +183,14 @@ const returnedIsRefunded: Rule = {
     'The book was returned, but the money was kept.',
 };
 
+const keptIsNotRefunded: Rule = {
+  requirement: 'A book that is not returned is not refunded.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    hasCall(history, 'refund', 'B') && 'The reader kept the earlier book, and got its money back too.',
+};
+
 export default {
   ...payments,
   followUp: {
@@ -218,6 +226,14 @@ export default {
           receiptsMatch,
           succeeds(['A'], ['return_book'], 'A return succeeds.'),
         ],
+      },
+      {
+        title: 'A reader who has bought one book buys another, and returns that one.',
+        shared: ['reader'],
+        before: [['B', 'buy']],
+        clients: [['A', 'buy', 'return_book']],
+        later: [['A', 'receipts']],
+        rules: [keptIsNotRefunded, { ...receiptsMatch, holds: 'normally' }],
       },
     ],
     notJudged: [

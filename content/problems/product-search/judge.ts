@@ -1,8 +1,9 @@
 import type { Client, History, Rule, Scenario, Specification } from '@quorum/judge/problem';
 import { succeeds } from '@quorum/judge/problem';
-import { isEqual } from 'es-toolkit';
+import { isEqual, range } from 'es-toolkit';
 
 const LAG_SECONDS = 60;
+const PAGE_SIZE = 24;
 
 const listResults = (history: History, client: Client) =>
   history.listValues(client, 'search').filter((value) => String(value).startsWith('listing-'));
@@ -45,6 +46,13 @@ const versions = {
 
 const firstSearch = { operation: 'search', as: 'first search' };
 
+/** These sort before A's product, so they fill a page that is chosen without the keyword. */
+const pageOfOtherProducts = range(PAGE_SIZE).map((number) => ({
+  operation: 'update',
+  as: `update ${number}`,
+  fields: { product: `product-${number}`, listing: `listing-${number}` },
+}));
+
 const productSearch = {
   simplifications: [
     'There are 200 million products. Each has one keyword, which stands for all the words and filters that match it, and a search matches 10,000 products on average.',
@@ -80,7 +88,7 @@ const productSearch = {
         'Returns the `:listing` of the products that have the keyword. If there are more than 24, any 24 will do.',
       fields: ['keyword'],
       returns: ['listing'],
-      pageSize: 24,
+      pageSize: PAGE_SIZE,
       p99Ms: 300,
     },
   },
@@ -96,6 +104,15 @@ const productSearch = {
       withinSeconds: LAG_SECONDS,
       later: [['A', 'search']],
       rules: [succeeds(['A', 'B'], ['update'], SUCCEEDS), finds(FRESH, {}, 'A', ['listing-A', 'listing-B'])],
+    },
+    {
+      title: `A lists a product, and then C lists ${PAGE_SIZE} with another keyword.`,
+      clients: [['A', 'update']],
+      later: [
+        ['C', ...pageOfOtherProducts],
+        ['A', 'search'],
+      ],
+      rules: [finds(FRESH, {}, 'A', ['listing-A'])],
     },
     ...(['update', 'delist'] as const).flatMap((change): Scenario[] => {
       const isUpdate = change === 'update';

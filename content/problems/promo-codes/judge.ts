@@ -44,16 +44,30 @@ const someoneRedeems: Rule = {
     !history.isOk('A', 'redeem') && !history.isOk('B', 'redeem') && 'A use was left, and both were refused.',
 };
 
-const useComesBack = succeeds(
-  ['B'],
-  ['redeem', 'commit'],
-  'Within two minutes after its hold ends, an unpaid use is available again, to the same customer or another.',
-);
+const USE_COMES_BACK =
+  'Within two minutes after its hold ends, an unpaid use is available again, to the same customer or another.';
+const useComesBack = succeeds(['B'], ['redeem', 'commit'], USE_COMES_BACK);
 
 const redeemAndCommit = (client: Script[0]): Script => [client, 'redeem', 'commit'];
 const bothCommit = [redeemAndCommit('A'), redeemAndCommit('B')];
 const lastUse = { shared: ['code'], fields: { cap: 1 } };
 const lastTwoUses = { shared: ['code'], fields: { cap: 2 } };
+
+/** Both holds end at the same time, and then each customer starts a new order. */
+const bothComeBack = {
+  clients: [
+    ['A', 'redeem'],
+    ['B', 'redeem'],
+  ],
+  withinSeconds: 720,
+  later: (['A', 'B'] as const).map(
+    (client): Script => [
+      client,
+      { operation: 'redeem', as: 'new redeem', fields: { order_id: `order-2-${client}` } },
+    ],
+  ),
+  rules: [succeeds(['A', 'B'], ['new redeem'], USE_COMES_BACK)],
+} satisfies Partial<Scenario>;
 
 /** Lists the situations in which A and B are two orders that may have only one use between them. */
 const listLimitScenarios = (field: 'customer' | 'card'): Scenario[] => {
@@ -168,6 +182,22 @@ const promoCodes = {
       withinSeconds: 720,
       later: [redeemAndCommit('B')],
       rules: [useComesBack],
+    },
+    { title: 'Two customers hold the last two uses, leave and come back.', ...lastTwoUses, ...bothComeBack },
+    {
+      title: 'A customer holds the last uses of two codes, on devices A and B, leaves and comes back.',
+      shared: ['customer'],
+      fields: { cap: 1 },
+      ...bothComeBack,
+    },
+    {
+      title: 'B has spent the last use of one code, which C wants. A holds a use of another code and leaves.',
+      fields: { cap: 1 },
+      clientFields: { C: { code: 'code-B' } },
+      before: [redeemAndCommit('B')],
+      clients: [['A', 'redeem']],
+      later: [redeemAndCommit('C')],
+      rules: [{ ...capHolds, holds: 'normally' }],
     },
     {
       title: 'A customer holds the last use, and pays days later.',

@@ -58,9 +58,12 @@ const totals = (guarantee: Guarantee, listAllowed: (history: History) => number[
 
 const getStars = (history: History, client: Client) => Number(history.getFields(client).stars);
 
+const isAcknowledged = (history: History, client: Client) =>
+  ['ok', 'already_reviewed'].includes(history.getStatus(client, 'review') ?? '');
+
 /** A review that was not acknowledged may or may not count. */
 const listContributions = (history: History, client: Client) =>
-  history.isOk(client, 'review') ? [getStars(history, client)] : [0, getStars(history, client)];
+  isAcknowledged(history, client) ? [getStars(history, client)] : [0, getStars(history, client)];
 
 const searchTwoCells = { C: { cell: 'cell-1', cells: ['cell-1', 'cell-2'] } };
 const twoReviews = {
@@ -111,7 +114,7 @@ const proximitySearch = {
     },
     review: {
       description:
-        'A user reviews a business that exists. If they have already done so, either reply will do, and only one of their reviews counts.',
+        'A user reviews a business that exists. If they have already done so, either reply will do, and only one of their reviews counts. Both replies acknowledge that they have a review.',
       fields: ['business', 'user', 'stars', 'text'],
       refusals: ['already_reviewed'],
       p99Ms: 300,
@@ -265,11 +268,22 @@ export default {
     scenarios: [
       ...proximitySearch.scenarios,
       {
-        title: 'A user who gave a business 1 star changes that to 5 on device A, and to 3 on device B.',
+        title:
+          'A user has reviewed two businesses. They change the 1 star of the second to 5 on device A, and to 3 on device B.',
         ...twoReviews,
         shared: ['business', 'user'],
         clientFields: { ...twoReviews.clientFields, C: { stars: 1 } },
-        before: [['C', 'save', 'review']],
+        before: [
+          [
+            'C',
+            ...['save', 'review'].map((operation) => ({
+              operation,
+              as: `first ${operation}`,
+              fields: { business: 'business-0' },
+            })),
+          ],
+          ['C', 'save', 'review'],
+        ],
         rules: [
           succeeds(['A', 'B'], ['review'], 'An edit succeeds.'),
           totals(

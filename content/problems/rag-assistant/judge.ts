@@ -52,6 +52,14 @@ const LATEST = {
 const SUCCEEDS =
   'Every question is answered, and every change is acknowledged, even one that is out of date.';
 
+const staysOnTopic: Rule = {
+  ...PERMITTED,
+  checked: 'at the end',
+  findViolation: (history) =>
+    listPassages(history, 'A').includes('passage-B') &&
+    "A's question retrieves passage-B, which is on another topic.",
+};
+
 const noDocuments = { data: { documents: [] } };
 const firstQuestion = { operation: 'ask', as: 'first question' };
 
@@ -99,6 +107,14 @@ const scenarios: Scenario[] = [
       retrieves(PERMITTED, {}, 'A', ['passage-A']),
       retrieves(PERMITTED, {}, 'B', ['passage-B']),
     ],
+  },
+  {
+    title: 'A team saves documents on two topics, and asks about one of them.',
+    shared: ['team'],
+    ...noDocuments,
+    before: [['B', 'save']],
+    clients: [['A', 'save', 'ask']],
+    rules: [staysOnTopic],
   },
   {
     title: 'A edits a document that C has asked about.',

@@ -55,6 +55,15 @@ const nextSecondIsAllowed: Rule = {
     countAllowed(history) < 2 && 'A request was throttled, although it was the first in its second.',
 };
 
+const otherQuotaStays: Rule = {
+  requirement: AT_MOST,
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    countAllowed(history, ['second request', 'third request']) > 1 &&
+    "C's quota is still 1, but 2 requests were allowed.",
+};
+
 const raiseQuota = ['A', { operation: 'set_quota', fields: { quota: 2 } }] as const;
 const twoLaterRequests = [
   'C',
@@ -158,6 +167,13 @@ export default {
       clients: [raiseQuota],
       later: [twoLaterRequests],
       rules: [newQuotaApplies('A new quota that is acknowledged is never lost.', 'always')],
+    },
+    {
+      title: "A raises a key's quota from 1 to 2. A minute later, C sends two requests with another key.",
+      clients: [raiseQuota],
+      withinSeconds: CHANGE_SECONDS,
+      later: [twoLaterRequests],
+      rules: [otherQuotaStays],
     },
   ],
   traffic: [requests, quotaChanges],

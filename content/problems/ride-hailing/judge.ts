@@ -266,6 +266,28 @@ const rideHailing = {
       rules: [oneRidePerDriver, tripIsKept, tripIsReal],
     },
     {
+      title:
+        "The only driver gets an offer of B's ride, and accepts the old offer of A's. Then C asks for a ride.",
+      ...oneDriver,
+      clients: [['A', 'request']],
+      later: [
+        ['B', 'locate', 'request'],
+        ['A', 'accept'],
+        ['C', { operation: 'locate', as: 'second locate' }, 'request'],
+        ['A', 'trip'],
+      ],
+      rules: [
+        tripIsReal,
+        normally(
+          ONLY_NEARBY,
+          (history) =>
+            isMatched(history, 'A') &&
+            listOffers(history, 'C').length > 0 &&
+            'The ride was offered to a driver who is on a trip.',
+        ),
+      ],
+    },
+    {
       title: 'Two riders want the only driver, who accepts every offer.',
       ...oneDriver,
       clients: [

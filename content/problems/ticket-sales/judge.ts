@@ -1,4 +1,4 @@
-import type { Client, History, Rule, Specification } from '@quorum/judge/problem';
+import type { Client, History, Rule, Scenario, Specification } from '@quorum/judge/problem';
 import {
   chargedAtMostOnce,
   createCardCalls,
@@ -62,6 +62,16 @@ const heldOnce: Rule = {
     history.countReplies('hold') > 1 && 'Two fans were told that they hold the seat.',
 };
 
+const soldIsTaken: Rule = {
+  requirement: 'A seat that is sold cannot be held.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    hasTicket(history, 'A') &&
+    history.isOk('C', 'hold') &&
+    'C was told that they hold a seat that A has bought.',
+};
+
 const holdEnds: Rule = {
   requirement: 'An unpaid seat can be held again within a minute after its hold ends.',
   holds: 'normally',
@@ -89,6 +99,15 @@ const mapShows = (isTaken: boolean): Rule => ({
     history.listValues('B', 'browse').includes('seat-A') !== isTaken &&
     (isTaken ? "The map shows A's seat as free." : "The map shows A's seat as taken, although it is free."),
 });
+
+const mapHasOneSection: Rule = {
+  requirement: 'The map of a section lists no seat of another.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    history.listValues('B', 'browse').some((value) => value === 'seat-A' || value === 'seat-C') &&
+    "The map of B's section lists a seat that is elsewhere.",
+};
 
 const money = [
   chargedAtMostOnce('order_id', 'An order is charged at most once.'),
@@ -175,6 +194,16 @@ const ticketSales = {
       later: [['C', 'hold']],
       rules: [holdEnds],
     },
+    ...[60, undefined].map(
+      (withinSeconds): Scenario => ({
+        title: `A fan buys a seat, and another wants it ${withinSeconds ? 'a minute' : 'days'} later.`,
+        shared: ['seat', 'section'],
+        clients: [['A', 'hold', 'pay']],
+        withinSeconds,
+        later: [['C', 'hold']],
+        rules: [soldIsTaken],
+      }),
+    ),
     {
       title: 'A fan holds a seat while another watches the map.',
       ...mapOfSection,
@@ -194,6 +223,14 @@ const ticketSales = {
       ...mapOfSection,
       clients: [['A', 'hold']],
       rules: [mapShows(false)],
+    },
+    {
+      title: 'A buys a seat and C holds one, while B looks at another section.',
+      before: [['C', 'hold']],
+      clients: [['A', 'hold', 'pay']],
+      withinSeconds: 60,
+      later: [['B', 'browse']],
+      rules: [mapHasOneSection],
     },
     { title: 'A fan holds a seat and pays.', ...oneSeat, clients: [['A', 'hold', 'pay']] },
     {
@@ -231,6 +268,13 @@ const ticketSales = {
         succeeds(['A', 'B'], ['hold', 'pay'], 'A free seat can be held and paid for.'),
         ticketsArrive(['A', 'B']),
       ],
+    },
+    {
+      title: 'A fan buys a seat on device A, and then another on device B.',
+      shared: ['fan'],
+      before: [['A', 'hold', 'pay']],
+      clients: [['B', 'hold', 'pay']],
+      rules: [{ ...ticketIsPaid, holds: 'normally' }],
     },
   ],
   traffic: [

@@ -56,6 +56,14 @@ const removedLinkStops: Rule = {
     'Five minutes after it was removed, the link still works.',
 };
 
+const deadLinkIsMissing: Rule = {
+  requirement: 'A link that is unknown or has stopped working gets the reply `missing`.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    history.isOk('C', 'open') && listUrls(history, 'C').length === 0 && '`open` replied `ok` without a URL.',
+};
+
 const otherLinksStay: Rule = {
   ...linkIsKept,
   findViolation(history) {
@@ -156,6 +164,11 @@ export default {
       rules: [codeIsUnique, linkIsKept, someoneGetsCode],
     },
     {
+      title: 'C opens a link that nobody has created.',
+      clients: [['C', 'open']],
+      rules: [deadLinkIsMissing],
+    },
+    {
       title: "A removes a link while C's browser is opening it.",
       shared: ['owner'],
       clientFields: { C: { code: 'code-A' } },
@@ -172,7 +185,7 @@ export default {
         ['C', 'open'],
         ['B', 'open'],
       ],
-      rules: [removedLinkStops, otherLinksStay, succeeds(['A'], ['remove'], SUCCEEDS)],
+      rules: [removedLinkStops, deadLinkIsMissing, otherLinksStay, succeeds(['A'], ['remove'], SUCCEEDS)],
     },
     {
       title: 'A removes a link, and B asks for its code days later.',
@@ -206,7 +219,14 @@ export default {
   peakToAverage: 5,
   faults: [{ kind: 'lose a server' }],
   monthlyBudget: 100_000,
-  notJudged: ['generating codes', 'expiration dates', 'permissions', '301 or 302', 'losing a Region'],
+  notJudged: [
+    'generating codes',
+    'expiration dates',
+    'permissions',
+    '301 or 302',
+    'whether click counts are kept on disk',
+    'losing a Region',
+  ],
   hints: [
     'Two owners can ask for the same alias at the same moment. Which single statement decides between them?',
     'Follow the viral link. How many reads and how many writes per second reach one key?',

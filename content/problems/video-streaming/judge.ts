@@ -142,12 +142,13 @@ const videoStreaming: Specification = {
   calls: {
     transcode: {
       party: 'encoders',
-      description: 'Encodes the title in parallel pieces. It is refused without the master.',
+      description: "Encodes the title in parallel pieces. It is refused without the title's own master.",
       fields: ['title', 'master'],
       returns: ['segment', 'video'],
       deduplicates: 'always',
       isRequired: true,
-      answer: (_history, { master }) => (String(master).startsWith('master-') ? 'accepted' : 'refused'),
+      answer: (_history, { title, master }) =>
+        master === String(title).replace('title', 'master') ? 'accepted' : 'refused',
       medianMs: 240_000,
       p99Ms: 900_000,
     },

@@ -6,6 +6,9 @@ const YEAR_SECONDS = 365 * 86_400;
 const listRenditions = (history: History, client: Client) =>
   history.listValues(client, 'play').filter((value) => String(value).startsWith('renditions of '));
 
+const listOriginals = (history: History, client: Client) =>
+  history.listValues(client, 'download').filter((value) => String(value).startsWith('original-'));
+
 const canPlay = (history: History, viewer: Client, creator: Client) =>
   listRenditions(history, viewer).join() === `renditions of original-${creator}`;
 
@@ -19,10 +22,10 @@ const neverLost: Rule = {
       if (!history.isOk(client, 'upload') || history.isOk(client, 'remove')) return undefined;
       if (!canPlay(history, client, client))
         return `${client}'s upload was acknowledged, but it cannot be played.`;
-      const originals = history
-        .listValues(client, 'download')
-        .filter((value) => String(value).startsWith('original-'));
-      return originals.join() !== `original-${client}` && `${client} did not get the original back.`;
+      return (
+        listOriginals(history, client).join() !== `original-${client}` &&
+        `${client} did not get the original back.`
+      );
     }),
 };
 
@@ -273,11 +276,28 @@ const newestRevisionWins: Rule = {
     'The replacement was acknowledged, but viewers do not get it.',
 };
 
+const replacementIsNeverPartial: Rule = {
+  ...neverPartial,
+  holds: 'normally',
+  findViolation: (history) =>
+    history.isOk('A', 'play') &&
+    listRenditions(history, 'A').length === 0 &&
+    'The video was published without its renditions.',
+};
+
+const downloadIsNewest: Rule = {
+  requirement: 'Once all work has finished, `download` returns only the newest revision.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    listOriginals(history, 'A').join() !== 'original-2-A' && 'A did not get just the new file back.',
+};
+
 export default {
   ...videoUpload,
   followUp: {
     change:
-      'A creator can now replace the file of a video, even while it is being processed. The video may be unavailable until the new file is ready.',
+      'A creator can now replace the file of a video, even while it is being processed. The video may be unavailable until the new file is ready. A replacement does not bring a deleted video back.',
     fields: {
       ...videoUpload.fields,
       revision: {
@@ -298,6 +318,22 @@ export default {
         clients: [['A', 'upload', replacement]],
         later: [['A', 'play']],
         rules: [succeeds(['A'], ['replacement'], SUCCEEDS), newestRevisionWins],
+      },
+      {
+        title:
+          'A uploads a video, replaces its file at once and tries to play it. C has uploaded another video.',
+        before: [['C', 'upload']],
+        clients: [['A', 'upload', replacement, 'play']],
+        later: [['A', 'download']],
+        rules: [replacementIsNeverPartial, downloadIsNewest],
+      },
+      {
+        title: 'A deletes a video, and a replacement of its file arrives late.',
+        shared: ['video_id'],
+        before: [['A', 'upload', 'remove']],
+        clients: [['A', replacement]],
+        later: [['C', 'play']],
+        rules: [staysDeleted],
       },
     ],
     hints: ['The worker for the old file can finish last. Which of its writes could then do harm?'],

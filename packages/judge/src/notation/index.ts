@@ -3,6 +3,7 @@
 export { isCopyOf, outlineDesign } from '../outline.ts';
 export { type Brief, createBrief, createStarter, listBriefSections } from '../problem/brief.ts';
 export { listCompletions } from './complete.ts';
+export { formatFlowDesign } from './format.ts';
 export {
   type ArchitectureGraph,
   buildArchitectureGraph,
