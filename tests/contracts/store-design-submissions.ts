@@ -51,6 +51,19 @@ export function describeDesignSubmissionsContract(getFixture: () => StoreFixture
       ]);
     });
 
+    it('lists the latest solutions, with what a later judge said if their author saved that', async () => {
+      const { designSubmissions } = getFixture().store;
+      const [ana, ben] = [await createLearner('Ana'), await createLearner('Ben')];
+      await submit(ana, 1, 'accepted');
+      const solution = await submit(ana, 2, 'accepted');
+      const followUp = await submit(ana, 3, 'accepted', { isFollowUp: true });
+      const { verdict: recheck } = await submit(ana, 4, 'rejected');
+      await submit(ben, 5, 'accepted');
+      await designSubmissions.saveRecheck(ana, solution.id, recheck);
+      await designSubmissions.saveRecheck(ben, followUp.id, recheck);
+      expect(await designSubmissions.listSolutions(ana)).toEqual([followUp, { ...solution, recheck }]);
+    });
+
     it('lets only its author read or dispute a submission', async () => {
       const { designSubmissions } = getFixture().store;
       const [ana, ben] = [await createLearner('Ana'), await createLearner('Ben')];

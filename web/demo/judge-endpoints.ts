@@ -10,6 +10,9 @@ import type {
 import {
   buildProblemDetails,
   deriveStatus,
+  findSolution,
+  getRecheckState,
+  getShownVerdict,
   isAssisted,
   type ProblemContent,
   selectKeptSubmissions,
@@ -27,6 +30,8 @@ export const judgeEndpoints: LocalEndpoints<Omit<JudgeApi, 'design/dispute'>> = 
       ...summary,
       status: getStatus({ problem: summary.id, isFollowUp: false }),
       followUpStatus: getStatus({ problem: summary.id, isFollowUp: true }),
+      recheckState: readRecheckState({ problem: summary.id, isFollowUp: false }),
+      followUpRecheckState: readRecheckState({ problem: summary.id, isFollowUp: true }),
     })),
   }),
   async 'design/problem'(target) {
@@ -54,17 +59,27 @@ export const judgeEndpoints: LocalEndpoints<Omit<JudgeApi, 'design/dispute'>> = 
     writeSubmissions(target, kept.reverse());
     return describeSubmission(submission);
   },
+  // The worker runs one job at a time, so judging only one solution lets a submission come in between.
+  async 'design/recheck'({ target }) {
+    const pending = (target ? [target] : await listTargets()).find(
+      (one) => readRecheckState(one) === 'pending',
+    );
+    const solution = pending && findSolution(readSubmissions(pending));
+    if (!solution) return {};
+    const recheck = await judge(pending, solution.text);
+    writeSubmissions(
+      pending,
+      readSubmissions(pending).map((one) => (one.id === solution.id ? { ...one, recheck } : one)),
+    );
+    return {};
+  },
   async 'design/stress'(input) {
     const result = await runInWorker('stress', input);
     if (!result) throw new Error('The stress test ran out of time. Simplify the design, and try again.');
     return result;
   },
   async 'design/submission'({ id }) {
-    const submission = (await listProblems())
-      .flatMap(({ id: problem }) =>
-        [false, true].flatMap((isFollowUp) => readSubmissions({ problem, isFollowUp })),
-      )
-      .find((one) => one.id === id);
+    const submission = (await listTargets()).flatMap(readSubmissions).find((one) => one.id === id);
     if (!submission) throw new Error('That submission is no longer kept.');
     return describeSubmission(submission);
   },
@@ -87,6 +102,13 @@ export const judgeEndpoints: LocalEndpoints<Omit<JudgeApi, 'design/dispute'>> = 
 const listProblems = async () =>
   (await readPublished<JudgeApi['design/problems']['output']>('design/problems')).problems;
 
+const listTargets = async (): Promise<JudgeTarget[]> =>
+  (await listProblems()).flatMap(({ id: problem }) =>
+    [false, true].map((isFollowUp) => ({ problem, isFollowUp })),
+  );
+
+const readRecheckState = (target: JudgeTarget) => getRecheckState(findSolution(readSubmissions(target)));
+
 const readContent = (target: JudgeTarget) => readPublished<ProblemContent>('design/content', target);
 
 const isAccepted = ({ verdict }: DesignSubmission) => verdict.verdict === 'accepted';
@@ -108,7 +130,7 @@ const judge = async (target: JudgeTarget, text: string): Promise<Verdict> =>
 const describeSubmission = async (submission: DesignSubmission) => ({
   submission,
   status: getStatus(submission),
-  diagram: await drawCounterexample(submission.verdict),
+  diagram: await drawCounterexample(getShownVerdict(submission)),
 });
 
 async function drawCounterexample(verdict: Verdict) {

@@ -51,6 +51,45 @@ const stepSchema = z.object({
   ),
 });
 
+const verdictSchema = z.looseObject({
+  verdict: z.enum(['accepted', 'rejected', 'not-judged']),
+  judgeVersion: z.int(),
+  test: z.nullable(testName),
+  passedTests: z.array(testName),
+  headline: z.string(),
+  requirement: z.nullable(z.string()),
+  counterexample: z.array(stepSchema),
+  foldedSteps: z.optional(z.array(z.object({ text: z.string(), line: z.optional(z.int()), after: z.int() }))),
+  errors: z.array(z.object({ line: z.int(), message: z.string() })),
+  monthlyCost: z.nullable(z.number()),
+  headroom: z.nullable(z.object({ factor: z.number(), limitedBy: z.string() })),
+  components: z.array(
+    z.object({
+      name: z.string(),
+      description: z.string(),
+      monthlyCost: z.number(),
+      utilization: z.nullable(z.number()),
+      billedUse: optionalText,
+    }),
+  ),
+  notJudged: z.array(z.string()),
+  bounds: z.optional(
+    z.nullable(
+      z.object({
+        scenarios: z.int(),
+        states: z.int(),
+        clients: z.int(),
+        faults: z.int(),
+        pauseSeconds: z.number(),
+        horizonSeconds: z.number(),
+      }),
+    ),
+  ),
+  warnings: z.optional(
+    z.array(z.object({ kind: z.literal('deadlock'), headline: z.string(), trace: z.array(stepSchema) })),
+  ),
+});
+
 const submissionSchema: z.ZodMiniType<DesignSubmission> = z.object({
   id: z.int(),
   problem: z.string(),
@@ -59,46 +98,8 @@ const submissionSchema: z.ZodMiniType<DesignSubmission> = z.object({
   text: z.string(),
   isAssisted: z.boolean(),
   isDisputed: z.boolean(),
-  verdict: z.looseObject({
-    verdict: z.enum(['accepted', 'rejected', 'not-judged']),
-    judgeVersion: z.int(),
-    test: z.nullable(testName),
-    passedTests: z.array(testName),
-    headline: z.string(),
-    requirement: z.nullable(z.string()),
-    counterexample: z.array(stepSchema),
-    foldedSteps: z.optional(
-      z.array(z.object({ text: z.string(), line: z.optional(z.int()), after: z.int() })),
-    ),
-    errors: z.array(z.object({ line: z.int(), message: z.string() })),
-    monthlyCost: z.nullable(z.number()),
-    headroom: z.nullable(z.object({ factor: z.number(), limitedBy: z.string() })),
-    components: z.array(
-      z.object({
-        name: z.string(),
-        description: z.string(),
-        monthlyCost: z.number(),
-        utilization: z.nullable(z.number()),
-        billedUse: optionalText,
-      }),
-    ),
-    notJudged: z.array(z.string()),
-    bounds: z.optional(
-      z.nullable(
-        z.object({
-          scenarios: z.int(),
-          states: z.int(),
-          clients: z.int(),
-          faults: z.int(),
-          pauseSeconds: z.number(),
-          horizonSeconds: z.number(),
-        }),
-      ),
-    ),
-    warnings: z.optional(
-      z.array(z.object({ kind: z.literal('deadlock'), headline: z.string(), trace: z.array(stepSchema) })),
-    ),
-  }),
+  verdict: verdictSchema,
+  recheck: z.optional(verdictSchema),
 });
 
 const formatTarget = ({ problem, isFollowUp }: JudgeTarget) =>

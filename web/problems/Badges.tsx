@@ -1,6 +1,6 @@
-import { Circle, CircleCheck, CircleDotDashed, LifeBuoy } from 'lucide-react';
+import { Circle, CircleCheck, CircleDotDashed, LifeBuoy, TriangleAlert } from 'lucide-react';
 import type { ProblemStatus } from '../../src/features/design/api.ts';
-import { PROBLEM_STATUS_LABELS } from '../../src/features/design/browser.ts';
+import { NO_LONGER_PASSES_LABEL, PROBLEM_STATUS_LABELS } from '../../src/features/design/browser.ts';
 import type { ProblemSummary } from '../../src/features/interview/api.ts';
 import { type Difficulty, DifficultyBadge } from '../components/DifficultyBadge.tsx';
 
@@ -28,6 +28,15 @@ export function StatusBadge({ status }: { readonly status: ProblemStatus }) {
   return (
     <span className={`badge ${tone}`}>
       <Icon /> {PROBLEM_STATUS_LABELS[status]}
+    </span>
+  );
+}
+
+export function NoLongerPassesBadge({ isFollowUp = false }: { readonly isFollowUp?: boolean }) {
+  return (
+    <span className="badge warning">
+      <TriangleAlert />{' '}
+      {isFollowUp ? `Follow-up ${NO_LONGER_PASSES_LABEL.toLowerCase()}` : NO_LONGER_PASSES_LABEL}
     </span>
   );
 }

@@ -13,7 +13,8 @@ import { interviewApi } from '../interviews/api.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useHasServer } from '../lib/session.ts';
 import { SavedDesignsLink } from '../saved-designs/links.tsx';
-import { getDifficulty, ProblemDifficulty, StatusBadge } from './Badges.tsx';
+import { getDifficulty, NoLongerPassesBadge, ProblemDifficulty, StatusBadge } from './Badges.tsx';
+import { useRecheck } from './useRecheck.ts';
 
 const STATUS_OPTIONS = mapValues(PROBLEM_STATUS_LABELS, (label) => ({ label }));
 
@@ -22,6 +23,9 @@ export default function ProblemListPage() {
   const catalog = interviewApi.useQuery('mock/problems', {});
   // A problem may have been solved a moment ago.
   const progress = designApi.useQuery('design/problems', {}, ALWAYS_RELOAD);
+  const recheckStates =
+    progress.data?.problems.flatMap((one) => [one.recheckState, one.followUpRecheckState]) ?? [];
+  useRecheck(recheckStates.filter((state) => state === 'pending').length, progress.mutate);
   if (!catalog.data) return <PendingPage query={catalog} />;
   if (!progress.data) return <PendingPage query={progress} />;
 
@@ -67,15 +71,18 @@ export default function ProblemListPage() {
           </>
         }
         renderRow={(problem) => {
+          const summary = judged.get(problem.id);
           const status = (
-            <>
+            <div className="problem-status">
               {problem.isJudged ? (
                 <StatusBadge status={problem.status} />
               ) : (
                 <span className="badge">Interview only</span>
               )}
+              {summary?.recheckState === 'failing' && <NoLongerPassesBadge />}
               {problem.hasSolvedFollowUp && <p className="hint">Follow-up solved</p>}
-            </>
+              {summary?.followUpRecheckState === 'failing' && <NoLongerPassesBadge isFollowUp />}
+            </div>
           );
           return (
             <tr key={problem.id}>
@@ -121,13 +128,14 @@ function Tutorials({ title, tutorials }: TutorialsProps) {
         <p className="hint">Each is a tiny problem that teaches one idea of the notation.</p>
       </div>
       <ol>
-        {tutorials.map(({ id, title: tutorialTitle, status }, i) => (
+        {tutorials.map(({ id, title: tutorialTitle, status, recheckState }, i) => (
           <li key={id}>
             <Link href={`/problems/${id}`} className="card">
               <strong>
                 {i + 1}. {tutorialTitle}
               </strong>
               <StatusBadge status={status} />
+              {recheckState === 'failing' && <NoLongerPassesBadge />}
             </Link>
           </li>
         ))}

@@ -1,5 +1,6 @@
 import './problems.css';
 import { Redirect, useParams, useSearchParams } from 'wouter';
+import { findSolution } from '../../src/features/design/browser.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
@@ -47,11 +48,7 @@ function Problem({ name, wantsFollowUp }: { readonly name: string; readonly want
       key={String(isFollowUp)}
       judged={query.data}
       problem={catalog.data}
-      originalSolution={
-        isFollowUp
-          ? original.data?.submissions.find(({ verdict }) => verdict.verdict === 'accepted')?.text
-          : undefined
-      }
+      originalSolution={isFollowUp ? findSolution(original.data?.submissions ?? [])?.text : undefined}
       nextTutorial={isTutorial ? tutorials[tutorialIndex + 1] : undefined}
       update={query.mutate}
     />

@@ -1,13 +1,21 @@
-import { ArrowRight } from 'lucide-react';
+import { ArrowRight, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { KeyedMutator } from 'swr';
 import { Link, useSearchParams } from 'wouter';
 import type {
+  DesignSubmission,
   JudgedProblemDetails,
   JudgedProblemSummary,
   SubmissionDetails,
 } from '../../src/features/design/api.ts';
-import { FROM_MEMORY_EXPLANATION } from '../../src/features/design/browser.ts';
+import {
+  FROM_MEMORY_EXPLANATION,
+  findSolution,
+  getRecheckState,
+  getShownVerdict,
+  isNoLongerPassing,
+  NO_LONGER_PASSES_EXPLANATION,
+} from '../../src/features/design/browser.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { getProblemDraftName } from '../../src/lib/drafts.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
@@ -27,6 +35,7 @@ import { Answer } from './Answer.tsx';
 import { Hints } from './Hints.tsx';
 import { getFollowUpPath, SizingOnlyLink, Statement } from './Statement.tsx';
 import { SubmissionList } from './SubmissionList.tsx';
+import { useRecheck } from './useRecheck.ts';
 
 interface ProblemWorkspaceProps {
   readonly judged: JudgedProblemDetails;
@@ -77,7 +86,12 @@ export function ProblemWorkspace({
   const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
   const [latestResult, setLatestResult] = useState<SubmissionDetails>();
   const shown = opened ? submissions.find(({ id }) => id === opened.submissionId) : latest;
-  const diagram = useSequenceDiagram(shown, latestResult);
+  const diagram = useSequenceDiagram(
+    shown && { id: shown.id, verdict: getShownVerdict(shown) },
+    latestResult,
+  );
+  const solution = findSolution(submissions);
+  useRecheck(getRecheckState(solution) === 'pending' ? 1 : 0, update, target);
 
   async function submit() {
     const result = await designApi.callSlow('design/submit', { ...target, text });
@@ -88,6 +102,8 @@ export function ProblemWorkspace({
     setOpened(design);
     if (!isWide) selectTab('design');
   }
+  const openSubmission = (submission: DesignSubmission) =>
+    open({ title: 'Your submission', text: submission.text, submissionId: submission.id });
   function close() {
     setOpened(undefined);
     // Otherwise a reload would cover the draft with the model answer's option again.
@@ -96,14 +112,15 @@ export function ProblemWorkspace({
 
   const judgedDesign: JudgedDesign | undefined = shown && {
     text: shown.text,
-    verdict: shown.verdict,
+    verdict: getShownVerdict(shown),
     diagram,
-    nextSteps:
-      shown.verdict.verdict === 'accepted' ? (
-        <NextSteps judged={judged} nextTutorial={nextTutorial} onShowAnswer={() => selectTab('answer')} />
-      ) : (
-        judged.sizingOnly && <SizingOnlyLink sizingOnly={judged.sizingOnly} />
-      ),
+    nextSteps: isNoLongerPassing(shown) ? (
+      <span className="hint">{NO_LONGER_PASSES_EXPLANATION}</span>
+    ) : shown.verdict.verdict === 'accepted' ? (
+      <NextSteps judged={judged} nextTutorial={nextTutorial} onShowAnswer={() => selectTab('answer')} />
+    ) : (
+      judged.sizingOnly && <SizingOnlyLink sizingOnly={judged.sizingOnly} />
+    ),
     dispute: hasServer && <DisputeButton submission={shown} onDisputed={() => update()} />,
   };
   const design = (
@@ -160,22 +177,33 @@ export function ProblemWorkspace({
     </>
   );
 
+  const notice = solution && isNoLongerPassing(solution) && (
+    <div className="callout warning" role="status">
+      <TriangleAlert />
+      <div className="stack">
+        <p>{NO_LONGER_PASSES_EXPLANATION}</p>
+        <div className="toolbar">
+          <button type="button" onClick={() => openSubmission(solution)}>
+            See how it fails
+          </button>
+        </div>
+      </div>
+    </div>
+  );
   const requestedTab = params.get('tab');
   const tabs = [
-    { id: 'problem', label: 'Problem', content: <Statement judged={judged} problem={problem} /> },
+    {
+      id: 'problem',
+      label: 'Problem',
+      content: <Statement judged={judged} problem={problem} notice={notice} />,
+    },
     ...(isWide ? [] : [{ id: 'design', label: 'Design', content: design }]),
     { id: 'hints', label: 'Hints', content: <Hints target={target} count={judged.hintCount} /> },
     {
       id: 'submissions',
       label: 'Submissions',
       content: (
-        <SubmissionList
-          submissions={submissions}
-          openedId={opened?.submissionId}
-          onOpen={(submission) =>
-            open({ title: 'Your submission', text: submission.text, submissionId: submission.id })
-          }
-        />
+        <SubmissionList submissions={submissions} openedId={opened?.submissionId} onOpen={openSubmission} />
       ),
     },
     {

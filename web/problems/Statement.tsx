@@ -1,4 +1,5 @@
 import { ArrowLeft, BookOpen, Code, Lock, Mic } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
@@ -16,10 +17,12 @@ interface StatementProps {
   readonly problem?: ProblemDetails;
   /** It is absent for a problem that the judge doesn't have, and during an interview on the problem. */
   readonly judged?: JudgedProblemDetails;
+  /** It appears below the title. */
+  readonly notice?: ReactNode;
 }
 
 /** The prompt and what the judge requires, with links to the follow-up, an interview and lessons. */
-export function Statement({ problem, judged }: StatementProps) {
+export function Statement({ problem, judged, notice }: StatementProps) {
   const hasServer = useHasServer();
   return (
     <div className="problem-text">
@@ -37,6 +40,7 @@ export function Statement({ problem, judged }: StatementProps) {
           {judged && <StatusBadge status={judged.status} />}
         </div>
       </header>
+      {notice}
       {problem && hasServer && <EarlierDraftNotice problemId={problem.id} />}
       {judged?.isFollowUp && (
         <div className="callout info">

@@ -1,9 +1,11 @@
 import { formatVerdictTitle } from '@quorum/judge/report';
 import { formatDollars } from '@quorum/util';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
+import { getShownVerdict, isNoLongerPassing } from '../../src/features/design/browser.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { VERDICT_STYLES } from '../judge/VerdictView.tsx';
+import { NoLongerPassesBadge } from './Badges.tsx';
 
 interface SubmissionListProps {
   /** The most recent comes first. */
@@ -27,8 +29,9 @@ export function SubmissionList({ submissions, openedId, onOpen }: SubmissionList
               <span className={`badge ${tone}`}>
                 <Icon /> {formatVerdictTitle(verdict)}
               </span>
+              {isNoLongerPassing(submission) && <NoLongerPassesBadge />}
               <span>
-                <InlineCode text={verdict.headline} />
+                <InlineCode text={getShownVerdict(submission).headline} />
               </span>
               <span className="hint">
                 <LocalTime epochMs={at} />

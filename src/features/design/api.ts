@@ -32,6 +32,11 @@ export type JudgeApi = {
   'design/problem': { input: JudgeTarget; output: JudgedProblemDetails };
   /** Judges a design and keeps the submission. Mistakes in the text are not a failure: see `Verdict.errors`. */
   'design/submit': { input: JudgeTarget & { text: string }; output: SubmissionDetails };
+  /**
+   * Judges solutions whose `RecheckState` is `pending` again: the target's, or else as many as take a few seconds. Reload
+   * the problems afterward, and call it again if any are left.
+   */
+  'design/recheck': { input: { target?: JudgeTarget }; output: Record<string, never> };
   /** Stress-tests a design, and keeps nothing. It is refused if the design fails Paths, and in an interview or an exam. */
   'design/stress': { input: StressRequest; output: StressResult };
   /** Opens one of the user's own submissions. */
@@ -60,6 +65,12 @@ export type StressRequest = JudgeTarget & StressSettings & { readonly text: stri
 /** `docs/guide/judge.md` says when each applies. `PROBLEM_STATUS_LABELS` in `browser.ts` has their names. */
 export type ProblemStatus = 'not-started' | 'attempted' | 'solved-with-help' | 'solved';
 
+/**
+ * Where a solution stands that an earlier version of the judge accepted. It is `pending` until the current version has
+ * judged it, and `failing` if it no longer passes. One that passes, or that the judge can't decide, has no state.
+ */
+export type RecheckState = 'pending' | 'failing';
+
 export interface JudgedProblemSummary {
   readonly id: string;
   readonly title: string;
@@ -67,6 +78,9 @@ export interface JudgedProblemSummary {
   readonly status: ProblemStatus;
   /** It is `not-started` for a problem that has no follow-up, too. */
   readonly followUpStatus: ProblemStatus;
+  /** These are about the latest accepted submission to the problem, and to its follow-up. */
+  readonly recheckState?: RecheckState;
+  readonly followUpRecheckState?: RecheckState;
 }
 
 export interface JudgedProblemDetails extends JudgeTarget {
@@ -92,6 +106,8 @@ export interface DesignSubmission extends JudgeTarget {
   readonly at: number;
   readonly text: string;
   readonly verdict: Verdict;
+  /** What a later version of the judge said, if it has judged this solution again. It never affects the status. */
+  readonly recheck?: Verdict;
   /** Whether it was written with the help of the answer. */
   readonly isAssisted: boolean;
   readonly isDisputed: boolean;

@@ -4,7 +4,11 @@ import type { ProblemStatus } from './api.ts';
 export {
   buildProblemDetails,
   deriveStatus,
+  findSolution,
+  getRecheckState,
+  getShownVerdict,
   isAssisted,
+  isNoLongerPassing,
   isSolved,
   type ProblemContent,
   selectKeptSubmissions,
@@ -20,6 +24,11 @@ export const PROBLEM_STATUS_LABELS: Readonly<Record<ProblemStatus, string>> = {
 /** States the rule that `judge/rules.ts` applies. */
 export const SOLVED_WITH_HELP_EXPLANATION =
   'After you see the answer, an accepted design counts as Solved with help. To earn Solved, wait a day without looking at the answer, and then write the design again from the starter. A copy of a listed design or of your earlier solution doesn’t count.';
+
+export const NO_LONGER_PASSES_LABEL = 'No longer passes';
+
+export const NO_LONGER_PASSES_EXPLANATION =
+  'An earlier version of the judge accepted your solution, but it no longer passes. The problem stays solved.';
 
 export const MAX_DISPUTE_NOTE_LENGTH = 1000;
 

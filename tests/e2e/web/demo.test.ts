@@ -12,6 +12,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TRAFFIC_FACTORS } from '../../../src/load-simulator/model/run-config.ts';
 import { interceptRequests, launchBrowser } from '../../support/browser.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
+import { createVersion1Solution } from '../../support/version-1-solutions.ts';
 import { auditView, VIEWPORTS } from '../../support/workspace.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-site-'));
@@ -158,6 +159,24 @@ describe('the static demo', () => {
     expect(
       await page.evaluate(`localStorage.getItem('progress/submissions/tutorial-2-conditions')`),
     ).toBeNull();
+    await page.context().close();
+  });
+
+  it('judges a solution from an earlier judge again, and keeps the result', async () => {
+    const { page, problems } = await openBrowserPage();
+    await page.goto('problems');
+    const key = 'progress/submissions/payments';
+    const stored = JSON.stringify([{ ...createVersion1Solution(), id: 1, isDisputed: false }]);
+    await page.evaluate(`localStorage.setItem('${key}', ${JSON.stringify(stored)})`);
+    await page.goto('problems/payments');
+    await page.getByRole('button', { name: 'See how it fails' }).click();
+    await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
+    expect(await page.evaluate(`localStorage.getItem('${key}')`)).toContain(
+      '"recheck":{"verdict":"rejected"',
+    );
+    await page.goto('problems');
+    await page.getByRole('row', { name: /Solved\s+No longer passes/ }).waitFor();
+    expect(problems).toEqual([]);
     await page.context().close();
   });
 

@@ -8,6 +8,7 @@ import { openStore } from '../../../src/app/store/index.ts';
 import { BOOKING_DRAWING, createExcalidrawBox, createExcalidrawFile } from '../../support/drawings.ts';
 import { DEADLOCKING_WALLET_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
+import { createVersion1Solution } from '../../support/version-1-solutions.ts';
 import {
   auditView,
   auditViewOn,
@@ -204,6 +205,32 @@ it('answers an old link with its replacement, and shows markup as text in what w
   await page.goto(PROBLEM_PATH);
   await page.getByRole('link', { name: 'Read or download it' }).click();
   for (const text of ['On the laptop', 'On the desktop']) await page.getByText(text).waitFor();
+  await page.context().close();
+});
+
+it('shows how a solution from an earlier judge fails, until another design passes', async () => {
+  const page = await workspace.openPage('Vi', '/problems');
+  const { me } = await (await page.request.get('/api/start')).json();
+  await page.getByRole('heading', { name: 'System design problems' }).waitFor();
+  const store = await openStore(DATABASE_URL);
+  const learner = await store.learners.find({ platform: 'page', workspaceId: 'page', id: me.id });
+  await store.designSubmissions.save(learner!.id, 'old', createVersion1Solution());
+  await store.close();
+
+  await page.reload();
+  const row = page.getByRole('row', { name: /Solved\s+No longer passes/ });
+  await row.waitFor();
+  expect(await auditView(page, 'problems-no-longer-passing')).toEqual([]);
+  await row.getByRole('link').click();
+  await click(page, 'See how it fails');
+  await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
+  expect(await auditView(page, 'problem-no-longer-passing')).toEqual([]);
+
+  await click(page, 'Back to my draft');
+  await click(page, 'Text');
+  await writeText(page, RIGHT_DESIGN);
+  await click(page, /^Submit/);
+  await page.getByRole('button', { name: 'See how it fails' }).waitFor({ state: 'detached' });
   await page.context().close();
 });
 

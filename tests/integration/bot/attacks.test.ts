@@ -83,6 +83,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'design/open': { id: '<sandbox>' },
     'design/problem': problem,
     'design/problems': NO_INPUT,
+    'design/recheck': { target: problem },
     'design/stress': { ...problem, text: RIGHT_DESIGN, traffic: 2, killed: [] },
     'design/submit': { ...problem, text: 'db: postgres' },
     'exercise/java-support': NO_INPUT,

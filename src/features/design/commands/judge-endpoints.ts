@@ -7,9 +7,10 @@ import { allowAll } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { DesignSubmission, JudgeApi, SubmissionDetails } from '../api.ts';
-import { MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
+import { getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
 import { stressJob } from '../jobs.ts';
 import { revealListedDesign } from '../judge/listed-designs.ts';
+import { recheckSolutions } from '../judge/rechecks.ts';
 import { requireStressTarget } from '../judge/stress.ts';
 import {
   describeJudgedProblem,
@@ -47,6 +48,14 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
       const target = await requireUnlockedTarget(request, context);
       const { submission } = await submitDesign(target, request.text, context);
       return describeSubmission(submission, context);
+    },
+  },
+  'design/recheck': {
+    input: z.object({ target: targetSchema.optional() }),
+    policy: allowAll,
+    async run({ target }, context) {
+      await recheckSolutions(context, target && (await requireUnlockedTarget(target, context)));
+      return {};
     },
   },
   'design/stress': {
@@ -102,7 +111,7 @@ async function describeSubmission(
   return {
     submission,
     status: await loadProblemStatus(submission, context),
-    diagram: await encodeCounterexample(submission.verdict, context),
+    diagram: await encodeCounterexample(getShownVerdict(submission), context),
   };
 }
 

@@ -29,14 +29,21 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { type JudgedTarget, requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { judgeActions, stressActions } from '../actions.ts';
-import type { DesignSubmission, JudgedProblemSummary, JudgeTarget } from '../api.ts';
+import type { DesignSubmission, JudgedProblemSummary, JudgeTarget, RecheckState } from '../api.ts';
 import {
   FROM_MEMORY_EXPLANATION,
+  findSolution,
+  getRecheckState,
+  getShownVerdict,
+  isNoLongerPassing,
   isSolved,
+  NO_LONGER_PASSES_EXPLANATION,
+  NO_LONGER_PASSES_LABEL,
   PROBLEM_STATUS_LABELS,
   SOLVED_WITH_HELP_EXPLANATION,
 } from '../browser.ts';
 import { importDrawingJob } from '../jobs.ts';
+import { recheckSolutions } from '../judge/rechecks.ts';
 import {
   describeJudgedProblem,
   listJudgedProblems,
@@ -120,11 +127,13 @@ async function findLatestSubmission(target: JudgedTarget, { store, learner }: De
     problem: target.problem,
     isFollowUp: false,
   });
-  return originals.find(({ verdict }) => verdict.verdict === 'accepted');
+  return findSolution(originals);
 }
 
 export async function buildProblemListReply(context: DesignContext): Promise<Reply> {
+  await recheckSolutions(context);
   const entries = await listJudgedProblems(context);
+  const states = entries.flatMap((entry) => [entry.recheckState, entry.followUpRecheckState]);
   const formatList = (title: string, group: readonly JudgedProblemSummary[]) => {
     const solvedCount = group.filter(({ status }) => isSolved(status)).length;
     return text(
@@ -136,6 +145,13 @@ export async function buildProblemListReply(context: DesignContext): Promise<Rep
     text(
       'Write a design, and the judge either accepts it or shows how it fails. The tutorials teach the notation.',
     ),
+    ...(states.includes('failing')
+      ? [
+          text(
+            `The judge has changed. A problem that is marked “${NO_LONGER_PASSES_LABEL}” stays solved, and you can open it to see how your solution fails.`,
+          ),
+        ]
+      : []),
     formatList(
       'Tutorials',
       entries.filter(({ isTutorial }) => isTutorial),
@@ -158,15 +174,29 @@ export async function buildProblemListReply(context: DesignContext): Promise<Rep
   );
 }
 
-function formatProblemLine({ id, title, status, followUpStatus }: JudgedProblemSummary): string {
+const formatRecheckState = (state: RecheckState | undefined): string =>
+  state ? ` · ${state === 'failing' ? NO_LONGER_PASSES_LABEL : 'Not yet checked by the new judge'}` : '';
+
+function formatProblemLine(problem: JudgedProblemSummary): string {
+  const { id, title, status, followUpStatus, recheckState, followUpRecheckState } = problem;
   const label = PROBLEM_STATUS_LABELS[status];
   const followUp =
-    followUpStatus === 'not-started' ? '' : ` (follow-up: ${PROBLEM_STATUS_LABELS[followUpStatus]})`;
-  return `- ${title} \`${id}\`: ${status === 'not-started' ? label : `**${label}**`}${followUp}`;
+    followUpStatus === 'not-started'
+      ? ''
+      : ` (follow-up: ${PROBLEM_STATUS_LABELS[followUpStatus]}${formatRecheckState(followUpRecheckState)})`;
+  return `- ${title} \`${id}\`: ${status === 'not-started' ? label : `**${label}**`}${formatRecheckState(recheckState)}${followUp}`;
 }
 
+/** Presents a submission's verdict. If it no longer passes, this says so, and gives the later verdict instead. */
+const buildShownVerdictBlocks = async (submission: DesignSubmission, context: DesignContext) => [
+  ...(isNoLongerPassing(submission) ? [text(`**${NO_LONGER_PASSES_EXPLANATION}**`)] : []),
+  ...(await buildVerdictBlocks(getShownVerdict(submission), context)),
+];
+
 export async function buildBriefReply(target: JudgedTarget, context: DesignContext): Promise<Reply> {
+  await recheckSolutions(context, target);
   const { statement, brief, status, followUp, submissions } = await describeJudgedProblem(target, context);
+  const solution = findSolution(submissions);
   const latestSubmission = await findLatestSubmission(target, context);
   const writeButton = await createDraftButton(target, latestSubmission, context);
   const args = toActionArgs(target);
@@ -175,7 +205,8 @@ export async function buildBriefReply(target: JudgedTarget, context: DesignConte
     ...splitCodeBlocks(statement),
     ...buildBriefBlocks(brief),
     ...buildSizingOnlyBlocks(target),
-    footnote(`Status: ${PROBLEM_STATUS_LABELS[status]}`),
+    ...(solution && isNoLongerPassing(solution) ? await buildShownVerdictBlocks(solution, context) : []),
+    footnote(`Status: ${PROBLEM_STATUS_LABELS[status]}${formatRecheckState(getRecheckState(solution))}`),
     buttons(
       writeButton,
       ...(latestSubmission || hasDraft(target, context)
@@ -255,7 +286,8 @@ export async function buildSubmissionReply(
   context: DesignContext,
   { showsText = false, notice = [] }: { showsText?: boolean; notice?: readonly MessageBlock[] } = {},
 ): Promise<Reply> {
-  const { id, verdict } = submission;
+  const { id } = submission;
+  const verdict = getShownVerdict(submission);
   const target = await requireJudgedTarget(submission.problem, submission.isFollowUp);
   const status = await loadProblemStatus(target, context);
   const isAccepted = verdict.verdict === 'accepted';
@@ -278,7 +310,7 @@ export async function buildSubmissionReply(
         createBriefButton(target),
       ];
   return privateReply(
-    ...(await buildVerdictBlocks(verdict, context)),
+    ...(await buildShownVerdictBlocks(submission, context)),
     ...(verdict.verdict === 'not-judged' && !hasMistakes ? buildSizingOnlyBlocks(target) : []),
     ...(isAccepted && status === 'solved-with-help' ? [text(SOLVED_WITH_HELP_EXPLANATION)] : []),
     ...(showsText && fitsInForm ? [code(submission.text)] : []),
@@ -324,8 +356,8 @@ export async function buildHistoryReply(
       text('You haven’t submitted a design for this problem.'),
       buttons(createBriefButton(target)),
     );
-  const formatEntry = ({ verdict, isDisputed }: DesignSubmission, index: number) =>
-    `${index + 1}. ${formatVerdictTitle(verdict)}${isDisputed ? ' (disputed)' : ''}`;
+  const formatEntry = (one: DesignSubmission, index: number) =>
+    `${index + 1}. ${formatVerdictTitle(one.verdict)}${isNoLongerPassing(one) ? formatRecheckState('failing') : ''}${one.isDisputed ? ' (disputed)' : ''}`;
   return privateReply(
     heading(`${formatTitle(target)}: your submissions`),
     text(submissions.map((one, index) => `${formatEntry(one, index)}, ${formatTimeTag(one.at)}`).join('\n')),

@@ -1,8 +1,15 @@
 /** The rules for submissions and statuses. They use no I/O, so the static demo applies them in the browser. */
 import { createBrief, createStarter } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
+import { JUDGE_VERSION, type Verdict } from '@quorum/judge/verdict';
 import { DAY_MS } from '@quorum/util';
-import type { DesignSubmission, JudgedProblemDetails, JudgeTarget, ProblemStatus } from '../api.ts';
+import type {
+  DesignSubmission,
+  JudgedProblemDetails,
+  JudgeTarget,
+  ProblemStatus,
+  RecheckState,
+} from '../api.ts';
 
 /** For each problem, a learner keeps this many of their latest submissions, and of their latest disputed ones. */
 export const MAX_KEPT_SUBMISSIONS = 20;
@@ -15,6 +22,9 @@ export interface ProblemContent
   readonly answers: readonly { readonly title: string; readonly text: string }[];
 }
 
+export const isSameTarget = (a: JudgeTarget, b: JudgeTarget): boolean =>
+  a.problem === b.problem && a.isFollowUp === b.isFollowUp;
+
 export const isSolved = (status: ProblemStatus): boolean =>
   status === 'solved' || status === 'solved-with-help';
 
@@ -24,6 +34,29 @@ export const deriveStatus = ({
   isAcceptedUnaided,
 }: Record<'isAccepted' | 'isAcceptedUnaided', boolean>) =>
   isAcceptedUnaided ? 'solved' : isAccepted ? 'solved-with-help' : 'attempted';
+
+/**
+ * Returns a learner's solution, which is their latest accepted submission.
+ *
+ * @param submissions The learner's, most recent first.
+ */
+export const findSolution = (submissions: readonly DesignSubmission[]): DesignSubmission | undefined =>
+  submissions.find(({ verdict }) => verdict.verdict === 'accepted');
+
+/** A text that the notation no longer allows fails as surely as one that is rejected. An undecided one doesn't. */
+export function getRecheckState(solution: DesignSubmission | undefined): RecheckState | undefined {
+  if (!solution) return undefined;
+  const { verdict, recheck } = solution;
+  if ((recheck ?? verdict).judgeVersion < JUDGE_VERSION) return 'pending';
+  return recheck && (recheck.verdict === 'rejected' || recheck.errors.length > 0) ? 'failing' : undefined;
+}
+
+export const isNoLongerPassing = (submission: DesignSubmission | undefined): boolean =>
+  getRecheckState(submission) === 'failing';
+
+/** Returns the verdict to show for a submission, which is the later one if it no longer passes. */
+export const getShownVerdict = (submission: DesignSubmission): Verdict =>
+  (isNoLongerPassing(submission) && submission.recheck) || submission.verdict;
 
 /** @param submissions The learner's, most recent first. */
 export function buildProblemDetails(
@@ -91,7 +124,7 @@ export const normalizeDesign = (text: string): string =>
     .join('');
 
 /**
- * Returns the latest submissions, the latest disputed ones and those that the status rests on, in their order.
+ * Returns the latest submissions, the latest disputed ones, the solution and those that the status rests on, in their order.
  *
  * @param submissions A learner's submissions to one problem or follow-up, oldest first.
  */
@@ -104,6 +137,7 @@ export function selectKeptSubmissions<Submission>(
     ...submissions.slice(-MAX_KEPT_SUBMISSIONS),
     ...submissions.filter((one) => describe(one).isDisputed).slice(-MAX_KEPT_DISPUTES),
     accepted[0],
+    accepted.at(-1),
     accepted.find((one) => !describe(one).isAssisted),
   ]);
   return submissions.filter((one) => kept.has(one));

@@ -15,13 +15,12 @@ import type {
 } from '../api.ts';
 import type { JudgeContext } from '../services.ts';
 import type { ProblemProgress } from '../store/submissions.ts';
-import { buildProblemDetails, isAssisted, isSolved } from './rules.ts';
+import { buildProblemDetails, getRecheckState, isAssisted, isSameTarget, isSolved } from './rules.ts';
 import { judgeInWorker } from './verdicts.ts';
 
 /** Returns the status of a problem or follow-up, given the result of `listProgress`. */
 const getProblemStatus = (progress: readonly ProblemProgress[], target: JudgeTarget): ProblemStatus =>
-  progress.find(({ problem, isFollowUp }) => problem === target.problem && isFollowUp === target.isFollowUp)
-    ?.status ?? 'not-started';
+  progress.find((one) => isSameTarget(one, target))?.status ?? 'not-started';
 
 export const loadProblemStatus = async (target: JudgeTarget, { store, learner }: JudgeContext) =>
   getProblemStatus(await store.designSubmissions.listProgress(learner.id), target);
@@ -29,10 +28,15 @@ export const loadProblemStatus = async (target: JudgeTarget, { store, learner }:
 /** Lists the tutorials in teaching order, and then the problems by level, with the learner's statuses. */
 export async function listJudgedProblems({ store, learner }: JudgeContext): Promise<JudgedProblemSummary[]> {
   const progress = await store.designSubmissions.listProgress(learner.id);
+  const solutions = await store.designSubmissions.listSolutions(learner.id);
+  const getState = (target: JudgeTarget) =>
+    getRecheckState(solutions.find((one) => isSameTarget(one, target)));
   return (await listJudgedTitles()).map((entry) => ({
     ...entry,
     status: getProblemStatus(progress, { problem: entry.id, isFollowUp: false }),
     followUpStatus: getProblemStatus(progress, { problem: entry.id, isFollowUp: true }),
+    recheckState: getState({ problem: entry.id, isFollowUp: false }),
+    followUpRecheckState: getState({ problem: entry.id, isFollowUp: true }),
   }));
 }
 

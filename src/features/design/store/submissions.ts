@@ -2,7 +2,7 @@
 
 import type { Verdict } from '@quorum/judge/verdict';
 import { getElementOrThrow } from '@quorum/util';
-import { and, desc, eq, gte, inArray, isNotNull, sql } from 'drizzle-orm';
+import { and, desc, eq, gte, inArray, isNotNull, max, sql } from 'drizzle-orm';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
@@ -38,6 +38,7 @@ export const designSubmissionTables = defineTables((schema) => {
       text: text().notNull(),
       /** It includes the judge's version, and is never recomputed. */
       verdict: json<Verdict>().notNull(),
+      recheck: json<Verdict>(),
     },
     (t) => [
       uniqueIndex('design_submissions_event').on(t.event),
@@ -68,8 +69,9 @@ export interface ProblemProgress extends JudgeTarget {
 }
 
 function toSubmission(row: RowOf<typeof designSubmissionTables, 'designSubmissions'>): DesignSubmission {
-  const { id, problem, isFollowUp, at, text, verdict, isAssisted, disputeNote } = row;
-  return { id, problem, isFollowUp, at, text, verdict, isAssisted, isDisputed: disputeNote !== null };
+  const { id, problem, isFollowUp, at, text, verdict, recheck, isAssisted, disputeNote } = row;
+  const isDisputed = disputeNote !== null;
+  return { id, problem, isFollowUp, at, text, verdict, ...(recheck && { recheck }), isAssisted, isDisputed };
 }
 
 async function saveAnswerView(
@@ -128,7 +130,7 @@ export function createDesignSubmissionRepository(database: Database) {
     save: (
       learner: number,
       event: string,
-      submission: Omit<DesignSubmission, 'id' | 'isDisputed'>,
+      submission: Omit<DesignSubmission, 'id' | 'recheck' | 'isDisputed'>,
     ): Promise<DesignSubmission> =>
       database.transaction(async (tx) => {
         await lockLearners(tx, [learner]);
@@ -179,6 +181,23 @@ export function createDesignSubmissionRepository(database: Database) {
           .where(and(eq(submissions.learner, learner), eq(submissions.isAccepted, true)))
           .orderBy(submissions.id),
       );
+    },
+    /** Returns the learner's latest accepted submission to each problem and follow-up, most recent first. */
+    async listSolutions(learner: number): Promise<readonly DesignSubmission[]> {
+      const { id, problem, isFollowUp, isAccepted } = submissions;
+      const rows = await database.read((db) => {
+        const latestIds = db
+          .select({ id: max(id) })
+          .from(submissions)
+          .where(and(eq(submissions.learner, learner), eq(isAccepted, true)))
+          .groupBy(problem, isFollowUp);
+        return db.select().from(submissions).where(inArray(id, latestIds)).orderBy(desc(id));
+      });
+      return rows.map(toSubmission);
+    },
+    /** Keeps what the current judge says about one of the learner's submissions, beside its first verdict. */
+    async saveRecheck(learner: number, id: number, recheck: Verdict): Promise<void> {
+      await database.write((db) => db.update(submissions).set({ recheck }).where(matchOwnId(learner, id)));
     },
     /** Returns up to `limit` of the submissions since a time that were not accepted, most recent first. */
     async listUnaccepted(

@@ -1,0 +1,1 @@
+ALTER TABLE `design_submissions` ADD `recheck` text;
