@@ -75,6 +75,7 @@ describe('the step at which things went wrong', () => {
     ['amazon-locker', 'free-the-door-on-every-report', 'free = free + 1', 'both take effect'],
     ['chat', 'no-deduplication', 'insert into messages', 'both take effect'],
     ['payments', 'save-then-send', 'the key is taken', 'the second stops here'],
+    ['food-delivery', 'refuse-the-retry', 'no row matches', 'An equal request got past'],
     ['digital-wallet', 'two-commits', 'crashes', 'the rest of this run never does'],
     ['leaderboard', 'only-redis', 'fails over', 'is lost'],
     ['error-alerts', 'each-host-alone', 'is true', 'never reaches `call page'],

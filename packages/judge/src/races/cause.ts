@@ -77,6 +77,7 @@ class CauseFinder {
       this.#findDisturbance() ??
       this.#findOverwrite() ??
       this.#findOutdatedRefusal() ??
+      this.#findRefusedCopy() ??
       this.#findSymptom()
     );
   }
@@ -365,6 +366,28 @@ class CauseFinder {
               `The run gets here because the read in step ${readStep} did not see step ${changeStep}.`,
           };
       }
+    }
+    return undefined;
+  }
+
+  /** Two clients send equal requests, and the second is refused at a line that the first got past. */
+  #findRefusedCopy(): Cause | undefined {
+    const statements = this.#events.filter(isStatementEvent);
+    for (const { event, attempt } of this.#observed) {
+      if (event.kind !== 'reply' || event.reply.status === 'ok') continue;
+      const at = statements.find((one) => one.attempt === attempt && takesExit(one));
+      const first = statements.find(
+        (one) =>
+          one.event.statement === at?.event.statement &&
+          !takesExit(one) &&
+          isEqual(one.event.run.start, at.event.run.start),
+      );
+      if (at && first)
+        return {
+          at,
+          cited: [first],
+          explain: (step) => `An equal request got past this line in step ${step}, but this one stops here.`,
+        };
     }
     return undefined;
   }
