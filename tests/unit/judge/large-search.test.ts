@@ -45,7 +45,7 @@ on download:
   return :original
 `;
 
-it('decides a design that has half a million states', async () => {
+it('decides a design that has a million states', async () => {
   const { specification } = await requireJudgedTarget('video-upload', false);
   expect(judgeDesign(specification, RACE_TO_PUBLISH).verdict).toBe('accepted');
 });

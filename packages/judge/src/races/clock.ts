@@ -36,6 +36,8 @@ const isInFlight = ({ value }: InternedRun): boolean => value.hasStarted === tru
 const isLateCall = ({ value }: InternedRun): boolean => value.landsBy !== undefined;
 
 export class Clock {
+  /** The longest pause in a run that has no fault. */
+  readonly maxPauseSeconds: number;
   readonly #machine: Machine;
   readonly #deadlines = new Map<Contents, readonly number[]>();
   /** The parts that hold something with a time in it. */
@@ -48,6 +50,9 @@ export class Clock {
     this.#machine = machine;
     this.#timedParts = [...machine.layout.tables.values(), machine.layout.cached];
     this.#hasDeadline = withinSeconds !== undefined && !isWindow;
+    // A delay that is longer than the deadline can't help to meet it, so no pause has to outlast one.
+    const longestUseful = Math.max(TIMING.retryWindowSeconds, withinSeconds ?? Infinity);
+    this.maxPauseSeconds = Math.min(MAX_PAUSE_SECONDS, longestUseful);
   }
 
   #listStoredDeadlines(world: World, part: Part): readonly number[] {

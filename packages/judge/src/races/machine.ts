@@ -447,6 +447,11 @@ export class Machine {
 
   /** Whether a run's next step commutes with everything that the others can do, so that it may as well come first. */
   isIndependent(state: State, run: InternedRun): boolean {
+    // Once the third party has seen its idempotency key, a late call can do nothing, whenever it lands.
+    if (run.value.landsBy !== undefined) {
+      const event = this.#getEffects(state.world, run, 'step')[0]?.events[0];
+      return event?.kind === 'statement' && event.note === 'repeated';
+    }
     const statement = this.#getRecord(run).independentStatement;
     if (!statement) return false;
     // Of two copies of a request, the first to reply is the one that the client hears.

@@ -19,7 +19,7 @@ import type { History } from '../problem/history.ts';
 import { type Rule, type Scenario, type Script, START_TIME } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
 import type { SearchBounds } from '../verdict.ts';
-import { type DelayLimits, MAX_PAUSE_SECONDS } from './clock.ts';
+import type { DelayLimits } from './clock.ts';
 import { Machine, type Move, type State } from './machine.ts';
 import type { Program } from './program.ts';
 import {
@@ -153,7 +153,7 @@ class ScenarioSearch {
     return {
       clients: new Set(this.#scenario.clients.map(([client]) => client)).size,
       faults: this.allowedDisturbances & FAULT ? 1 : 0,
-      pauseSeconds: this.allowedDisturbances & PAUSE ? MAX_PAUSE_SECONDS : 0,
+      pauseSeconds: this.allowedDisturbances & PAUSE ? this.#machine.clock.maxPauseSeconds : 0,
       horizonSeconds: getEndTime(this.#machine) - START_TIME,
     };
   }
@@ -269,7 +269,8 @@ class ScenarioSearch {
   }
 
   #getDelayLimits(disturbances: number): DelayLimits {
-    const pauseSeconds = disturbances & FAULT ? TIMING.retryWindowSeconds : MAX_PAUSE_SECONDS;
+    const pauseSeconds =
+      disturbances & FAULT ? TIMING.retryWindowSeconds : this.#machine.clock.maxPauseSeconds;
     return { endTime: getEndTime(this.#machine), pauseSeconds };
   }
 

@@ -115,14 +115,17 @@ export function findStepBounds(program: Flows, timeOffsets: readonly number[]): 
     const { statement } = instruction;
     const deadlineSeconds = findDeadlineSeconds(statement);
     if (deadlineSeconds === undefined) continue;
-    const isUnconditional =
-      statement.verb === 'insert' && typeof statement.onConflict === 'object' && !statement.where;
+    // A write takes a lock only if its flow acts on whether it succeeded.
+    const next = getElementOrThrow(program.flows, position.flow).instructions[instruction.next];
+    const isChecked =
+      statement.exit !== undefined || (next?.kind === 'statement' && next.statement.verb === 'if');
     const durations =
       statement.verb === 'send' ? [deadlineSeconds] : timeOffsets.map((offset) => deadlineSeconds + offset);
     visitLaterSteps(program, position, (later, seconds) => {
       const bound = bounds.get(later) as StepBound;
       bound.seconds = Math.max(bound.seconds, ...durations.filter((duration) => duration <= seconds));
-      if (isTableStatement(statement) && !isUnconditional) bound.lockedTables.add(statement.table);
+      if (isTableStatement(statement) && isChecked && !later.isIndependent)
+        bound.lockedTables.add(statement.table);
     });
   }
   return bounds;
