@@ -1,5 +1,6 @@
 /** Loads the judged problems, and makes random designs for them. */
 
+import { judgeDesign } from '@quorum/judge';
 import type { Flow } from '@quorum/judge/notation';
 import {
   createBrief,
@@ -28,6 +29,20 @@ export const loadAllJudgedProblems = (): Promise<JudgedProblem[]> =>
   Promise.all(
     [...listTutorialIds(), ...listJudgedProblemIds()].map(async (id) => (await loadJudgedProblem(id))!),
   );
+
+/** A replacement in a design's text, in which `$&` stands for what is replaced. */
+export type Edit = readonly [from: string, to: string];
+
+/** Judges a listed design with some of its text replaced. */
+export async function judgeEdited(problem: string, name: string, ...edits: Edit[]) {
+  const { specification, designs } = (await loadJudgedProblem(problem))!;
+  let { text } = designs.find((design) => design.name === name)!;
+  for (const [from, to] of edits) {
+    if (!text.includes(from)) throw new Error(`${problem}/${name} does not contain: ${from}`);
+    text = text.replace(from, to);
+  }
+  return judgeDesign(specification, text);
+}
 
 /** Runs only the Races test. It returns undefined if the text has a mistake. */
 export function searchRaces(

@@ -288,6 +288,8 @@ const amazonLocker = {
       p99Ms: 2000,
     },
   },
+  // A package that is not collected in three days is taken back, which is not judged.
+  promiseDays: 3,
   scenarios,
   traffic: [
     {

@@ -198,6 +198,7 @@ const chat = {
       p99Ms: 800,
     },
   },
+  retentionDays: { text: RETENTION_DAYS },
   scenarios: [
     {
       title: 'A sends a message, and C reads it later.',

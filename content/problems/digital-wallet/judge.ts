@@ -162,6 +162,8 @@ const digitalWallet = {
     },
   },
   retentionDays: { details: 90 },
+  // Transfers are archived, but the money that they moved stays.
+  promiseDays: Infinity,
   scenarios: [
     {
       title: 'Three accounts have 100 each. A sends 30 from the first to the second.',

@@ -112,6 +112,7 @@ const errorAlerts: Specification = {
       p99Ms: 1000,
     },
   },
+  promiseDays: 1,
   scenarios: [
     {
       title: 'A host reports 150 errors, and the threshold is 100.',

@@ -1,8 +1,6 @@
 import type { Client, History, Request, Rule, Scenario, Specification } from '@quorum/judge/problem';
 import { createOverlappingRetry, findForAnyClient, succeeds } from '@quorum/judge/problem';
 
-const YEAR_SECONDS = 365 * 86_400;
-
 const listContents = (history: History, client: Client) =>
   history.listValues(client, 'open').filter((value) => String(value).startsWith('content-'));
 
@@ -147,8 +145,6 @@ const fileSync = {
       title: 'A creates a file, and C opens it later.',
       shared: ['folder', 'file'],
       clients: [['A', 'save']],
-      withinSeconds: YEAR_SECONDS,
-      isWindow: true,
       later: [['C', 'open']],
       rules: [neverLost],
     },

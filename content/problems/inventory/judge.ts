@@ -101,6 +101,8 @@ export default {
     },
   },
   retentionDays: { order_id: 30 },
+  // Orders are archived, but the stock that they took stays gone.
+  promiseDays: Infinity,
   scenarios: [
     {
       title: 'Two orders want the last unit.',

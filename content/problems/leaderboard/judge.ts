@@ -160,6 +160,8 @@ const leaderboard: Specification = {
       fields: ['player', 'season'],
     },
   },
+  // A season lasts a calendar month.
+  promiseDays: 31,
   scenarios: [
     {
       title: 'A player wins 30 points.',

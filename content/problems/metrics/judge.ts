@@ -200,6 +200,7 @@ function findWrongPeak(history: History): string | false {
 const peakIsRight: Rule = {
   requirement: 'Once all work has finished, `peak` is the highest value of its hour.',
   holds: 'always',
+  promiseDays: 365,
   checked: 'at the end',
   findViolation: findWrongPeak,
 };

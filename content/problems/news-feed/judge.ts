@@ -41,6 +41,8 @@ const postsSucceed = (clients: readonly Client[]) => succeeds(clients, ['post'],
 const followersSeePosts: Rule = {
   requirement: "A post is in its followers' feeds within five seconds, until newer ones displace it.",
   holds: 'normally',
+  // The timeline of a reader who stays away may expire, since rebuilding it is not judged.
+  promiseDays: 7,
   checked: 'at the end',
   findViolation(history) {
     const author = (['B', 'C'] as const).find(

@@ -82,6 +82,7 @@ const optOutIsHonored: Rule = {
   requirement:
     'From a minute after an opt-out, the customer gets no marketing, even if it was already waiting.',
   holds: 'always',
+  promiseDays: Infinity,
   checked: 'at the end',
   findViolation: (history) =>
     history.countReplies('opt_out') > 0 &&
@@ -152,6 +153,7 @@ const notifications = {
       limitPerSecond: 20_000,
     },
   },
+  promiseDays: 30,
   scenarios: [
     // A design may handle each kind in its own way, so each is tested.
     ...Object.entries(KIND_NAMES).flatMap(([kind, name]): Scenario[] => [
@@ -204,11 +206,9 @@ const notifications = {
       rules: [succeeds(['B'], ['opt_out'], REQUESTS_SUCCEED), optOutIsHonored],
     },
     {
-      title: 'A customer opts out. A year later, A submits marketing.',
+      title: 'A customer opts out. Much later, A submits marketing.',
       ...marketing,
       clients: [['A', 'opt_out']],
-      withinSeconds: 365 * DAY_SECONDS,
-      isWindow: true,
       later: [['A', 'submit']],
       rules: [optOutIsHonored],
     },

@@ -158,6 +158,8 @@ const promoCodes = {
       p99Ms: 50,
     },
   },
+  // We assume that a code is valid for a month.
+  promiseDays: 30,
   scenarios: [
     {
       title: 'Two customers want the last use.',

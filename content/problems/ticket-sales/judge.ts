@@ -167,6 +167,8 @@ const ticketSales = {
       p99Ms: 300,
     },
   },
+  // We assume that a sale opens up to a year before its concert.
+  promiseDays: 365,
   scenarios: [
     {
       title: 'A fan holds a seat and pays.',

@@ -53,7 +53,7 @@ const removedLinkStops: Rule = {
   findViolation: (history) =>
     history.isOk('A', 'remove') &&
     listUrls(history, 'C').length > 0 &&
-    'Five minutes after it was removed, the link still works.',
+    'The link still works, although it was removed at least five minutes ago.',
 };
 
 const deadLinkIsMissing: Rule = {
@@ -188,12 +188,15 @@ export default {
       rules: [removedLinkStops, deadLinkIsMissing, otherLinksStay, succeeds(['A'], ['remove'], SUCCEEDS)],
     },
     {
-      title: 'A removes a link, and B asks for its code days later.',
+      title: 'A removes a link, and later C opens it and B asks for its code.',
       shared: ['code'],
       before: [['A', 'create']],
       clients: [['A', 'remove']],
-      later: [['B', 'create']],
-      rules: [codeIsUnique],
+      later: [
+        ['C', 'open'],
+        ['B', 'create'],
+      ],
+      rules: [codeIsUnique, removedLinkStops],
     },
     ...[COUNT_DELAY_SECONDS, undefined].map((withinSeconds) => ({
       title: "A and C open A's link at once.",

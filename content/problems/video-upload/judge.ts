@@ -171,6 +171,7 @@ const videoUpload = {
       p99Ms: 800,
     },
   },
+  promiseDays: 365,
   scenarios: [
     {
       title: 'A uploads a video, and comes back later.',

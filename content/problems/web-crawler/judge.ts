@@ -147,6 +147,7 @@ const webCrawler = {
       cpuMs: 20,
     },
   },
+  promiseDays: 30,
   scenarios: [
     {
       title: 'A URL is discovered, and the indexer reads it later.',

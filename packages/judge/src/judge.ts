@@ -7,7 +7,7 @@
  *   contracts.ts What each store supports, and what it can lose or return late.
  *   paths.ts     Test 1: the data can reach each operation, and the stores support the statements.
  *   pages.ts     Which queries that test holds to the length of a page.
- *   races/       Test 2: the rules hold in every order of events (`search.ts`).
+ *   races/       Test 2: the rules hold in every order of events (`search.ts`), at the design's own bounds (`bounds/`).
  *   capacity/    Test 3: the peak load and the bill fit.
  *   load/        Tests 4 and 5: latency targets and deadlines are met (`index.ts`), and failures survived (`faults.ts`).
  *   verdict.ts   The result.
@@ -31,6 +31,7 @@ import type { FlowDesign } from './notation/syntax.ts';
 import { testPaths } from './paths.ts';
 import { createBrief } from './problem/brief.ts';
 import type { Specification } from './problem/specification.ts';
+import { searchVariants } from './races/bounds/index.ts';
 import { describeDeadlock, describeViolation } from './races/counterexample.ts';
 import { compileProgram, type Program } from './races/program.ts';
 import { searchForViolation } from './races/search.ts';
@@ -63,7 +64,12 @@ function* runTests(
     yield runWithinLimits('Races', () => {
       const { violation, bounds, deadlock } = searchForViolation(program, specification.scenarios, budget);
       if (violation) return { failure: describeViolation(violation) };
-      return { bounds, warnings: deadlock ? [describeDeadlock(deadlock)] : [] };
+      const { failure, stateCount, summaries } = searchVariants(program, lineage, shouldStop);
+      if (failure) return { failure };
+      return {
+        bounds: bounds && { ...bounds, states: bounds.states + stateCount, variants: summaries },
+        warnings: deadlock ? [describeDeadlock(deadlock)] : [],
+      };
     });
   yield* runTrafficTests(program, lineage, catalog, shouldStop);
 }
@@ -75,7 +81,7 @@ export function* runTrafficTests(
   catalog: Catalog,
   shouldStop?: () => boolean,
 ): Generator<TestResult> {
-  const { specification, design } = program;
+  const { specification } = program;
   if (specification.traffic.length === 0) return;
 
   let visits: VisitSample[] = [];
@@ -83,7 +89,7 @@ export function* runTrafficTests(
     visits = specification.traffic.map((traffic) =>
       sampleVisit(program, traffic, createSearchBudget(shouldStop)),
     );
-    const failure = findLostRecord(specification, design, lineage, visits);
+    const failure = findLostRecord(program, lineage, createSearchBudget(shouldStop));
     if (failure) return { failure: { ...failure, mistake: 'data-model' } };
     return testCapacity(program, estimateDemand(program, lineage, visits, catalog), catalog);
   });

@@ -68,13 +68,14 @@ export function summarizeVerdict(verdict: Verdict): { title: string; reason: str
 /** Says how far the search behind an accepted verdict went. Returns undefined for other verdicts, and for those without bounds. */
 export function describeBounds({ verdict, bounds }: Verdict): string | undefined {
   if (verdict !== 'accepted' || !bounds) return undefined;
-  const { scenarios, states, clients, faults, pauseSeconds, horizonSeconds } = bounds;
+  const { scenarios, states, clients, faults, pauseSeconds, horizonSeconds, variants = [] } = bounds;
   const limits = [
     `up to ${formatCountWithNoun(clients, 'client')} at a time`,
     faults > 0 ? `at most ${formatCountWithNoun(faults, 'fault')}` : 'no faults',
     pauseSeconds > 0 ? `at most 1 pause of up to ${formatSpokenDuration(pauseSeconds)}` : 'no pauses',
   ];
-  return `The Races test searched ${formatCountWithNoun(states, 'state')} in ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}. It waited up to ${formatSpokenDuration(horizonSeconds)} for timers and expirations.`;
+  const further = variants.length > 0 ? ` It also searched with ${joinWithAnd(variants)}.` : '';
+  return `The Races test searched ${formatCountWithNoun(states, 'state')} in ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}. It waited up to ${formatSpokenDuration(horizonSeconds)} for timers and expirations.${further}`;
 }
 
 /** A rejection is about one thing, so it leaves out the bill unless the sizes are what failed. */

@@ -93,6 +93,8 @@ export interface SearchBounds {
   readonly pauseSeconds: number;
   /** How long the search waits for timers, delays and expirations. */
   readonly horizonSeconds: number;
+  /** The further searches that the design called for, as phrases such as `a reader racing with the cache`. */
+  readonly variants?: readonly string[];
 }
 
 /** Something that the design survives, but that its author should know of. It never changes the verdict. */

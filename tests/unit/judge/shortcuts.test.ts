@@ -1,20 +1,7 @@
 /** Each case changes a listed design into one that would be wrong in production, in a way that a small scenario can hide. */
 
-import { judgeDesign } from '@quorum/judge';
 import { expect, it } from 'vitest';
-import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-
-type Edit = readonly [from: string, to: string];
-
-async function judgeEdited(problem: string, name: string, ...edits: Edit[]) {
-  const { specification, designs } = (await loadJudgedProblem(problem))!;
-  let { text } = designs.find((design) => design.name === name)!;
-  for (const [from, to] of edits) {
-    expect(text).toContain(from);
-    text = text.replace(from, to);
-  }
-  return judgeDesign(specification, text);
-}
+import { type Edit, judgeEdited } from '../../support/judge.ts';
 
 it.each<[string, string, ...Edit[]]>([
   ['leaves out one follower', 'Capacity', ['author = :author:', 'author = :author and reader != :author:']],

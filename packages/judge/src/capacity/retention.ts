@@ -3,58 +3,77 @@
 import { DAY_MS } from '@quorum/util';
 import { findContract } from '../contracts.ts';
 import type { Lineage } from '../lineage.ts';
-import { listStatements } from '../notation/names.ts';
+import { listLookupColumns } from '../notation/access.ts';
+import { listColumns, listStatements } from '../notation/names.ts';
 import {
   type FlowDesign,
   flattenStatements,
+  isNull,
+  isTableStatement,
+  listAssignments,
   listOperands,
-  listTerms,
-  type Statement,
+  listReferences,
   type Table,
 } from '../notation/syntax.ts';
 import { describeRetention } from '../problem/brief.ts';
-import type { Specification } from '../problem/specification.ts';
+import type { Traffic } from '../problem/specification.ts';
+import { listAges, type Program } from '../races/program.ts';
+import type { SearchBudget } from '../races/state.ts';
+import { getTableName } from '../races/storage.ts';
 import type { TestFailure } from '../verdict.ts';
-import type { VisitSample } from './sample.ts';
+import { listRowsLeftAfter } from './sample.ts';
 
-/**
- * Whether a flow deletes a table's rows by their age alone, before they are this old. The sampled visits can't show
- * that if it happens after they end.
- */
-function isSweptWithin(design: FlowDesign, table: string, seconds: number): boolean {
-  return design.flows.some(({ forEachRow, statements }) =>
-    flattenStatements(statements).some((one) => {
-      if (one.verb !== 'delete' || one.table !== table) return false;
-      const where = forEachRow?.table === table && statements.length === 1 ? forEachRow.where : one.where;
-      return (
-        where?.kind === 'comparison' &&
-        listTerms(listOperands(where)).some(
-          (term) => term.kind === 'literal' && term.isDuration && Number(term.value) < seconds,
-        )
-      );
-    }),
+/** Whether any statement can end the life of a row, or blank a column that holds the field. */
+const canRemove = (design: FlowDesign, table: string, columns: readonly string[]): boolean =>
+  listStatements(design).some(
+    (one) =>
+      isTableStatement(one) &&
+      one.table === table &&
+      (one.verb === 'delete' ||
+        (one.verb === 'insert' && one.ttlSeconds !== undefined) ||
+        listAssignments(one).some(({ column, value }) => columns.includes(column) && isNull(value))),
   );
+
+/** Whether a request or its background work deletes older rows by their age alone. One visit has no older rows to show that. */
+function isSweptByRequests(design: FlowDesign, table: string, days: number): boolean {
+  const statements = design.flows.flatMap(({ trigger, statements }) =>
+    trigger.kind === 'timer' ? [] : flattenStatements(statements),
+  );
+  return statements.some((one) => {
+    if (one.verb !== 'delete' || one.table !== table) return false;
+    // A condition on anything else, such as a status, can spare the rows that must be kept.
+    const lookups = listLookupColumns(one.where);
+    const others = listReferences('column', listOperands(one.where)).filter(
+      (column) => !lookups.includes(column),
+    );
+    return others.length === 1 && listAges(one.where).some((age) => age > 0 && age * 1000 < days * DAY_MS);
+  });
 }
 
 export function findLostRecord(
-  specification: Specification,
-  design: FlowDesign,
+  program: Program,
   lineage: Lineage,
-  visits: readonly VisitSample[],
+  budget: SearchBudget,
 ): TestFailure | undefined {
+  const { specification, design } = program;
   for (const [field, days] of Object.entries(specification.retentionDays ?? {})) {
-    const seconds = (days * DAY_MS) / 1000;
     const findLoss = ({ name, newest }: Table) => {
-      const isShortLived = (one: Statement) =>
-        one.verb === 'insert' && one.table === name && (one.ttlSeconds ?? Infinity) < seconds;
       const contract = findContract(design, name);
       if (contract?.memory) return `is in ${contract.title}, which is not durable`;
-      if (listStatements(design).some(isShortLived)) return 'has a shorter TTL';
+      const columns = listColumns(design, name).filter((column) =>
+        lineage.listColumnOrigins(name, column).includes(field),
+      );
       // A sweeper of abandoned holds deletes too, but it leaves the rows of completed visits.
-      const isDeleted = listStatements(design).some((one) => one.verb === 'delete' && one.table === name);
-      if (isDeleted && !visits.some(({ filledTables }) => filledTables.has(name)))
-        return 'has no rows left once all work has finished';
-      if (isSweptWithin(design, name, seconds)) return 'has its rows deleted sooner';
+      const isKeptAfter = (traffic: Traffic) =>
+        Object.entries(listRowsLeftAfter(program, traffic, days, budget)).some(
+          ([address, row]) =>
+            getTableName(address) === name && columns.some((column) => (row[column] ?? null) !== null),
+        );
+      if (
+        isSweptByRequests(design, name, days) ||
+        (canRemove(design, name, columns) && !specification.traffic.some(isKeptAfter))
+      )
+        return 'it expires or is deleted sooner';
       return newest && 'keeps only its newest rows';
     };
     const tables = lineage.listTablesWith(field);

@@ -3,7 +3,8 @@
 import { getElementOrThrow } from '@quorum/util';
 import { uniqBy } from 'es-toolkit';
 import type { Flow, Statement } from '../notation/syntax.ts';
-import type { Traffic } from '../problem/specification.ts';
+import { type Fields, getLastCheckTime, START_TIME, type Traffic } from '../problem/specification.ts';
+import { passLongDeadlines } from '../races/bounds/expiry.ts';
 import { Machine, type Move } from '../races/machine.ts';
 import type { Program } from '../races/program.ts';
 import { finishRuns, getEndTime, getLastState, runScripts, runUntilQuiet } from '../races/sequential.ts';
@@ -87,4 +88,24 @@ export function sampleVisit(program: Program, traffic: Traffic, budget: SearchBu
     endlessTicks: ticks.map(({ state }) => countEvents(program, finishRuns(machine, state))),
     filledTables: new Set(Object.keys(machine.layout.describe(end.world).rows).map(getTableName)),
   };
+}
+
+/**
+ * Returns the rows, by address, that are left of one visit when this many days are nearly over.
+ *
+ * @throws EndlessWorkError if the visit's work never finishes.
+ */
+export function listRowsLeftAfter(
+  program: Program,
+  traffic: Traffic,
+  days: number,
+  budget: SearchBudget,
+): Readonly<Record<string, Fields>> {
+  const machine = new Machine(program, { ...traffic, withinSeconds: undefined }, budget, false);
+  const endTime = getLastCheckTime(days);
+  const prepared = getLastState(machine.initialState, runScripts(machine, machine.initialState, 'before'));
+  const start = machine.startScripts(prepared, machine.environment.listScripts('clients'));
+  const quiet = getLastState(start, runUntilQuiet(machine, start, getEndTime(machine, START_TIME, endTime)));
+  const waits = [...passLongDeadlines(machine, quiet, endTime)].flat();
+  return machine.layout.describe(getLastState(quiet, waits).world).rows;
 }

@@ -46,10 +46,14 @@ function listBounds(condition: Condition | undefined): ColumnBound[] {
   return [{ column, isRange: operator !== '=', isExclusion: operator === '!=', values }];
 }
 
-/** Lists the columns that a condition sets equal to a name, whether or not a key or index has them. */
+/** Lists the columns whose values a condition gives, whether or not a key or index has them. */
+export const listEqualities = (where: Condition | undefined): ColumnBound[] =>
+  listBounds(where).filter(({ isRange }) => !isRange);
+
+/** Lists the columns that a condition sets equal to a name. */
 export const listLookupColumns = (where: Condition | undefined): string[] =>
-  listBounds(where)
-    .filter(({ isRange, values }) => !isRange && listReferences('name', values).length > 0)
+  listEqualities(where)
+    .filter(({ values }) => listReferences('name', values).length > 0)
     .map(({ column }) => column);
 
 export interface AccessPath {

@@ -136,6 +136,10 @@ export type StatementBody =
       readonly isForUpdate?: boolean;
       readonly skipsLocked?: boolean;
       readonly isOnReplica?: boolean;
+      /** It sees only this many of each partition's last rows. No text sets this: see `races/bounds/limits.ts`. */
+      readonly newest?: number;
+      /** It finds nothing in its caches. No text sets this: see `races/bounds/readers.ts`. */
+      readonly missesCache?: boolean;
     }
   | { readonly verb: 'transaction'; readonly statements: readonly Statement[] }
   | { readonly verb: 'send'; readonly queue: string; readonly delaySeconds?: number }

@@ -17,6 +17,7 @@ import {
   type DataSpecification,
   DEFAULT_WARM_UP_SECONDS,
   type Fault,
+  getPromiseDays,
   type OperationSpecification,
   type Specification,
   type Traffic,
@@ -34,7 +35,7 @@ export interface Brief {
   readonly always: readonly string[];
   readonly withoutFaults: readonly string[];
   readonly normally: readonly string[];
-  /** What a design may assume about time, as sentences. */
+  /** What a design may assume about time, and how long the requirements hold, as sentences. */
   readonly timing: readonly string[];
   /** The peak load, the failures to survive and the budget, as sentences. */
   readonly load: readonly string[];
@@ -66,7 +67,7 @@ export function createBrief(specification: Specification): Brief {
     ],
     withoutFaults: listRequirements('without faults'),
     normally: listRequirements('normally'),
-    timing: describeTiming(specification),
+    timing: [...describeTiming(specification), ...describeDurations(specification)],
     load:
       traffic.length === 0
         ? []
@@ -95,6 +96,24 @@ function describeTiming({ scenarios, calls = {} }: Specification): string[] {
       hasThirdParty &&
       `A call that times out can still take effect up to ${times.lateCallSeconds} later.`,
   ].filter((sentence) => sentence !== false);
+}
+
+/** A scenario whose clock stops is about a time that its rules state, so only the others need a duration. */
+function describeDurations(specification: Specification): string[] {
+  const rules = specification.scenarios.flatMap(({ rules, withinSeconds }) =>
+    withinSeconds === undefined ? rules : [],
+  );
+  if (rules.length === 0) return [];
+  const describe = (days: number) =>
+    Number.isFinite(days) ? `for ${formatCountWithNoun(days, 'day')}` : 'forever';
+  const usualDays = getPromiseDays(specification);
+  const exceptions = rules.filter((rule) => getPromiseDays(specification, rule) !== usualDays);
+  return [
+    `Unless it says otherwise, a requirement holds ${describe(usualDays)}.${Number.isFinite(usualDays) ? ' Data may expire after that.' : ''}`,
+    ...uniqBy(exceptions, (rule) => rule.requirement).map(
+      (rule) => `This one holds ${describe(getPromiseDays(specification, rule))}: ${rule.requirement}`,
+    ),
+  ];
 }
 
 function describeTraffic({

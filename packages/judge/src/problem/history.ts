@@ -7,6 +7,9 @@ export type Fields = Readonly<Record<string, Value>>;
 /** Up to two clients run at once. `C` makes the requests that come before or after. */
 export type Client = 'A' | 'B' | 'C';
 
+/** The client that the judge adds to race with cached reads. No rule sees it, and no value belongs to it. */
+export const READER = 'R';
+
 /** The status of a request whose server crashed. It may or may not have taken effect. */
 export const NO_REPLY = 'no reply';
 
@@ -36,7 +39,8 @@ export interface Observations {
 
 export const CLIENTS: readonly Client[] = ['A', 'B', 'C'];
 
-export const getReplyKey = (client: Client, request: string): string => `${request}-${client}`;
+export const getReplyKey = (client: Client | typeof READER, request: string): string =>
+  `${request}-${client}`;
 
 export class History {
   readonly #observations: Observations;

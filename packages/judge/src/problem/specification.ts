@@ -2,7 +2,8 @@
  * What a problem requires, as its `judge.ts` states it. A specification sees a design only from outside: through
  * replies, third-party calls and later requests. `docs/contributing/judged-problems.md` explains how to write one.
  */
-import type { Client, Fields, History, Value } from './history.ts';
+import { DAY_MS } from '@quorum/util';
+import type { Client, Fields, History, READER, Value } from './history.ts';
 
 export type { Client, Fields, Value };
 
@@ -20,6 +21,11 @@ export interface Specification {
   readonly data?: Readonly<Record<string, DataSpecification>>;
   /** The fields that a durable store must keep, with the number of days. This covers what no later request can wait for. */
   readonly retentionDays?: Readonly<Record<string, number>>;
+  /**
+   * For how many whole days the rules hold, after which data may expire. The brief states it. The default is the shortest of
+   * `retentionDays`, or `Infinity` if there is none.
+   */
+  readonly promiseDays?: number;
   /** The situations that the Races test explores. The simplest should come first. */
   readonly scenarios: readonly Scenario[];
   /** The load at the peak, for the Capacity, Load and Faults tests. A tutorial may have none. */
@@ -127,7 +133,7 @@ export type Request =
     };
 
 /** A client's requests. It sends each after the one before has been answered with `ok`, and otherwise stops. */
-export type Script = readonly [Client, ...Request[]];
+export type Script = readonly [Client | typeof READER, ...Request[]];
 
 /** Lists the operations that scripts request. */
 export const listRequestedOperations = (scripts: readonly Script[]): string[] =>
@@ -153,7 +159,8 @@ export interface Situation {
   readonly clients: readonly Script[];
   /**
    * The clock stops after this many seconds, so slower timers, batches and expirations never happen. This is a deadline,
-   * and doesn't count the time in which work is held up. Without it, every deadline in the next three days passes.
+   * and doesn't count the time in which work is held up. Without it, every deadline in the next three days passes,
+   * and the rules are checked again after each later one, for as long as they are promised.
    */
   readonly withinSeconds?: number;
   /**
@@ -182,6 +189,8 @@ export interface Rule {
   readonly holds: 'always' | 'without faults' | 'normally';
   /** A rule that is checked at every step may depend on a reply having arrived, but not on one being absent. */
   readonly checked: 'at every step' | 'at the end';
+  /** Replaces the problem's `promiseDays` for this rule. */
+  readonly promiseDays?: number;
   /** Returns a sentence that says what went wrong, if anything did. It must treat clients A and B alike. */
   readonly findViolation: (history: History) => string | false | undefined;
 }
@@ -226,6 +235,20 @@ export type Fault =
 
 /** Unless a problem asks for less, the caches may take as long to fill as a peak lasts. */
 export const DEFAULT_WARM_UP_SECONDS = 3600;
+
+/** Returns for how many days a rule holds, or with no rule, the problem's default. It is `Infinity` if there is no end. */
+export const getPromiseDays = ({ promiseDays, retentionDays = {} }: Specification, rule?: Rule): number =>
+  rule?.promiseDays ?? promiseDays ?? Math.min(...Object.values(retentionDays));
+
+/** A request can carry a time that is a few hours old, and a design may count a row's age from that. */
+const PROMISE_MARGIN_SECONDS = 6 * 3600;
+
+/** Returns the latest time, in seconds, at which the judge looks for something that must last for this many days. */
+export const getLastCheckTime = (days: number): number =>
+  START_TIME + (days * DAY_MS) / 1000 - PROMISE_MARGIN_SECONDS;
+
+export const getPromiseEnd = (specification: Specification, rule: Rule): number =>
+  getLastCheckTime(getPromiseDays(specification, rule));
 
 /** Returns the problem with its changed requirement, or undefined if it has no follow-up. */
 export function getFollowUp({ followUp, ...original }: Specification): Specification | undefined {

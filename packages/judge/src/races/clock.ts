@@ -136,6 +136,15 @@ export class Clock {
     return new WorldAccess(worlds, world).get(layout.counters, SHORT_WAITS) ?? 0;
   }
 
+  findNextDeadline(state: State): number | undefined {
+    return this.#listDeadlines(state)[0];
+  }
+
+  /** Lets time pass until a moment before the next deadline, unless that moment has come already. */
+  waitUntil(state: State, time: number): Move | undefined {
+    return time > this.#machine.layout.getTime(state.world) ? this.#wait(state, time, false) : undefined;
+  }
+
   /** Lets time pass until the next deadline, if one comes by the end. This is for a state in which nothing else can happen. */
   waitForDeadline(state: State, plannedEndTime: number): Move | undefined {
     const { layout } = this.#machine;

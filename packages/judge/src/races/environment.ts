@@ -1,6 +1,6 @@
 /** The problem's side of a run: what each client sends, what data exists and how third parties answer. */
 import { getOrThrow, requireDefined } from '@quorum/util';
-import { CLIENTS, History, type Observations, type ThirdPartyCall } from '../problem/history.ts';
+import { CLIENTS, History, type Observations, READER, type ThirdPartyCall } from '../problem/history.ts';
 import type {
   Client,
   Fields,
@@ -43,7 +43,7 @@ export class Environment {
     this.hasRepeatedRequest = new Set(requests).size < requests.length;
   }
 
-  #identifyRequest(client: Client, request: Request): string {
+  #identifyRequest(client: Script[0], request: Request): string {
     const { operation, fields } = typeof request === 'string' ? { operation: request, fields: {} } : request;
     const values = { ...this.getFields(client), ...(typeof fields === 'object' && fields) };
     return JSON.stringify([
@@ -64,7 +64,9 @@ export class Environment {
     return { ...Object.fromEntries(defaults), ...fields, ...clientFields?.[client] };
   }
 
-  readonly getFields = (client: Client): Fields => getOrThrow(this.#fields, client);
+  /** The reader has no values but those of its request. */
+  readonly getFields = (client: Script[0]): Fields =>
+    client === READER ? {} : getOrThrow(this.#fields, client);
 
   createHistory(observations: Observations): History {
     return new History(observations, this.getFields);
@@ -84,7 +86,9 @@ export class Environment {
   findRequest({
     script,
     index,
-  }: NonNullable<Run['request']>): (Exclude<Request, string> & { client: Client; as: string }) | undefined {
+  }: NonNullable<Run['request']>):
+    | (Exclude<Request, string> & { client: Script[0]; as: string })
+    | undefined {
     const [client, ...requests] = getOrThrow(this.#scripts, script);
     const request = requests[index];
     if (request === undefined) return undefined;

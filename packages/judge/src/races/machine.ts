@@ -5,7 +5,7 @@ import { range } from 'es-toolkit';
 import { findContract, getContract, type WriteLoss } from '../contracts.ts';
 import { COPY_NUMBER_COLUMN, findStore, getTable } from '../notation/names.ts';
 import { type Component, listReferences, type Statement } from '../notation/syntax.ts';
-import type { History } from '../problem/history.ts';
+import { type History, READER } from '../problem/history.ts';
 import { type Situation, START_TIME } from '../problem/specification.ts';
 import { type Location, ReadMemo, WorldAccess } from './access.ts';
 import { Clock, hasExpired } from './clock.ts';
@@ -380,6 +380,8 @@ export class Machine {
     const moves: Move[] = [];
     for (const run of runs) {
       const { hasStarted, hasReplied, request, lease } = run.value;
+      // A fault could only make the added reader fill the cache at another moment, which the search tries anyway.
+      if (request?.script.endsWith(READER)) continue;
       const { isTimer, canTimeOut } = this.#getRecord(run);
       if (!hasStarted) this.#addMoves(moves, state, run, 'duplicate');
       if (hasStarted && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'crash and retry');

@@ -13,6 +13,8 @@ import {
 } from '../notation/names.ts';
 import {
   type Component,
+  type Condition,
+  type Expression,
   type Flow,
   type FlowDesign,
   flattenStatements,
@@ -243,6 +245,24 @@ function canLag(design: FlowDesign, statement: Statement): boolean {
   );
 }
 
+/** Adds up the numbers in an expression, with their signs. */
+function sumLiterals(expression: Expression): number {
+  if (expression.kind === 'literal') return typeof expression.value === 'number' ? expression.value : 0;
+  if (!('left' in expression)) return 0;
+  return sumLiterals(expression.left) + (expression.kind === '+' ? 1 : -1) * sumLiterals(expression.right);
+}
+
+/** Lists the seconds by which each comparison of times sets them apart, however it is written. */
+export function listAges(condition: Condition | undefined): number[] {
+  if (condition && 'operands' in condition) return condition.operands.flatMap(listAges);
+  if (condition?.kind !== 'comparison') return [];
+  const isAboutTime = listTerms(listOperands(condition)).some(
+    (term) => term.kind === 'now' || (term.kind === 'literal' && term.isDuration),
+  );
+  if (!isAboutTime) return [];
+  return condition.right.map((right) => Math.abs(sumLiterals(right) - sumLiterals(condition.left)));
+}
+
 function listTimeOffsets(design: FlowDesign): number[] {
   const conditions = design.flows.flatMap(({ forEachRow, statements }) => [
     forEachRow?.where,
@@ -250,13 +270,7 @@ function listTimeOffsets(design: FlowDesign): number[] {
       one.verb === 'if' ? one.condition : isTableStatement(one) ? one.where : undefined,
     ),
   ]);
-  const terms = listTerms(conditions.flatMap(listOperands));
-  return [
-    ...new Set([
-      0,
-      ...terms.flatMap((term) => (term.kind === 'literal' && term.isDuration ? Number(term.value) : [])),
-    ]),
-  ];
+  return [...new Set([0, ...conditions.flatMap(listAges)])];
 }
 
 function hasTimeInKey(design: FlowDesign, statement: Statement): boolean {

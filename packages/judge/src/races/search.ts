@@ -18,7 +18,9 @@ import { listStatements } from '../notation/names.ts';
 import type { History } from '../problem/history.ts';
 import { type Rule, type Scenario, type Script, START_TIME } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
+import { formatSpokenDuration } from '../spoken-duration.ts';
 import type { SearchBounds } from '../verdict.ts';
+import { listRechecks } from './bounds/expiry.ts';
 import type { DelayLimits } from './clock.ts';
 import { Machine, type Move, type State } from './machine.ts';
 import type { Program } from './program.ts';
@@ -68,7 +70,7 @@ export interface Violation {
 /** The moves to a state in which transactions wait for each other's locks. */
 export type Deadlock = Pick<Violation, 'scenario' | 'machine' | 'before' | 'moves'>;
 
-type ScenarioBounds = Omit<SearchBounds, 'scenarios' | 'states'>;
+type ScenarioBounds = Omit<SearchBounds, 'scenarios' | 'states' | 'variants'>;
 
 /**
  * A node is the number of a state in the `StateSet`, whose label is the disturbances. Those that have the same label are
@@ -93,13 +95,21 @@ function createChecks(rules: readonly Rule[]): Checks {
   return { 'at every step': select('at every step'), 'at the end': select('at the end') };
 }
 
+function findBrokenRule(rules: readonly Rule[], history: History): Violation['broken'] {
+  const [broken] = rules.flatMap((rule) => {
+    const message = rule.findViolation(history);
+    return message ? { rule, message } : [];
+  });
+  return broken;
+}
+
 /** Whether exchanging A and B maps the scenario onto itself, and the design cannot tell them apart. */
 function isSymmetric(
   { design }: Program,
   { clients, later = [], clientFields, refusedCalls }: Scenario,
 ): boolean {
   const swap = ([client, ...requests]: Script): Script => [
-    ({ A: 'B', B: 'A', C: 'C' } as const)[client],
+    ({ A: 'B', B: 'A', C: 'C', R: 'R' } as const)[client],
     ...requests,
   ];
   const scripts = [clients, later];
@@ -108,8 +118,10 @@ function isSymmetric(
     !refusedCalls &&
     !JSON.stringify(scripts).match(CLIENT_SUFFIX) &&
     scripts.every((phase) => phase.every((script) => phase.some((other) => isEqual(other, swap(script))))) &&
-    // Taking the first rows favors A, whose keys sort first.
-    !listStatements(design).some((statement) => 'limit' in statement && statement.limit !== undefined)
+    // Taking the first or the last rows favors a client, because A's keys sort first.
+    !listStatements(design).some(
+      (statement) => 'newest' in statement || ('limit' in statement && statement.limit !== undefined),
+    )
   );
 }
 
@@ -118,6 +130,7 @@ class ScenarioSearch {
   readonly #machine: Machine;
   readonly #isReduced: boolean;
   readonly allowedDisturbances: number;
+  lastRecheckSeconds = 0;
   readonly #states: StateSet;
   readonly #parents = new IntList();
   readonly #depths = new IntList();
@@ -313,7 +326,23 @@ class ScenarioSearch {
     if (broken) return { ...this.#report(node), broken, later };
     const isStillRetrying =
       this.#scenario.withinSeconds === undefined && last.runs.some(({ value }) => value.isRetry);
-    return isStillRetrying ? { ...this.#report(node), later } : undefined;
+    return isStillRetrying ? { ...this.#report(node), later } : this.#recheck(node, quiet);
+  }
+
+  /** Checks the result again after each TTL or sweep age that the scenario was too short for. */
+  #recheck(node: number, quiet: State): Violation | undefined {
+    const allRules = Object.values(this.#checks).flatMap(({ rules }) => rules);
+    for (const { seconds, waits, later, rules } of listRechecks(this.#machine, quiet, allRules)) {
+      this.lastRecheckSeconds = Math.max(this.lastRecheckSeconds, seconds);
+      // A history only grows, so the last state also shows what broke a rule at an earlier step.
+      const { world } = getLastState(quiet, [...waits, ...later]);
+      const broken = findBrokenRule(rules, this.#machine.getHistory(world));
+      if (!broken) continue;
+      const violation = this.#report(node);
+      const message = `${broken.message} This is ${formatSpokenDuration(seconds)} after the start.`;
+      return { ...violation, broken: { ...broken, message }, moves: [...violation.moves, ...waits], later };
+    }
+    return undefined;
   }
 
   #findBrokenRule({ world }: State, checked: Rule['checked']): Violation['broken'] {
@@ -321,10 +350,7 @@ class ScenarioSearch {
     if (rules.length === 0) return undefined;
     const history = this.#machine.getHistory(world);
     if (results.has(history)) return results.get(history);
-    const [broken] = rules.flatMap((rule) => {
-      const message = rule.findViolation(history);
-      return message ? { rule, message } : [];
-    });
+    const broken = findBrokenRule(rules, history);
     results.set(history, broken);
     return broken;
   }
@@ -411,6 +437,7 @@ export function searchForViolation(
   const getLargest = (key: keyof ScenarioBounds) =>
     Math.max(0, ...scenarioBounds.map((bounds) => bounds[key]));
   let stateCount = 0;
+  let horizonSeconds = getLargest('horizonSeconds');
   let deadlock: Deadlock | undefined;
   for (const disturbances of DISTURBANCE_ORDER)
     for (const search of searches) {
@@ -418,6 +445,7 @@ export function searchForViolation(
       const violation = search.search(disturbances);
       stateCount += search.stateCount - earlierCount;
       if (violation) return { violation, stateCount };
+      horizonSeconds = Math.max(horizonSeconds, search.lastRecheckSeconds);
       deadlock ??= search.findDeadlock();
       // A scenario that has had all its disturbances gives its memory back.
       if (disturbances === search.lastDisturbances) searches.delete(search);
@@ -428,7 +456,7 @@ export function searchForViolation(
     clients: getLargest('clients'),
     faults: getLargest('faults'),
     pauseSeconds: getLargest('pauseSeconds'),
-    horizonSeconds: getLargest('horizonSeconds'),
+    horizonSeconds,
   };
   return { stateCount, bounds, deadlock };
 }

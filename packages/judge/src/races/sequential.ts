@@ -1,10 +1,10 @@
 /** Runs a design in one fixed order, without faults. This sets a scenario up, observes its result and measures traffic. */
 import { DAY_MS } from '@quorum/util';
-import { START_TIME } from '../problem/specification.ts';
+import { getPromiseEnd, type Scenario, START_TIME } from '../problem/specification.ts';
 import type { Machine, Move, State } from './machine.ts';
 import { SearchLimitError } from './state.ts';
 
-const DEFAULT_HORIZON_SECONDS = (3 * DAY_MS) / 1000;
+export const DEFAULT_HORIZON_SECONDS = (3 * DAY_MS) / 1000;
 
 /** A right design needs a few dozen moves. This is reached only by work that feeds itself. */
 const MAX_MOVES = 1000;
@@ -25,10 +25,21 @@ export const isUndecidable = (error: unknown): error is Error =>
 
 export const getLastState = (start: State, moves: readonly Move[]): State => moves.at(-1)?.state ?? start;
 
-/** Returns the time at which the clock stops for work that begins at `now`. */
-export function getEndTime(machine: Machine, now = START_TIME): number {
+/** Returns the time at which the first of a scenario's promises ends. A visit has no rules, so it has no such time. */
+function getFirstPromiseEnd({ environment: { specification, situation } }: Machine): number {
+  const { rules = [] }: Partial<Scenario> = situation;
+  return Math.min(...rules.map((rule) => getPromiseEnd(specification, rule)));
+}
+
+/**
+ * Returns the time at which the clock stops for work that begins at `now`.
+ *
+ * @param promiseEnd The time after which data may rightly have expired.
+ */
+export function getEndTime(machine: Machine, now = START_TIME, promiseEnd?: number): number {
   const { withinSeconds } = machine.environment.situation;
-  return withinSeconds === undefined ? now + DEFAULT_HORIZON_SECONDS : START_TIME + withinSeconds;
+  if (withinSeconds !== undefined) return START_TIME + withinSeconds;
+  return Math.min(now + DEFAULT_HORIZON_SECONDS, promiseEnd ?? getFirstPromiseEnd(machine));
 }
 
 function runUntilStuck(
@@ -78,12 +89,19 @@ export const runUntilQuiet = (machine: Machine, start: State, endTime: number): 
   );
 
 /** Runs the scripts that come before or after the concurrent ones. No time passes before. */
-export function runScripts(machine: Machine, start: State, phase: 'before' | 'later'): Move[] {
+export function runScripts(
+  machine: Machine,
+  start: State,
+  phase: 'before' | 'later',
+  promiseEnd?: number,
+): Move[] {
   const moves: Move[] = [];
   for (const script of machine.environment.listScripts(phase)) {
     const state = machine.startScripts(getLastState(start, moves), [script]);
     const now = machine.layout.getTime(state.world);
-    moves.push(...runUntilQuiet(machine, state, phase === 'before' ? now : getEndTime(machine, now)));
+    moves.push(
+      ...runUntilQuiet(machine, state, phase === 'before' ? now : getEndTime(machine, now, promiseEnd)),
+    );
   }
   return moves;
 }

@@ -54,10 +54,10 @@ export function mixBits(value: number): number {
 }
 
 /** Every value that belongs to a client ends in its letter, as `seat-A` does, and nothing else can. */
-export const CLIENT_SUFFIX = /-([ABC])\b/g;
+export const CLIENT_SUFFIX = /-([ABCR])\b/g;
 
 export const swapClients = (text: string): string =>
-  text.replace(CLIENT_SUFFIX, (suffix, client) => (client === 'C' ? suffix : client === 'A' ? '-B' : '-A'));
+  text.replace(CLIENT_SUFFIX, (suffix, client) => (client === 'A' ? '-B' : client === 'B' ? '-A' : suffix));
 
 /** Counts what a search has stored, and ends it when that is too much. */
 export interface SearchBudget {

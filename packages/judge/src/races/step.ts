@@ -490,7 +490,7 @@ export class Step implements Scope, CallLog {
     if (statement.verb === 'delete') return this.#invalidate(statement);
     if (statement.verb !== 'select') return undefined;
     const chain = listCacheChain(this.#program.design, statement.table);
-    for (const [level, cache] of chain.entries()) {
+    for (const [level, cache] of (statement.missesCache ? [] : chain).entries()) {
       const entry = this.world.get(this.#layout.cached, getEntryId(cache, statement, this));
       if (!entry) continue;
       for (const nearer of chain.slice(0, level))

@@ -3,7 +3,7 @@
  * lock their rows, and others wait for the lock and then evaluate their condition on the committed row.
  */
 
-import { omit, sumBy } from 'es-toolkit';
+import { groupBy, omit, sumBy } from 'es-toolkit';
 import type { Contract } from '../contracts.ts';
 import { findStatementPath } from '../notation/access.ts';
 import { findCache, getTable } from '../notation/names.ts';
@@ -107,16 +107,26 @@ export function sortRows(rows: Fields[], statement: TableStatement): Fields[] {
   return order?.isDescending ? rows.reverse() : rows;
 }
 
+/** Keeps the rows of each partition whose keys sort last. */
+function keepNewest(rows: Iterable<Fields>, table: Table, count: number, scope: Scope): Fields[] {
+  const partitions = groupBy(listRows(rows, table, undefined, scope), (row) =>
+    String(row[table.key[0] ?? '']),
+  );
+  return Object.values(partitions).flatMap((partition) => partition.slice(-count));
+}
+
 function selectRows(
   view: View,
   table: Table,
   statement: Exclude<TableStatement, { verb: 'insert' }>,
   scope: Scope,
 ): Fields[] {
-  const address = findOnlyAddress(table, statement.where, scope);
+  const newest = statement.verb === 'select' ? statement.newest : undefined;
+  const address = newest ? undefined : findOnlyAddress(table, statement.where, scope);
   const found = address === undefined ? undefined : view.findRow(address);
   const examined = address === undefined ? view.listRows() : found ? [found] : [];
-  const matched = listRows(examined, table, statement.where, scope);
+  const kept = newest ? keepNewest(examined, table, newest, scope) : examined;
+  const matched = listRows(kept, table, statement.where, scope);
   const rows =
     view.candidates?.flatMap((candidate) => matched.filter((row) => getAddress(table, row) === candidate)) ??
     sortRows(matched, statement);

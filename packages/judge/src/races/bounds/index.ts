@@ -1,0 +1,116 @@
+/**
+ * A problem's scenarios are small and know nothing of the design, so a constant that is merely larger than a scenario
+ * would pass. This takes the bounds of the search from the design instead:
+ *
+ *   expiry.ts   Checks again after each long TTL or sweep age. The search does this wherever a run ends.
+ *   limits.ts   Scales each `limit` and `newest` down to the size of a scenario.
+ *   readers.ts  Races a reader against each cached read.
+ *
+ * The last two give variants of the problem and the design, which are searched once the originals have passed.
+ */
+
+import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
+import { uniq } from 'es-toolkit';
+import type { Lineage } from '../../lineage.ts';
+import { READER } from '../../problem/history.ts';
+import type { Scenario } from '../../problem/specification.ts';
+import type { CounterexampleStep, TestFailure } from '../../verdict.ts';
+import { describeViolation } from '../counterexample.ts';
+import { compileProgram, type Program } from '../program.ts';
+import { searchForViolation, type Violation } from '../search.ts';
+import { createSearchBudget } from '../state.ts';
+import { listRowBounds, type RowBound, SCALED_ROWS, scaleDown } from './limits.ts';
+import { listReaderRaces } from './readers.ts';
+
+interface Variant {
+  readonly program: Program;
+  readonly scenarios: readonly Scenario[];
+  /** A phrase for the bounds of an accepted verdict. */
+  readonly summary: string;
+  /** A sentence for the headline of a counterexample, which says how this differs from the original. */
+  readonly change: string;
+  /** The closing steps of a counterexample, which say why the change is fair. */
+  readonly reasons: readonly CounterexampleStep[];
+  /** The variants that each make only one of this one's changes, and so say more exactly what is wrong. */
+  readonly parts?: readonly Variant[];
+}
+
+function createScaledVariant(original: Program, bounds: readonly RowBound[]): Variant {
+  const { specification, design } = original;
+  const quote = ({ keyword, rows }: RowBound) => `\`${keyword} ${rows}\``;
+  const scaled = bounds.filter(({ rows }) => rows > SCALED_ROWS);
+  const changes = joinWithAnd(scaled.map((bound) => `${quote(bound)} on line ${bound.line}`));
+  return {
+    program: compileProgram(specification, scaleDown(design, bounds)),
+    scenarios: specification.scenarios,
+    summary: `${joinWithAnd(uniq(bounds.map(quote)))} scaled down to ${formatCountWithNoun(SCALED_ROWS, 'row')}`,
+    change:
+      scaled.length > 0
+        ? `This run scales ${changes} down to ${formatCountWithNoun(SCALED_ROWS, 'row')}.`
+        : '',
+    reasons: scaled.map((bound) => ({
+      text: `The scenario has only a few rows, so the judge scaled ${quote(bound)} down to ${SCALED_ROWS}. The problem allows more than ${formatCountWithNoun(bound.rows, 'row')} of \`${bound.table}\` here, and with that many, the same happens to the design as it is written.`,
+      line: bound.line,
+    })),
+    parts: bounds.length > 1 ? bounds.map((bound) => createScaledVariant(original, [bound])) : [],
+  };
+}
+
+function* listVariants(program: Program, lineage: Lineage): Generator<Variant> {
+  const bounds = listRowBounds(program.specification, program.design, lineage);
+  if (bounds.length > 0) yield createScaledVariant(program, bounds);
+  for (const race of listReaderRaces(program.specification, program.design))
+    yield {
+      program: compileProgram(race.specification, race.design),
+      scenarios: race.scenarios,
+      summary: `one more reader of \`${race.cache}\``,
+      change: `Another client, ${READER}, reads through \`${race.cache}\` at the same time.`,
+      reasons: [
+        {
+          text: `${READER} stands for any other \`${race.operation}\` request, of which only the reads and the cache's fill are shown. It can miss \`${race.cache}\` at any moment, because an entry can expire or be evicted.`,
+        },
+      ],
+    };
+}
+
+/**
+ * Searches the variants of a design that has passed the problem's own scenarios.
+ *
+ * @returns The first failure, if any, and what was searched.
+ * @throws SearchLimitError if a variant is too large, or `shouldStop` returns true.
+ */
+export function searchVariants(
+  program: Program,
+  lineage: Lineage,
+  shouldStop?: () => boolean,
+): { failure?: TestFailure; stateCount: number; summaries: string[] } {
+  let stateCount = 0;
+  const summaries = new Set<string>();
+  function findViolation({ program, scenarios }: Variant): Violation | undefined {
+    for (const scenario of scenarios) {
+      // Each search gives its memory back, so each has a budget of its own.
+      const result = searchForViolation(program, [scenario], createSearchBudget(shouldStop));
+      stateCount += result.stateCount;
+      if (result.violation) return result.violation;
+    }
+    return undefined;
+  }
+  function findFailure(variants: Iterable<Variant>): TestFailure | undefined {
+    for (const variant of variants) {
+      summaries.add(variant.summary);
+      const violation = findViolation(variant);
+      if (!violation) continue;
+      const failure = describeViolation(violation);
+      return (
+        findFailure(variant.parts ?? []) ?? {
+          ...failure,
+          headline: `${failure.headline} ${variant.change}`.trim(),
+          counterexample: [...failure.counterexample, ...variant.reasons],
+        }
+      );
+    }
+    return undefined;
+  }
+  const failure = findFailure(listVariants(program, lineage));
+  return { failure, stateCount, summaries: [...summaries] };
+}

@@ -1,0 +1,268 @@
+/**
+ * Races a reader against every cached read. A scenario's own clients rarely read at the worst moment, but in production
+ * someone always does: it misses, loads the old row, and stores it just after the writer has invalidated the cache.
+ *
+ * The reader runs only the reads that lead to the cached one, and the fill. It sends and calls nothing, and no rule
+ * knows of it, so all that it can change is what the cache holds.
+ */
+
+import { getElementOrThrow } from '@quorum/util';
+import { pick, uniqBy } from 'es-toolkit';
+import { getTable, hasCounter, listStatements } from '../../notation/names.ts';
+import {
+  type Condition,
+  type Expression,
+  type Flow,
+  type FlowDesign,
+  flattenStatements,
+  isTableStatement,
+  listAssignments,
+  listExpressions,
+  listOperands,
+  listReferences,
+  receivesFrom,
+  type Statement,
+  type StatementOf,
+} from '../../notation/syntax.ts';
+import { READER } from '../../problem/history.ts';
+import {
+  listRequestedOperations,
+  type Rule,
+  type Scenario,
+  type Script,
+  type Specification,
+} from '../../problem/specification.ts';
+import { Environment } from '../environment.ts';
+import { DEFAULT_HORIZON_SECONDS } from '../sequential.ts';
+import { listCacheChain } from '../storage.ts';
+
+type Read = StatementOf<'select'>;
+
+/** What a reader runs to miss a cache and fill it again. */
+interface Refill {
+  readonly statements: readonly Statement[];
+  /** The cache and those behind it, nearest first. A table that a flow fills by hand counts as a cache. */
+  readonly caches: readonly { readonly name: string; readonly source: string; readonly ttlSeconds: number }[];
+}
+
+interface ReaderRace {
+  /** The operation whose reads the reader runs. */
+  readonly operation: string;
+  readonly cache: string;
+  /** These have the reader's operation and flow added. */
+  readonly specification: Specification;
+  readonly design: FlowDesign;
+  /** A copy of each scenario with the reader's request, for each key that the scenario's own requests have. */
+  readonly scenarios: readonly Scenario[];
+}
+
+const isWrite = (statement: Statement): statement is StatementOf<'insert' | 'update' | 'delete'> =>
+  isTableStatement(statement) && statement.verb !== 'select';
+
+/** Lists the flows that a statement's message or change starts. */
+const listStartedFlows = (design: FlowDesign, statement: Statement): Flow[] =>
+  design.flows.filter((flow) =>
+    statement.verb === 'send'
+      ? receivesFrom(flow, statement.queue)
+      : isWrite(statement) && flow.trigger.kind === 'change' && flow.trigger.table === statement.table,
+  );
+
+/** Lists the statements of these flows, and of all the background work that they can start. */
+function listReachableStatements(design: FlowDesign, flows: readonly Flow[]): Statement[] {
+  const reached = new Set(flows.flatMap(({ statements }) => flattenStatements(statements)));
+  for (const statement of reached)
+    for (const { statements } of listStartedFlows(design, statement))
+      for (const one of flattenStatements(statements)) reached.add(one);
+  return [...reached];
+}
+
+/** Lists the statements that can run while these scripts do. */
+function listStatementsDuring(design: FlowDesign, scripts: readonly Script[]): Statement[] {
+  const operations = listRequestedOperations(scripts);
+  return listReachableStatements(
+    design,
+    design.flows.filter(
+      ({ trigger }) =>
+        trigger.kind === 'timer' || (trigger.kind === 'operation' && operations.includes(trigger.operation)),
+    ),
+  );
+}
+
+const createReturn = (line: number): Statement => ({
+  verb: 'return',
+  status: 'ok',
+  values: [],
+  text: 'return',
+  line,
+});
+
+/**
+ * Lists the reads and conditions that lead to each read of a declared cache, in these statements and in the flows that
+ * they start.
+ *
+ * @param skipped The writes, messages and calls that the reader has left out so far.
+ */
+function* listDeclaredRefills(
+  design: FlowDesign,
+  statements: readonly Statement[],
+  skipped: readonly Statement[] = [],
+): Generator<Refill> {
+  const [statement, ...rest] = statements;
+  if (!statement) return;
+  if (statement.verb !== 'select' && statement.verb !== 'if') {
+    const effects = flattenStatements([statement]).filter((one) => !skipped.includes(one));
+    for (const { statements: background } of effects.flatMap((one) => listStartedFlows(design, one)))
+      yield* listDeclaredRefills(design, background, [...skipped, ...effects]);
+    yield* listDeclaredRefills(design, rest, [...skipped, ...effects]);
+    return;
+  }
+  const stop = createReturn(statement.line);
+  if (statement.verb === 'select') {
+    // A real request would see its own write, so a reader without that write could cache what nobody ever reads.
+    const { name } = getTable(design, statement.table);
+    if (skipped.some((one) => isWrite(one) && one.table === name)) return;
+    const caches = listCacheChain(design, statement.table);
+    if (caches.length > 0)
+      yield { statements: [{ ...statement, exit: undefined, missesCache: true }], caches };
+  }
+  for (const refill of listDeclaredRefills(design, statement.exit ?? [], skipped))
+    yield { ...refill, statements: [{ ...statement, exit: [...refill.statements, stop] }] };
+  for (const refill of listDeclaredRefills(design, rest, skipped))
+    yield { ...refill, statements: [{ ...statement, exit: statement.exit && [stop] }, ...refill.statements] };
+}
+
+const listLookupNames = ({ where }: Read): string[] => listReferences('name', listOperands(where));
+
+/** No row meets this condition. */
+const NEVER: Condition = { kind: 'or', operands: [] };
+
+/**
+ * Lists the refills of caches that a flow fills by hand. It looks in one table, looks for the same key in others, and
+ * stores a copy of what it found in the first, which is all that it writes.
+ */
+function* listManualRefills(design: FlowDesign, flow: Flow): Generator<Refill> {
+  const all = flattenStatements(flow.statements);
+  const reads = all.filter((one) => one.verb === 'select');
+  const writes = all.filter(isWrite);
+  const cache = writes[0]?.table ?? '';
+  const isOfCache = ({ table }: Read) => getTable(design, table).name === cache;
+  const lookup = reads.find(isOfCache);
+  if (!lookup || writes.some(({ table }) => table !== cache) || hasCounter(design, cache)) return;
+  const stored = writes.flatMap(listAssignments).map(({ value }) => value);
+  const returned = all.flatMap((one) => (one.verb === 'return' ? one.values : []));
+  const isIn = (values: readonly Expression[], name: string) =>
+    values.some((value) => value.kind === 'name' && value.name === name);
+  const loads = reads.slice(reads.indexOf(lookup) + 1).filter((read) => !isOfCache(read));
+  const loaded = loads.flatMap(({ outputs }) => outputs.map(({ name }) => name));
+  // What is stored must follow from the key alone. Otherwise it is a decision, such as the door that a package gets.
+  const known = [...listLookupNames(lookup), ...loaded];
+  const isCopy =
+    loads.flatMap(listLookupNames).every((name) => known.includes(name)) &&
+    loaded.some((name) => isIn(stored, name) && isIn(returned, name));
+  if (!isCopy) return;
+  const strip = (statements: readonly Statement[]): Statement[] =>
+    statements.flatMap((one) => {
+      if (one.verb === 'send' || one.verb === 'call') return [];
+      if (one.verb === 'return') return createReturn(one.line);
+      const exit = one.exit && [
+        ...strip(one.exit.filter(({ verb }) => verb !== 'return')),
+        createReturn(one.line),
+      ];
+      return { ...one, exit, ...(one === lookup && { where: NEVER }) };
+    });
+  const ttlSeconds = Math.max(
+    ...writes.map((one) => (one.verb === 'insert' ? (one.ttlSeconds ?? Infinity) : 0)),
+  );
+  const caches = loads.flatMap(({ table }) => [
+    { name: cache, source: table, ttlSeconds },
+    ...listCacheChain(design, table),
+  ]);
+  yield { statements: strip(flow.statements), caches };
+}
+
+/** A request that goes on to invalidate the cache cleans up after itself, which a reader would not. */
+function listRefills(design: FlowDesign, flow: Flow): Refill[] {
+  const invalidated = listReachableStatements(design, [flow]).flatMap((one) =>
+    one.verb === 'delete' ? one.table : [],
+  );
+  return [
+    ...[...listDeclaredRefills(design, flow.statements)].filter(
+      ({ caches }) => !caches.some(({ name }) => invalidated.includes(name)),
+    ),
+    ...listManualRefills(design, flow),
+  ];
+}
+
+/** Whether an old row that is cached during a scenario could reach one of its requests. */
+function canBeStale(design: FlowDesign, scenario: Scenario, { caches }: Refill): boolean {
+  const { clients, later = [], withinSeconds } = scenario;
+  const concurrent = listStatementsDuring(design, clients);
+  if (!concurrent.some((one) => isWrite(one) && caches.some(({ source }) => source === one.table)))
+    return false;
+  // Unless the clock stops, whatever has a short TTL is gone before the later requests.
+  const canLast =
+    withinSeconds !== undefined || caches.some(({ ttlSeconds }) => ttlSeconds >= DEFAULT_HORIZON_SECONDS);
+  const readNames = [...concurrent, ...(canLast ? listStatementsDuring(design, later) : [])].flatMap((one) =>
+    one.verb === 'select'
+      ? [one.table, ...listCacheChain(design, one.table).map(({ source }) => source)]
+      : [],
+  );
+  return caches.some(({ name }) => readNames.includes(name));
+}
+
+/** Lists the values with which a scenario's concurrent and later requests are sent. */
+function listRequestFields(specification: Specification, scenario: Scenario) {
+  const environment = new Environment(specification, scenario);
+  return [...scenario.clients, ...(scenario.later ?? [])].flatMap(([client, ...requests]) =>
+    requests.map((request) => {
+      const fields = typeof request === 'string' ? undefined : request.fields;
+      return { ...environment.getFields(client), ...(typeof fields === 'function' ? fields([]) : fields) };
+    }),
+  );
+}
+
+/**
+ * Faults and pauses matter to a cache by losing or overtaking what keeps it fresh. If only its TTL does, the reader has
+ * nothing to find with them, and leaving them out makes the search several times smaller.
+ */
+function selectRules(design: FlowDesign, { rules }: Scenario, { caches }: Refill): readonly Rule[] {
+  const isMaintained = listStatements(design).some(
+    (one) => isWrite(one) && caches.some(({ name }) => name === one.table),
+  );
+  return isMaintained ? rules : rules.map((rule) => ({ ...rule, holds: 'normally' }));
+}
+
+/** Lists a race for each cached read that could go stale in some scenario. */
+export function listReaderRaces(specification: Specification, design: FlowDesign): ReaderRace[] {
+  return design.flows.flatMap((flow) => {
+    const operation = flow.trigger.kind === 'operation' ? flow.trigger.operation : '';
+    const original = specification.operations[operation];
+    if (!original) return [];
+    const name = `${operation} (reads only)`;
+    return listRefills(design, flow).flatMap((refill) => {
+      const { statements, caches } = refill;
+      const names = listReferences('name', flattenStatements(statements).flatMap(listExpressions));
+      const usedFields = original.fields.filter((field) => names.includes(field));
+      const scenarios = specification.scenarios
+        .filter((scenario) => canBeStale(design, scenario, refill))
+        .flatMap((scenario) => {
+          const rules = selectRules(design, scenario, refill);
+          const keys = listRequestFields(specification, scenario).map((fields) => pick(fields, usedFields));
+          return uniqBy(keys, (fields) => JSON.stringify(fields)).map((fields) => {
+            const reader: Script = [READER, { operation: name, fields }];
+            return { ...scenario, rules, clients: [...scenario.clients, reader] };
+          });
+        });
+      if (scenarios.length === 0) return [];
+      const trigger = { kind: 'operation', operation: name } as const;
+      const readerFlow = { trigger, statements, ...pick(flow, ['service', 'text', 'line']) };
+      return {
+        operation,
+        cache: getElementOrThrow(caches, 0).name,
+        specification: { ...specification, operations: { ...specification.operations, [name]: original } },
+        design: { ...design, flows: [...design.flows, readerFlow] },
+        scenarios,
+      };
+    });
+  });
+}
