@@ -44,6 +44,10 @@ const TASKS = {
     summary: "Count the generated bugs that an exercise's grader catches",
     args: runScript('tools/mutation/index.ts'),
   },
+  spin: {
+    summary: "Compare the judge's verdicts on three problems with the Spin model checker's",
+    args: runScript('tools/spin/index.ts'),
+  },
   chaos: {
     summary: 'Inject faults into the running bot, and audit every reply',
     args: runScript('tests/load/chaos.ts'),
