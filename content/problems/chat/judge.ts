@@ -236,6 +236,16 @@ const chat = {
       rules: [catchesUp],
     },
     {
+      title: 'A sends a message, and B answers when the conversation has been quiet.',
+      shared: ['conversation'],
+      clients: [['A', 'send']],
+      later: [
+        ['B', 'send'],
+        ['C', readAll],
+      ],
+      rules: [neverLost],
+    },
+    {
       title: 'A and B write in different conversations.',
       clients: [
         ['A', 'send'],

@@ -111,7 +111,7 @@ const rideHailing = {
   ],
   fields: {
     driver: { distinct: 1e6 },
-    cell: { distinct: 100_000 },
+    cell: { distinct: 100_000, has: { driver: 10 } },
     cells: {
       description: "The rider's cell and its eight neighbors, as a list for `in (:cells)`.",
       distinct: 100_000,

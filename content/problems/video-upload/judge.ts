@@ -176,7 +176,7 @@ const videoUpload = {
     {
       title: 'A uploads a video, and comes back later.',
       clients: [['A', 'upload']],
-      withinSeconds: YEAR_SECONDS,
+      withinSeconds: YEAR_SECONDS - 1,
       isWindow: true,
       later: fetchBoth('A'),
       rules: [succeeds(['A'], ['upload'], SUCCEEDS), neverLost, creatorIsTold],

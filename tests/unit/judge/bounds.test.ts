@@ -88,6 +88,11 @@ describe('a long TTL or sweep age', () => {
       ['(:save_id, :content)', '(:save_id, :content, at = now)'],
       ['blocks where save_id = :save_id', 'blocks where save_id = :save_id and at > now - 400 days'],
     ],
+    [
+      'a counter that starts again in a quiet conversation',
+      'chat/1-counter-in-transaction',
+      ['last = 1)', '$& ttl 30 days'],
+    ],
     ['counts that expire', SHORTENER, ['(:code, n = 1)', '(:code, n = 1) ttl 365 days']],
     [
       'an opt-out that outlasts the other promises, but not its own',
@@ -157,14 +162,14 @@ describe('a long TTL or sweep age', () => {
   });
 });
 
-it('rejects a sweep that each request does on the side', async () => {
-  const sweep = '  delete from messages where conversation = :conversation and at < now - 30 days';
+it('rejects a sweep that each request does on the side, of records that no request reads', async () => {
+  const sweep = '  delete from transfers where account = :account and at < now - 30 days';
   expect(
-    await judgeCase('chat/1-counter-in-transaction', [
-      [':sender, :text)', ':sender, :text, at = now)'],
-      ['on send:', `$&\n${sweep}`],
+    await judgeCase(WALLET, [
+      [':amount, :details)', ':amount, :details, at = now)'],
+      ['on transfer:', `$&\n${sweep}`],
     ]),
-  ).toMatchObject({ verdict: 'rejected', headline: 'Nothing keeps `:text` for long enough.' });
+  ).toMatchObject({ verdict: 'rejected', headline: 'Nothing keeps `:details` for long enough.' });
 });
 
 describe('the length of a promise', () => {
@@ -304,6 +309,11 @@ describe('a `limit` or `newest`', () => {
       'a limit above the stated number of scans',
       SCANS,
       ['select details from scans where order_id = :order_id', '$& limit 100'],
+    ],
+    [
+      'a limit above the drivers in nine cells',
+      'ride-hailing/1-reserve-in-the-database',
+      ['in (:cells)', '$& limit 100'],
     ],
     ['a limit on a lookup by key', FILES, ['from blocks where save_id = :save_id', '$& limit 10']],
     [
