@@ -128,6 +128,18 @@ program
   });
 
 program
+  .command('judge-servers')
+  .description(
+    'Runs random sequences of statements in the judge and on real servers, and compares what they see.',
+  )
+  .argument('[servers...]', 'any of postgres, valkey and cassandra (default: all)')
+  .option('--sequences <count>', 'the sequences for each server', '10000')
+  .action(async (names, { sequences }) => {
+    const { compareWithServers } = await import('./judge-servers.ts');
+    reportAndExit(await compareWithServers(names, sequences), program.opts().json);
+  });
+
+program
   .command('footprint')
   .description('Compares idle memory, and the first reply after a quiet period, with another checkout.')
   .argument('<folder>', 'the other checkout, already built')

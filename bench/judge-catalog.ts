@@ -6,13 +6,13 @@ import { randomInt, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { CATALOG_FIGURES } from '@quorum/judge/catalog';
 import { range } from 'es-toolkit';
-import { Redis as Valkey } from 'iovalkey';
+import type { Redis as Valkey } from 'iovalkey';
 import pg from 'pg';
 import { valkeyExperiment } from '../src/lab/experiments/valkey.ts';
-import { LOOPBACK, PortAllocator } from '../src/lab/ports.ts';
 import { findServer } from '../src/lab/servers.ts';
-import { Workspace } from '../src/lab/workspace.ts';
 import { isPrivatePostgresUnavailable, startPrivatePostgres } from '../tests/support/postgres.ts';
+import { runInLab } from '../tests/support/servers/lab.ts';
+import { startValkey } from '../tests/support/servers/valkey.ts';
 import type { BenchmarkResult } from './result.ts';
 
 /**
@@ -138,23 +138,13 @@ async function measureValkey(first: Valkey, clients: readonly Valkey[]): Promise
 }
 
 async function checkValkey(): Promise<BenchmarkResult[]> {
-  const server = await findServer(valkeyExperiment.server, process.env).catch(() => undefined);
-  if (!server) return skip('neither Valkey nor Redis is installed');
-  const workspace = new Workspace({ env: process.env, refusesRoot: false, onServerExit: console.error });
-  const port = await new PortAllocator().allocate();
-  const password = randomUUID();
-  const settings = `bind ${LOOPBACK}\nport ${port}\nrequirepass ${password}\nsave ""\n`;
-  workspace.startServer(server.product, server.path, [workspace.writeFile('valkey.conf', settings)]);
-  // A client keeps trying while the server starts, and each command reports its own failure.
-  const connect = () => new Valkey({ host: LOOPBACK, port, password }).on('error', () => {});
-  const first = connect();
-  const clients = [first, ...range(VALKEY_CLIENTS - 1).map(connect)];
-  try {
-    return await measureValkey(first, clients);
-  } finally {
-    for (const client of clients) client.disconnect();
-    await workspace.close();
-  }
+  const isInstalled = await findServer(valkeyExperiment.server, process.env).catch(() => undefined);
+  if (!isInstalled) return skip('neither Valkey nor Redis is installed');
+  return runInLab(valkeyExperiment.server, async (lab) => {
+    const connect = await startValkey(lab);
+    const first = connect();
+    return measureValkey(first, [first, ...range(VALKEY_CLIENTS - 1).map(connect)]);
+  });
 }
 
 export async function benchmarkJudgeCatalog(): Promise<BenchmarkResult[]> {

@@ -26,7 +26,6 @@ import {
   Machine,
   type Program,
   type Run,
-  readOutputs,
   searchForViolation,
   type Violation,
 } from '@quorum/judge/races';
@@ -35,7 +34,8 @@ import { isEqual } from 'es-toolkit';
 import pg from 'pg';
 import { loadJudgedProblem } from '../src/content/problems/judged.ts';
 import { isPrivatePostgresUnavailable, startPrivatePostgres } from '../tests/support/postgres.ts';
-import { translateStatement, translateTable } from './judge-sql.ts';
+import { translateStatement, translateTable } from '../tests/support/servers/sql.ts';
+import { toNames } from '../tests/support/servers/trace.ts';
 import type { BenchmarkResult } from './result.ts';
 
 /** Each names a problem and one of its rejected designs. The problem's first accepted design is the control. */
@@ -183,15 +183,16 @@ class Replay {
     const { names, request: position } = session.run;
     const scope = { now: START_TIME, names };
     if (isTableStatement(statement)) {
-      const { rows } = await this.#query(session, translateStatement(statement, names));
-      const outputs = statement.verb === 'delete' ? [] : statement.outputs;
-      session.run = { ...session.run, names: { ...names, ...readOutputs(outputs, rows) } };
+      const table = this.#machine.program.design.tables.find(({ name }) => name === statement.table);
+      const sql = translateStatement(requireDefined(table, statement.table), statement, names);
+      const { rows } = await this.#query(session, sql);
+      session.run = { ...session.run, names: { ...names, ...toNames(statement, rows) } };
       const writes = ['insert', 'update'].includes(statement.verb)
         ? rows.map((row) => ({ table: statement.table, row }))
         : [];
       if (session.uncommitted) session.uncommitted.push(...writes);
       else await this.#publish(writes);
-      return rows.length > 0 || outputs.some(({ aggregate }) => aggregate);
+      return rows.length > 0;
     }
     if (statement.verb === 'call') {
       const { fields } = requireDefined(environment.specification.calls?.[statement.name], 'the call');

@@ -66,7 +66,7 @@ const listPriceRows = () =>
     ]),
   );
 
-const TOPICS: Record<Exclude<keyof Contract, 'title' | 'refusals' | 'differences'>, string> = {
+const TOPICS: Record<Exclude<keyof Contract, 'title' | 'comparison' | 'refusals' | 'differences'>, string> = {
   transactions: 'Transactions',
   consensus: 'Conditional writes',
   lag: 'Lagging reads',
@@ -90,11 +90,12 @@ function formatContract(contract: Contract): string {
       toRows(topic, [contract[name as keyof typeof TOPICS]]),
     ),
     ...Object.entries(contract.refusals).flatMap(([feature, clause]) =>
-      toRows(`Refused: ${feature}`, [clause]),
+      toRows(`Refused${clause.isStricter ? ' (stricter)' : ''}: ${feature}`, [clause]),
     ),
     ...toRows('Difference', contract.differences ?? []),
   ];
-  return `### ${contract.title}\n\n${formatTable(['Topic', 'Rule', 'Basis'], rows)}`;
+  const comparison = contract.comparison ?? 'This contract has not been run against the real thing.';
+  return `### ${contract.title}\n\n${comparison}\n\n${formatTable(['Topic', 'Rule', 'Basis'], rows)}`;
 }
 
 export const buildCatalogMarkdown = (): string =>
@@ -103,8 +104,8 @@ export const buildCatalogMarkdown = (): string =>
     '<!-- Generated from catalog.ts and contracts.ts in packages/judge/src. To update it, run `npm test -- catalog-reference -u`. -->',
     'Every problem uses the same components. You choose their sizes, and this catalog supplies their speeds and prices.',
     '## Contracts',
-    'Each store has one contract, which all five tests and the stress test read. The contracts are based on the linked documentation or, where there is no link, on our own model of the store. **They have not been run against real servers.** A row marked Difference says where the judge is deliberately stricter than the real store, or leaves something out.',
-    'Unless its contract says otherwise, a store runs each statement atomically, only a read `on replica` lags, a failover loses nothing, a row keeps its TTL until a write gives it another, and null counts as 0 in arithmetic.',
+    'Each store has one contract, which all five tests and the stress test read. The contracts are based on the linked documentation or, where there is no link, on our own model of the store. **Only those of PostgreSQL, Redis and Cassandra have been run against real servers**, with [random sequences of statements](../contributing/benchmarks.md#comparing-the-contracts-with-real-servers). A refusal marked stricter covers statements that the real store would run, though perhaps not as their author meant. A row marked Difference says where else the judge is deliberately stricter, or what a statement stands for on the real store.',
+    'Unless its contract says otherwise, a store runs each statement atomically, only a read `on replica` lags, a failover loses nothing, a row keeps its TTL until a write gives it another, and null counts as 0 in arithmetic. Only numbers and times can be compared with `<` and `>`.',
     ...Object.values(CONTRACTS).map(formatContract),
     '## Time',
     'The Races test lets a timer, a TTL, a delay or a lease run out while other work is in flight. These bounds are our assumptions, and every brief states them.',

@@ -1,16 +1,17 @@
 /**
  * What each store promises. One declaration gives a store its rules, their explanations and their sources. The five
  * tests and the stress test read the values, verdicts quote the text, and `docs/reference/judge-catalog.md` prints both.
- * The contracts follow the vendors' documentation, and have not been run against real servers.
+ * `npm run bench -- judge-servers` compares the contracts of PostgreSQL, Redis and Cassandra with real servers. The others
+ * follow the vendors' documentation, and have not been run.
  */
 import { type Catalog, getSize } from './catalog.ts';
+import { isConditionalWrite } from './notation/access.ts';
 import { findStore, listStatements } from './notation/names.ts';
 import {
   type Component,
   type ComponentType,
   type FlowDesign,
   isTableStatement,
-  listOperands,
   type Statement,
   type Table,
 } from './notation/syntax.ts';
@@ -33,8 +34,16 @@ export type StatementFeature =
   | 'short TTL'
   | 'partial write to an expiring row'
   | 'or'
-  | 'inequality in an update'
-  | 'sort outside the key';
+  | 'inequality'
+  | 'null test in a query'
+  | 'write only if null'
+  | 'comparison of two columns'
+  | 'arithmetic on two columns'
+  | 'value from another column'
+  | 'result of a write'
+  | 'sort outside the key'
+  | 'lock on an aggregate'
+  | 'shift of a unique column';
 export type CacheFeature = 'invalidation' | 'work beside a hit';
 export type TransactionFeature =
   | 'transaction'
@@ -43,7 +52,11 @@ export type TransactionFeature =
   | 'row twice in a transaction'
   | 'unhandled unique violation'
   | 'transaction across partitions';
-export type Feature = TableFeature | StatementFeature | CacheFeature | TransactionFeature | 'change stream';
+type ChangeFeature = 'change stream' | 'order of changes';
+export type Feature = TableFeature | StatementFeature | CacheFeature | TransactionFeature | ChangeFeature;
+
+/** If the judge is stricter, the real store runs some such statements, which may or may not do what their author meant. */
+type Refusal = Rule<{ isStricter?: boolean }>;
 
 /** What a failover can lose: the latest commit, or everything that was written. */
 export type WriteLoss = 'lose last write' | 'lose all writes';
@@ -59,12 +72,21 @@ export interface KeyQuota {
 
 export interface Contract {
   readonly title: string;
-  readonly refusals: Partial<Readonly<Record<Feature, Clause>>>;
-  /** Other runs can take steps in the middle of an interactive transaction. Any other is one atomic step. */
-  readonly transactions?: Rule<{ isInteractive: boolean; canRollBack: boolean }>;
+  /** The real server that the contract has been compared with, and what that covered. Without one, it has not been run. */
+  readonly comparison?: string;
+  readonly refusals: Partial<Readonly<Record<Feature, Refusal>>>;
+  /**
+   * Other runs can take steps in the middle of an interactive transaction. Any other is one atomic step, and may be
+   * canceled as a whole by the condition of any of its writes.
+   */
+  readonly transactions?: Rule<{
+    isInteractive: boolean;
+    canRollBack: boolean;
+    isCanceledByCondition?: boolean;
+  }>;
   /** The writes that need a round of consensus, in a store where the others don't. */
   readonly consensus?: Clause;
-  /** Which reads lag, besides those that say `on replica`, and for how long if there is a known delay. */
+  /** Which reads lag, besides those that say `on replica`, and the interval between refreshes if there is one. */
   readonly lag?: Rule<{ reads: 'global indexes' | 'all'; seconds?: number }>;
   /** Unless a store keeps its own copies, it has only the standby and the replicas that the design gives it. */
   readonly failover: Rule<{ hasOwnCopies: boolean; losses?: readonly WriteLoss[] }>;
@@ -73,8 +95,8 @@ export interface Contract {
   readonly expiry?: Rule<{ isClearedByOverwrite: boolean }>;
   /** Whether `now` is the store's own clock. Otherwise, it is that of the server that sends the statement. */
   readonly clock?: Rule<{ isShared: boolean }>;
-  /** Whether arithmetic on a null column and a sum of no values give null. Otherwise, null counts as 0. */
-  readonly nulls?: Rule<{ doPropagate: boolean }>;
+  /** Whether arithmetic on a null column gives null, and whether a sum of no values does. Otherwise, null counts as 0. */
+  readonly nulls?: Rule<{ doPropagate: boolean; isEmptySumNull: boolean }>;
   readonly changeStream?: Clause;
   /** What one row, partition or index key can hold and run at once. The limits are figures of the catalog. */
   readonly partition?: Rule<{
@@ -107,10 +129,13 @@ const NO_UNIQUE_CONSTRAINTS = { text: 'Only PostgreSQL can enforce a unique cons
 const NO_TRANSACTIONS = { text: 'It has no transactions.' };
 const NO_CHANGE_STREAM = { text: 'It keeps no log of changes that a consumer could resume after a crash.' };
 const ONE_ROW_PER_WRITE = {
-  text: 'It changes one row at a time, so the condition must give the whole key.',
+  text: 'It changes one row at a time, so the condition must give one value for each column of the key, with `=`.',
 };
 const LATE_EXPIRY = {
   text: 'It removes expired rows in the background, up to days late, so its TTL is good only for retention of a day or more.',
+};
+const FILTERED_EXPIRY = {
+  text: 'A row with a TTL disappears on time here. On the real store, that takes a column with the expiry time, which every read and condition must check until the row has been removed.',
 };
 const CHANGED_ROWS = {
   text: '`on change` gets each row that was inserted or changed, in order for each key. It never gets a delete or a write that changes nothing.',
@@ -119,9 +144,21 @@ const CHANGED_ROWS = {
 export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contract>> = {
   postgres: {
     title: 'PostgreSQL',
+    comparison:
+      'Compared with PostgreSQL 15: the rows, errors, waits and deadlocks of two connections, and what a promoted replica and a synchronous standby keep. The change stream and TTLs were not run.',
     refusals: {
       'short TTL': LATE_EXPIRY,
+      'lock on an aggregate': {
+        text: 'PostgreSQL allows no `for update` with `count`, `sum` or `max`. Lock one row that stands for the group, and then count.',
+        url: `${POSTGRES}/sql-select.html#SQL-FOR-UPDATE-SHARE`,
+      },
+      'shift of a unique column': {
+        isStricter: true,
+        text: 'PostgreSQL checks a unique constraint after each row, so an update that computes such a column in several rows can fail halfway, depending on their order.',
+        url: `${POSTGRES}/sql-createtable.html`,
+      },
       'unhandled unique violation': {
+        isStricter: true,
         text: 'An update or an upsert that breaks a unique constraint raises an error that aborts its transaction, so one that writes such a column there needs an `else`.',
         url: `${POSTGRES}/sql-insert.html`,
       },
@@ -129,7 +166,7 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     transactions: {
       isInteractive: true,
       canRollBack: true,
-      text: 'A transaction runs at read committed. Writes, `for update` and an upsert whose condition fails lock their rows until it ends. A statement that waited for a lock checks its condition again, but keeps the order in which it first found the rows.',
+      text: 'A transaction runs at read committed. Writes, `for update` and an upsert whose condition fails lock their rows until it ends. A statement that waited for a lock checks its condition again, but keeps the order in which it first found the rows, and misses a row that was deleted and inserted again. An insert or a unique value waits for an uncommitted write that it could collide with, but not for a mere lock.',
       url: `${POSTGRES}/transaction-iso.html`,
     },
     failover: {
@@ -145,7 +182,8 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     },
     nulls: {
       doPropagate: true,
-      text: 'Arithmetic on a null column gives null, and so does the `sum` of no values.',
+      isEmptySumNull: true,
+      text: 'Arithmetic on a null column gives null, and so does the `sum` of no values. Null sorts last.',
       url: `${POSTGRES}/functions-aggregate.html`,
     },
     changeStream: CHANGED_ROWS,
@@ -156,12 +194,20 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     },
     differences: [
       {
-        text: 'Stricter: logical decoding also reports deletes and updates that change nothing. A design cannot rely on either, as if its consumer filtered them out.',
+        text: 'Stricter: logical decoding also reports deletes and updates that change nothing. A design cannot rely on either, as if its consumer filtered them out. A real consumer that writes to the same table needs that filter, or it can trigger itself forever.',
         url: `${POSTGRES}/logicaldecoding-explanation.html`,
       },
       {
-        text: 'Stricter: in a transaction, the `else` for a unique violation is required even where the values could never collide. Outside one, the service is taken to catch the error, and the write matches no row.',
+        text: 'Outside a transaction, the service is taken to catch a unique violation, and the write matches no row.',
       },
+      {
+        text: 'Stricter: a statement that waits takes no lock until it can take them all, so more orders of events are tried. PostgreSQL keeps the locks on the rows that it has passed, even those that no longer match. That can make `skip locked` pass over one more row, or cause a deadlock of which the judge gives no warning.',
+        url: `${POSTGRES}/explicit-locking.html#LOCKING-DEADLOCKS`,
+      },
+      {
+        text: 'Rows that no `order by` tells apart come in the order of their keys, as if the query asked for that.',
+      },
+      FILTERED_EXPIRY,
       {
         text: '`on conflict do nothing` stands for the form without a conflict target, which covers every unique constraint. With a target, a collision on another constraint raises an error, even between identical concurrent inserts.',
         url: `${POSTGRES}/sql-insert.html`,
@@ -175,6 +221,10 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       'unique constraint': NO_UNIQUE_CONSTRAINTS,
       'write to several rows': { ...ONE_ROW_PER_WRITE, url: `${DYNAMODB}/WorkingWithItems.html` },
       'short TTL': { ...LATE_EXPIRY, url: `${DYNAMODB}/TTL.html` },
+      'arithmetic on two columns': {
+        text: 'A DynamoDB condition has no arithmetic. Store the result in a column of its own, such as what is left of a quota.',
+        url: `${DYNAMODB}/Expressions.OperatorsAndFunctions.html`,
+      },
       'query in a transaction': {
         text: 'A DynamoDB transaction names each of its items by its whole key, and cannot run a query.',
         url: TRANSACT_WRITE_ITEMS,
@@ -191,7 +241,8 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     transactions: {
       isInteractive: false,
       canRollBack: true,
-      text: 'A transaction is one atomic step, and writes nothing if a condition fails.',
+      isCanceledByCondition: true,
+      text: 'A transaction is one atomic step. It writes nothing if any condition fails, even one without an `else`. That includes an `update` of a missing row, and `on conflict do nothing` for a row that exists.',
       url: `${DYNAMODB}/transaction-apis.html`,
     },
     lag: {
@@ -204,7 +255,7 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       text: 'DynamoDB keeps each partition in three Availability Zones, and elects a new leader if it must.',
       url: 'https://www.usenix.org/conference/atc22/presentation/elhemali',
     },
-    changeStream: CHANGED_ROWS,
+    changeStream: { ...CHANGED_ROWS, url: `${DYNAMODB}/Streams.html` },
     partition: {
       quota: {
         keyName: 'partition key',
@@ -219,12 +270,24 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     differences: [
       {
         text: 'Stricter: DynamoDB can sometimes split a hot key by its sort key, which the judge doesn’t count on. It also takes all the writes of an indexed status to meet on one value.',
+        url: `${DYNAMODB}/bp-partition-key-design.html`,
       },
+      {
+        text: 'A read stands for a strongly consistent one, which DynamoDB makes only on request. Write `on replica` for its default.',
+        url: `${DYNAMODB}/HowItWorks.ReadConsistency.html`,
+      },
+      {
+        text: '`update` stands for `UpdateItem` with the condition that the item exists, and each comparison for one that also requires its attribute. Without that, DynamoDB creates the item.',
+        url: `${DYNAMODB}/WorkingWithItems.html`,
+      },
+      { ...FILTERED_EXPIRY, url: `${DYNAMODB}/TTL.html` },
     ],
   },
 
   redis: {
     title: 'Redis',
+    comparison:
+      'Compared with Valkey 9: the values and expiry of strings and hashes, and scripts that fail halfway. Queries over several rows, which stand for sorted sets, and failovers were not run.',
     refusals: { 'unique constraint': NO_UNIQUE_CONSTRAINTS, 'change stream': NO_CHANGE_STREAM },
     transactions: {
       isInteractive: false,
@@ -254,26 +317,53 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
 
   cassandra: {
     title: 'Cassandra',
+    comparison:
+      'Compared with one node of Cassandra 5.0: rows, refusals, conditional batches and expiry. Replication, indexes and the change stream were not run.',
     refusals: {
       'unique constraint': NO_UNIQUE_CONSTRAINTS,
-      'write to several rows': ONE_ROW_PER_WRITE,
+      'write to several rows': { ...ONE_ROW_PER_WRITE, isStricter: true, url: CQL },
       'partial write to an expiring row': {
+        isStricter: true,
         text: 'Cassandra expires each cell separately, so a row that was changed in part would later lose its other columns. In a table with a TTL, write whole rows.',
         url: CQL,
       },
       or: { text: 'CQL has no `or`. Use `in` for several values of one column.', url: CQL },
-      'inequality in an update': {
-        text: 'In Cassandra, `!=` also holds for a row that doesn’t exist, which the update then creates. List the allowed values with `in`.',
+      inequality: {
+        isStricter: true,
+        text: 'A CQL query has no `!=` or `not in`. In a write, `!=` also holds for a row that doesn’t exist, which an update then creates. List the allowed values with `in`.',
+        url: CQL,
+      },
+      'null test in a query': {
+        text: 'A CQL query cannot test for null. Read the column, and test it with `if`.',
+        url: CQL,
+      },
+      'write only if null': {
+        isStricter: true,
+        text: 'In Cassandra, `is null` also holds for a row that doesn’t exist, which an update then creates. Add a condition on a column that has a value.',
+      },
+      'comparison of two columns': {
+        text: 'CQL compares a column only with a value, and not with another column.',
+        url: CQL,
+      },
+      'value from another column': {
+        text: 'CQL can add to a column, but cannot compute it from another.',
+        url: CQL,
+      },
+      'result of a write': {
+        text: 'A Cassandra write returns no values when it applies. Read first, and make the write conditional on what you read.',
+        url: CQL,
       },
       'sort outside the key': {
-        text: 'Cassandra can sort only by the columns of the key that follow the partition key.',
+        text: 'Cassandra can sort only by a column of the key that follows the partition key, and only if the condition gives all the columns before it.',
         url: CQL,
       },
       'transaction across partitions': {
+        isStricter: true,
         text: 'Cassandra has no transactions beyond a conditional batch, which stays in one partition of one table.',
         url: CQL,
       },
       'query in a transaction': {
+        isStricter: true,
         text: 'A Cassandra batch names each of its rows by its whole key, and cannot run a query.',
         url: CQL,
       },
@@ -282,6 +372,7 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
         url: CQL,
       },
       'row twice in a transaction': {
+        isStricter: true,
         text: 'The statements of a Cassandra batch share a timestamp, so two on the same row don’t apply in order.',
         url: CQL,
       },
@@ -289,7 +380,8 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     transactions: {
       isInteractive: false,
       canRollBack: true,
-      text: 'A transaction is a conditional batch, which is one atomic step and writes nothing if a condition fails.',
+      isCanceledByCondition: true,
+      text: 'A transaction is a conditional batch, which is one atomic step. It writes nothing if any condition fails, even one without an `else`.',
       url: CQL,
     },
     consensus: {
@@ -311,18 +403,27 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       text: 'Of two plain writes, Cassandra keeps the one with the higher timestamp. A write from a server whose clock is behind is therefore lost if it comes just after another.',
       url: CASSANDRA_REPLICATION,
     },
+    nulls: {
+      doPropagate: true,
+      isEmptySumNull: false,
+      text: 'Adding to a null column leaves it null. The `sum` of no values is 0.',
+    },
     changeStream: CHANGED_ROWS,
     partition: {
       maxGb: 'cassandraPartitionGb',
       text: 'A partition is stored, compacted and repaired as a whole. The usual advice is to stay under 100 MB, and the judge rejects only one that is far larger. `split` divides it into buckets.',
-      url: 'https://docs.datastax.com/en/cassandra_win/2.2/cassandra/planning/planPlanningPartitionSize.html',
+      url: 'https://docs.datastax.com/en/cassandra-oss/2.2/cassandra/planning/planPlanningPartitionSize.html',
     },
     differences: [
       {
-        text: 'Stricter: a partial write to a table with a TTL, and `!=` in an `update`, are refused even where the real behavior would be harmless.',
+        text: 'Cassandra’s own change log has only the changed cells, once on each replica and in no common order. `on change` stands for a connector that removes the copies, orders the changes by timestamp and completes the row.',
+        url: 'https://cassandra.apache.org/doc/latest/cassandra/managing/operating/cdc.html',
       },
       {
-        text: 'Stricter: there are no counter columns, which allow no condition, TTL, assignment or ordinary column beside them. An increment is a lightweight transaction on an integer.',
+        text: 'An upsert with `set` or `where` stands for a conditional update and a conditional insert, which the service tries in turn until one of them decides.',
+      },
+      {
+        text: 'Stricter: there are no counter columns, which allow no condition, TTL, assignment or ordinary column beside them. An increment is a lightweight transaction on an integer, for which Cassandra accepts `n + -1` but not `n - 1`.',
       },
       {
         text: 'Stricter: a plain CQL `UPDATE` creates a missing row. Here, `update` stands for the conditional form, which doesn’t and costs more. Use an upsert for the plain one.',
@@ -342,13 +443,21 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       'write to several rows': ONE_ROW_PER_WRITE,
       'short TTL': { ...LATE_EXPIRY, url: `${S3}/lifecycle-expire-general-considerations.html` },
       transaction: NO_TRANSACTIONS,
+      'order of changes': {
+        isStricter: true,
+        text: 'S3’s event notifications can arrive out of order, so `on change` needs objects that are written once and never replaced or deleted. Put a version in the key.',
+        url: `${S3}/notification-content-structure.html`,
+      },
     },
     failover: {
       hasOwnCopies: true,
       text: 'S3 stores each object across at least three Availability Zones.',
       url: `${S3}/DataDurability.html`,
     },
-    changeStream: CHANGED_ROWS,
+    changeStream: {
+      text: '`on change` gets each new object, at least once.',
+      url: `${S3}/NotificationHowTo.html`,
+    },
     partition: {
       quota: { keyName: 'prefix', isInUnits: false, read: 's3KeyReads', write: 's3KeyWrites' },
       text: 'Each prefix, which is the first column of the key, has a quota of reads and writes.',
@@ -356,9 +465,10 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     },
     differences: [
       {
-        text: 'Not modeled: S3’s event notifications can arrive out of order.',
-        url: `${S3}/notification-content-structure.html`,
+        text: 'A conditional write stands for `If-None-Match`, or for a read and then `If-Match` on the object’s ETag.',
+        url: `${S3}/conditional-writes.html`,
       },
+      FILTERED_EXPIRY,
     ],
   },
 
@@ -373,8 +483,8 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     },
     lag: {
       reads: 'all',
-      seconds: 1.1,
-      text: 'A search sees a write only after the next refresh. One starts every second, and we assume that it takes 100 ms. A cache of the index can be stale for that much longer than its TTL.',
+      seconds: 1,
+      text: 'A search sees a write only after the next refresh. One starts every second and takes some time, however little, so a cache of the index can be stale for just over a second longer than its TTL.',
       url: `${OPENSEARCH}/api-reference/index-apis/refresh/`,
     },
     failover: {
@@ -386,6 +496,11 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
         text: 'Stricter: getting a document by its ID sees the latest write, but here every read can lag.',
         url: `${OPENSEARCH}/api-reference/document-apis/get-documents/`,
       },
+      {
+        text: 'A conditional write stands for a script, or for a get and then an update with `if_seq_no`. Neither lags.',
+        url: `${OPENSEARCH}/api-reference/document-apis/update-document/`,
+      },
+      FILTERED_EXPIRY,
     ],
   },
 
@@ -435,6 +550,12 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       text: 'Any number of messages are handled at once, except that those with the same key go one at a time.',
       url: `${SQS}/FIFO-queues-understanding-logic.html`,
     },
+    differences: [
+      {
+        text: 'SQS delays a message by at most 15 minutes, and a FIFO queue has one delay for all its messages. Any other `after` stands for a scheduler in front of the queue.',
+        url: `${SQS}/sqs-message-timers.html`,
+      },
+    ],
   },
 
   stream: {
@@ -491,13 +612,8 @@ export function needsConsensus(design: FlowDesign, table: Table): boolean {
   const isOwn = (one: Statement) => isTableStatement(one) && one.table === table.name;
   return listStatements(design).some((one) => {
     if (one.verb === 'transaction') return one.statements.some(isOwn);
-    if (!isOwn(one)) return false;
-    if (one.verb === 'insert')
-      return (
-        typeof one.onConflict !== 'object' || one.onConflict.set !== undefined || one.where !== undefined
-      );
-    if (one.verb === 'delete')
-      return one.exit !== undefined || listOperands(one.where).length > 2 * table.key.length;
-    return one.verb === 'update';
+    const hasSet =
+      one.verb === 'insert' && typeof one.onConflict === 'object' && one.onConflict.set !== undefined;
+    return isOwn(one) && (hasSet || isConditionalWrite(design, one));
   });
 }

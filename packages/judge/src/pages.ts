@@ -12,6 +12,7 @@ import {
   flattenStatements,
   isTableStatement,
   listAssignments,
+  listConjuncts,
   listExpressions,
   listOperands,
   listReferences,
@@ -60,9 +61,6 @@ function listEarlierStatements(statements: readonly Statement[], target: Stateme
   }
   return earlier;
 }
-
-const listConjuncts = (condition?: Condition): Condition[] =>
-  condition?.kind === 'and' ? condition.operands.flatMap(listConjuncts) : condition ? [condition] : [];
 
 const listComparisons = (condition?: Condition): Condition[] =>
   condition && 'operands' in condition

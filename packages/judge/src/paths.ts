@@ -24,6 +24,7 @@ import {
   listStatements,
 } from './notation/names.ts';
 import {
+  type Assignment,
   type Component,
   type Condition,
   type Flow,
@@ -32,7 +33,9 @@ import {
   isNull,
   isTableStatement,
   listAssignments,
+  listConjuncts,
   listExpressions,
+  listOperands,
   listReferences,
   type Statement,
   type StatementOf,
@@ -115,6 +118,23 @@ const listConditions = (condition: Condition | undefined): Condition[] =>
     ? [condition, ...('operands' in condition ? condition.operands.flatMap(listConditions) : [])]
     : [];
 
+/** Whether a condition is true of a row whose columns are all null, as a store may take a missing row to be. */
+const holdsForNulls = (condition: Condition): boolean =>
+  'operands' in condition
+    ? condition.operands[condition.kind === 'and' ? 'every' : 'some'](holdsForNulls)
+    : condition.kind === 'null' && !condition.isNegated;
+
+const listColumnsOf = (condition: Condition): string[] => listReferences('column', listOperands(condition));
+
+/** Whether a value reads no column, or only adds to its own or subtracts from it. */
+function isConstantOrIncrement({ column, value }: Assignment): boolean {
+  const [read, other] = listReferences('column', [value]);
+  if (read === undefined) return true;
+  return (
+    read === column && !other && (value.kind === '+' || (value.kind === '-' && value.left.kind === 'column'))
+  );
+}
+
 function recognizeStatement(
   design: FlowDesign,
   statement: TableStatement,
@@ -133,16 +153,55 @@ function recognizeStatement(
     (one) => one.verb === 'insert' && one.table === table.name && one.ttlSeconds !== undefined,
   );
   const order = verb === 'select' ? statement.orderBy?.column : undefined;
+  const comparisons = conditions.filter((one) => one.kind === 'comparison');
+  const isOnKey = (condition: Condition) => listColumnsOf(condition).some((one) => table.key.includes(one));
+  const tests = listConjuncts(statement.where).filter((one) => !isOnKey(one));
+  const isOneRow =
+    path.isUnique &&
+    path.equalities.every(({ values }) => values.length === 1) &&
+    (verb === 'insert' ||
+      !comparisons.some(
+        (one) => one.isIn && listColumnsOf(one).some((column) => path.columns.includes(column)),
+      ));
+  const isGiven = (column: string) =>
+    path.isPrimaryKey && path.equalities.some((one) => one.column === column);
+  // The service makes a `uuid()` itself, so it needs no result to know one.
+  const isGenerated = (column: string) =>
+    !isPartial &&
+    listAssignments(statement).some((one) => one.column === column && one.value.kind === 'uuid');
+  const orderPosition = table.key.indexOf(order ?? '');
+  const ofTwoColumns = comparisons.filter((one) => listColumnsOf(one).length > 1);
   return {
     'partial update': isPartial,
-    'write to several rows':
-      (verb === 'update' || verb === 'delete') && !(path.isPrimaryKey && path.isUnique),
+    'write to several rows': (verb === 'update' || verb === 'delete') && !(path.isPrimaryKey && isOneRow),
     'short TTL': verb === 'insert' && (statement.ttlSeconds ?? Infinity) < DAY_MS / 1000,
     'partial write to an expiring row': hasTtl && (isPartial || omitsColumns),
     or: conditions.some(({ kind }) => kind === 'or'),
-    'inequality in an update':
-      verb === 'update' && conditions.some((one) => one.kind === 'comparison' && one.operator === '!='),
-    'sort outside the key': order !== undefined && !table.key.slice(1).includes(order),
+    inequality: comparisons.some(({ operator }) => operator === '!='),
+    'null test in a query': verb === 'select' && conditions.some(({ kind }) => kind === 'null'),
+    'write only if null': verb !== 'select' && tests.length > 0 && tests.every(holdsForNulls),
+    'comparison of two columns': ofTwoColumns.length > 0,
+    'arithmetic on two columns': ofTwoColumns.some((one) =>
+      listOperands(one).some((operand) => 'left' in operand),
+    ),
+    'value from another column': !listAssignments(statement).every(isConstantOrIncrement),
+    'result of a write':
+      (verb === 'insert' || verb === 'update') &&
+      statement.outputs.some(({ column }) => column !== undefined && !isGenerated(column)),
+    'sort outside the key':
+      order !== undefined && !(orderPosition > 0 && table.key.slice(0, orderPosition).every(isGiven)),
+    'lock on an aggregate':
+      verb === 'select' &&
+      statement.isForUpdate === true &&
+      statement.outputs.some(({ aggregate }) => aggregate),
+    'shift of a unique column':
+      verb === 'update' &&
+      !isOneRow &&
+      statement.limit !== 1 &&
+      statement.values.some(
+        ({ column, value }) =>
+          table.uniqueKeys.flat().includes(column) && listReferences('column', [value]).length > 0,
+      ),
   };
 }
 
@@ -286,7 +345,8 @@ function findUnsupportedTransaction(
   return undefined;
 }
 
-function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure> {
+/** Lists what a design asks of its stores that their contracts refuse. */
+export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure> {
   const describe = ({ name, type }: Component) => (name === type ? `\`${name}\`` : `\`${name}\` (${type})`);
   for (const table of design.tables) {
     const store = getComponent(design, table.store);
@@ -304,6 +364,14 @@ function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure> {
     const store = trigger.kind === 'change' ? findStore(design, trigger.table) : undefined;
     const reason = store && findRefusal(store, { 'change stream': true });
     if (reason) yield reject(`${describe(store)} has no change stream.`, reason, line);
+    const isRewritten = (one: Statement) =>
+      trigger.kind === 'change' &&
+      isTableStatement(one) &&
+      one.table === trigger.table &&
+      (one.verb === 'insert' ? typeof one.onConflict === 'object' : one.verb !== 'select');
+    const orderReason =
+      store && findRefusal(store, { 'order of changes': listStatements(design).some(isRewritten) });
+    if (orderReason) yield reject(`${describe(store)} doesn't report changes in order.`, orderReason, line);
   }
   for (const flow of design.flows)
     for (const statement of flattenStatements(flow.statements)) {

@@ -52,9 +52,10 @@ function run(table: string, write: string, read = 'select n from t where id = :i
 const put = (values: string, ttl = '') => `insert into t (:id, ${values}) ${ttl} on conflict do update`;
 
 describe('statements', () => {
-  it('keeps a null counter null only in PostgreSQL', () => {
+  it('keeps a null counter null in PostgreSQL and Cassandra', () => {
     const write = `${put('n = null')}\n  update t set n = n + 1 where id = :id`;
     expect(run('postgres, key (id)', write)).toBe(null);
+    expect(run('cassandra, key (id)', write)).toBe(null);
     expect(run('dynamodb, key (id)', write)).toBe(1);
   });
 
@@ -79,6 +80,40 @@ describe('statements', () => {
     );
   });
 
+  it('keeps the TTL of a Redis row if an upsert leaves out a column that the row happens to lack', () => {
+    const write = `${put('n = 1', 'ttl 5 s')}\n  ${put('n = 2')}\n  update t set other = 1 where id = 'other'`;
+    expect(run('redis, key (id)', write)).toBe(null);
+  });
+
+  it('sorts null last', () => {
+    const write = `${put('k = 1, n = 1, s = null')}\n  ${put("k = 2, n = 2, s = 'sold'")}`;
+    const read = 'select n from t where id = :id order by s limit 1\n  return :n';
+    expect(run('postgres, key (id, k)', write, read)).toBe(2);
+  });
+
+  it.each([
+    ['dynamodb', null],
+    ['cassandra', null],
+    ['postgres', 1],
+  ])('lets a failed condition without an exit cancel a transaction only where %s does', (store, n) => {
+    const write = `transaction:\n    ${put('k = 1, n = 1')}\n    update t set n = 2 where id = :id and k = 2`;
+    expect(run(`${store}, key (id, k)`, write)).toBe(n);
+  });
+
+  it('follows the changes of S3 objects only if they are written once', () => {
+    const consumer = '\non change in t:\n  return';
+    expect(run('s3, key (id)', `insert into t (:id, n = 1) on conflict do nothing${consumer}`)).toBe(1);
+    expect(run('s3, key (id)', `${put('n = 1')}${consumer}`)).toContain('out of order');
+  });
+
+  it.each([
+    ['cassandra', `${put('n = 1, m = null')}\n  update t set n = 2 where id = :id and n = 1 and m is null`],
+    ['cassandra', 'insert into t (:id, n = 2, token = uuid()) on conflict do nothing returning token'],
+    ['dynamodb', `${put('n = 1, m = 5')}\n  update t set n = n + 1 where id = :id and n < m and n - 1 >= 0`],
+  ])('runs what %s can do: %s', (store, write) => {
+    expect(run(`${store}, key (id)`, write)).toBe(2);
+  });
+
   it('runs a Cassandra batch within one partition', () => {
     const write = `transaction:\n    ${put('k = 1, n = 1')}\n    ${put('k = 2, n = 2')}`;
     expect(run('cassandra, key (id, k)', write, 'select sum(n) from t where id = :id\n  return :sum')).toBe(
@@ -92,6 +127,15 @@ describe('statements', () => {
     ['cassandra', 'update t set n = 2 where id = :id and n != 1', 'doesn’t exist'],
     ['cassandra', `${put('n = 1')}\n  select n from t where id = :id order by n`, 'can sort only'],
     ['cassandra', `transaction:\n    ${put('n = 1')}\n    delete from t where id = 'other'`, 'one partition'],
+    ['cassandra', 'update t set n = 2 where id = :id and n is null', 'Add a condition'],
+    ['cassandra', `${put('n = 1')}\n  select 1 from t where id = :id and n is null`, 'cannot test for null'],
+    ['cassandra', 'update t set n = n + 1 where id = :id returning n', 'returns no values'],
+    ['cassandra', 'update t set n = m + 1, m = 1 where id = :id', 'from another'],
+    ['cassandra', 'update t set n = 1, m = 1 where id = :id and n < m', 'another column'],
+    ['dynamodb', 'update t set n = 1, m = 1 where id = :id and n + 1 <= m', 'no arithmetic'],
+    ['dynamodb', 'update t set n = 1 where id in (:id)', 'one row at a time'],
+    ['postgres', `${put('n = 1')}\n  select count(*) from t where id = :id for update`, 'no `for update`'],
+    ['postgres, unique (n)', 'update t set n = n + 1 where n > 0', 'after each row'],
     ['dynamodb', `transaction:\n    ${put('n = 1')}\n    delete from t where id = :id`, 'only once'],
     ['postgres, unique (n)', 'transaction:\n    update t set n = 2 where id = :id', 'aborts its transaction'],
   ])('refuses what %s cannot do: %s', (store, write, reason) => {
@@ -180,6 +224,8 @@ on browse:
     const verdict = await judge('ticket-sales', text);
     expect(verdict).toMatchObject({ verdict: 'rejected', test: 'Races' });
     expect(JSON.stringify(verdict)).toContain('seat as free');
+    // The interval and the TTL use up the 2 s exactly, so the verdict assumes nothing about how long a refresh takes.
+    expect((await judge('ticket-sales', text.replace('ttl 1 s', 'ttl 500 ms'))).test).not.toBe('Races');
   });
 
   it('cannot count the hits of a CDN', async () => {

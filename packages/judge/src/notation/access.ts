@@ -1,9 +1,13 @@
 /** Works out how a store finds the rows that a condition selects: by key, by index or by scanning. */
 import { maxBy } from 'es-toolkit';
+import { getTable } from './names.ts';
 import {
   type Condition,
   type Expression,
+  type FlowDesign,
+  listOperands,
   listReferences,
+  type Statement,
   type Table,
   type TableStatement,
 } from './syntax.ts';
@@ -78,6 +82,16 @@ export const findStatementPath = (table: Table, statement: TableStatement): Acce
         statement.values.map(({ column, value }) => ({ column, isRange: false, values: [value] })),
       )
     : choosePath(table, listBounds(statement.where));
+
+/** Whether a write to one row takes effect only if the row that is there allows it, or tells by its exit that there was none. */
+export function isConditionalWrite(design: FlowDesign, statement: Statement): boolean {
+  if (statement.verb === 'insert')
+    return typeof statement.onConflict !== 'object' || statement.where !== undefined;
+  if (statement.verb !== 'delete') return statement.verb === 'update';
+  const { key } = getTable(design, statement.table);
+  const columns = listReferences('column', listOperands(statement.where));
+  return statement.exit !== undefined || columns.some((column) => !key.includes(column));
+}
 
 /** Chooses a whole key if the bounds give one, and otherwise the key or index with the longest usable prefix. */
 function choosePath(table: Table, allBounds: readonly ColumnBound[]): AccessPath {

@@ -102,7 +102,7 @@ function readComparison(reader: TokenReader): Condition {
       reader.fail('There are no subqueries. Select the values first, then write `in (:name)`.');
     const right = reader.readListInParentheses(() => readExpression(reader));
     return operator === 'in'
-      ? { kind: 'comparison', left, operator: '=', right }
+      ? { kind: 'comparison', left, operator: '=', right, isIn: true }
       : { kind: 'comparison', left, operator: '!=', right, isNotIn: true };
   }
   if (reader.isAt('null'))

@@ -55,10 +55,10 @@ export function formatCondition(condition: Condition): string {
     case 'null':
       return `${formatExpression(condition.value)} is ${condition.isNegated ? 'not null' : 'null'}`;
     case 'comparison': {
-      const { left, operator, right, isNotIn } = condition;
+      const { left, operator, right, isIn, isNotIn } = condition;
       const values = right.map(formatExpression);
       if (isNotIn) return `${formatExpression(left)} not in ${formatList(values)}`;
-      return `${formatExpression(left)} ${values.length > 1 ? `in ${formatList(values)}` : `${operator} ${values[0]}`}`;
+      return `${formatExpression(left)} ${isIn || values.length > 1 ? `in ${formatList(values)}` : `${operator} ${values[0]}`}`;
     }
     default:
       return condition.operands

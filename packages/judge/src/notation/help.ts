@@ -89,7 +89,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
       '  call undo',
       '  return',
     ),
-    '- `return` sends the reply. A flow that ends without one replies `ok`. Statements after a `return` that is not in an exit run after the reply.\n- `return retry` has the client or the queue try again in a second.\n- The statements that are indented below `transaction:` commit together, and an exit rolls them back, except in Redis, which keeps the earlier writes. They must stay in one store, and on one shard, and cannot call or send.\n- PostgreSQL runs at read committed: writes and `for update` lock their rows until the commit, and a plain `select` locks nothing. A DynamoDB, Redis or Cassandra transaction is one atomic step. In DynamoDB and Cassandra, one that writes returns no values, and in Cassandra it stays in one partition of one table.',
+    '- `return` sends the reply. A flow that ends without one replies `ok`. Statements after a `return` that is not in an exit run after the reply.\n- `return retry` has the client or the queue try again in a second.\n- The statements that are indented below `transaction:` commit together, and an exit rolls them back, except in Redis, which keeps the earlier writes. They must stay in one store, and on one shard, and cannot call or send.\n- PostgreSQL runs at read committed: writes and `for update` lock their rows until the commit, and a plain `select` locks nothing. A DynamoDB, Redis or Cassandra transaction is one atomic step. In DynamoDB and Cassandra, one that writes returns no values, and writes nothing if any of its conditions fails. In Cassandra, it stays in one partition of one table.',
   ),
   topic(
     'What the judge does',

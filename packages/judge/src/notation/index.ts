@@ -18,6 +18,7 @@ export { findKnownNames, listColumns, listStatements } from './names.ts';
 export { parseFlowDesign } from './parse.ts';
 export { MAX_DESIGN_LENGTH, readFlowDesign } from './read.ts';
 export {
+  type Assignment,
   COMPONENT_TYPES,
   type ComponentType,
   type Condition,
@@ -27,8 +28,11 @@ export {
   flattenStatements,
   isTableStatement,
   listAssignments,
+  listConjuncts,
   type NotationError,
+  type Output,
   type Statement,
+  type StatementOf,
   type Table,
   type TableStatement,
 } from './syntax.ts';

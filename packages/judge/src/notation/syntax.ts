@@ -183,6 +183,8 @@ export type Condition =
       readonly left: Expression;
       readonly operator: ComparisonOperator;
       readonly right: readonly Expression[];
+      /** It was written as `in`, so even one name on the right can stand for several values. */
+      readonly isIn?: boolean;
       /** It was written as `not in`, which differs from `!=` in that it holds for an empty list. */
       readonly isNotIn?: boolean;
     };
@@ -221,6 +223,10 @@ export function listAssignments(statement: Statement): readonly Assignment[] {
   const { values, onConflict } = statement;
   return [...values, ...((typeof onConflict === 'object' && onConflict.set) || [])];
 }
+
+/** Lists the conditions that must all hold for this one to hold. */
+export const listConjuncts = (condition: Condition | undefined): Condition[] =>
+  condition?.kind === 'and' ? condition.operands.flatMap(listConjuncts) : condition ? [condition] : [];
 
 /** Lists the expressions that a condition compares. */
 export function listOperands(condition: Condition | undefined): Expression[] {

@@ -5,7 +5,7 @@
 import { joinWithAnd } from '@quorum/util';
 import { isEqual } from 'es-toolkit';
 import { findContract } from '../contracts.ts';
-import { getTable } from '../notation/names.ts';
+import { getTable, listColumns } from '../notation/names.ts';
 import { flattenStatements, isIncrement, isTableStatement, type StatementOf } from '../notation/syntax.ts';
 import type { Fields, Rule } from '../problem/specification.ts';
 import type { Machine } from './machine.ts';
@@ -206,8 +206,11 @@ class CauseFinder {
       contract: findContract(program.design, table.name),
       findRow: (address) => committed[address],
       listRows: () => Object.values(committed),
+      listColumns: () => listColumns(program.design, table.name),
       isLocked: () => false,
-      listLockedRows: () => [],
+      isWritten: () => false,
+      isDeleted: () => false,
+      listContestedRows: () => [],
     };
     const result = executeStatement(view, table, statement, { now: layout.getTime(world), names: run.names });
     const { isFound, values } = describeRows(

@@ -1,9 +1,12 @@
-/** The model checker’s parts, for tools that replay or measure a search. Start reading at `search.ts`. */
+/** The model checker’s parts, for tools that replay or measure a search, or compare it with a real server. Start reading at `search.ts`. */
 
+export { CONTRACTS, type Contract } from '../contracts.ts';
+export { findUnsupportedUses } from '../paths.ts';
 export { describeViolation } from './counterexample.ts';
-export { Machine } from './machine.ts';
+export { Machine, type State } from './machine.ts';
 export { compileProgram, END, getInstruction, type Program } from './program.ts';
 export { searchForViolation, type Violation } from './search.ts';
+export { getLastState, runUntilQuiet } from './sequential.ts';
 export { createSearchBudget, type Run, SearchLimitError } from './state.ts';
 export { createRequestRun, createRun, findClient } from './step.ts';
 export { getTableName, readOutputs } from './storage.ts';

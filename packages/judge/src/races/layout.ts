@@ -10,6 +10,12 @@ import { getContents, type Part, toRecord, type World, type WorldStore } from '.
 /** The column that holds the time at which a row with a TTL disappears. */
 export const EXPIRES = '$expires';
 
+/**
+ * The column that tells a row from the one that it replaced, when one transaction has deleted and inserted it. It
+ * alternates between 0 and 1, so that repeating this makes no new states.
+ */
+export const GENERATION = '$generation';
+
 /** Rows by address. Null stands for a row that is absent. */
 export type RowChanges = Readonly<Record<string, Fields | null>>;
 
@@ -56,6 +62,8 @@ export class WorldLayout {
   readonly tables: ReadonlyMap<string, Part<Fields>>;
   /** The rows that open transactions have locked, as those transactions see them. Null is a row that they have deleted. */
   readonly locked: Part<Fields | null>;
+  /** The locked rows that have also been written, each with its earlier versions if its table has a unique constraint. */
+  readonly written: Part<readonly Fields[]>;
   /** The older versions that a replica or an index may still return. */
   readonly lagging: Part<LaggingRow>;
   /** The timestamps of the rows that a writer with a slow clock could fail to replace. */
@@ -82,6 +90,7 @@ export class WorldLayout {
       [...design.tables.map(({ name }) => name), LEASES_TABLE].map((name) => [name, store.addPart()]),
     );
     this.locked = store.addPart();
+    this.written = store.addPart();
     this.lagging = store.addPart();
     this.writeTimes = store.addPart();
     this.cached = store.addPart();

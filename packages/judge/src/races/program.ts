@@ -2,7 +2,7 @@
 
 import { getElementOrThrow } from '@quorum/util';
 import { findContract, listWriteLosses, needsConsensus, type WriteLoss } from '../contracts.ts';
-import { findStatementPath } from '../notation/access.ts';
+import { findStatementPath, isConditionalWrite } from '../notation/access.ts';
 import {
   findCache,
   getComponent,
@@ -49,6 +49,8 @@ export type Instruction = (
   readonly isJoined?: boolean;
   /** It is in a transaction that cannot roll back, so its exit keeps the earlier writes. */
   readonly commitsOnExit?: boolean;
+  /** It is a conditional write, and if it matches no row, its transaction writes nothing. */
+  readonly canCancel?: boolean;
   /** It touches nothing that another run can change, including the clock. */
   readonly isIndependent?: boolean;
   /** The names that this or a later instruction reads. A run forgets the others, which merges equivalent states. */
@@ -147,6 +149,7 @@ function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
         transaction,
         isJoined,
         commitsOnExit: rules?.canRollBack === false,
+        canCancel: rules?.isCanceledByCondition && isConditionalWrite(design, statement),
         isIndependent: isIndependent(design, statement, statements[position + 1]),
       });
       if (statement.exit) exits.push([instruction, statement.exit]);

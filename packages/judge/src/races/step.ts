@@ -3,8 +3,7 @@
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { isEqual, pick } from 'es-toolkit';
 import { findContract, type WriteLoss } from '../contracts.ts';
-import { findStatementPath } from '../notation/access.ts';
-import { findCache, findStore, getComponent, getTable, isOrdered } from '../notation/names.ts';
+import { findCache, findStore, getComponent, getTable, isOrdered, listColumns } from '../notation/names.ts';
 import {
   type Cache,
   type Component,
@@ -24,7 +23,14 @@ import type { Fields, Value } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
 import type { WorldAccess } from './access.ts';
 import type { CallLog, Environment } from './environment.ts';
-import type { CacheEntry, DelayCause, LastWrite, RowChanges, WorldLayout } from './layout.ts';
+import {
+  type CacheEntry,
+  type DelayCause,
+  GENERATION,
+  type LastWrite,
+  type RowChanges,
+  type WorldLayout,
+} from './layout.ts';
 import { END, getInstruction, type Instruction, type Program } from './program.ts';
 import { CLIENT_SUFFIX, normalizeRun, type Run } from './state.ts';
 import {
@@ -35,10 +41,11 @@ import {
   getEntryId,
   getTableName,
   isInvalidated,
+  listAwaitedRows,
   listCacheChain,
   listRows,
   readOutputs,
-  sortRows,
+  type StatementResult,
   toStoreScope,
   type View,
 } from './storage.ts';
@@ -185,6 +192,8 @@ export class Step implements Scope, CallLog {
   #isStale = false;
   /** The statement in progress reads a clock that is behind. */
   #isClockSlow = false;
+  /** A condition has failed in a transaction that this cancels. Such a transaction begins and ends within one step. */
+  #isCanceled = false;
 
   constructor({ program, environment, layout }: StepContext, world: WorldAccess, run: Run) {
     this.#program = program;
@@ -339,7 +348,8 @@ export class Step implements Scope, CallLog {
       case 'acquire lease':
         return this.#acquireLease() ? instruction.next : 'blocked';
       case 'commit':
-        this.#commitTransaction();
+        if (this.#isCanceled) this.#cancelTransaction();
+        else this.#commitTransaction();
         return instruction.next;
       case 'fill cache': {
         const { statement } = instruction;
@@ -364,6 +374,13 @@ export class Step implements Scope, CallLog {
     this.events.push({ kind: 'commit', run: this.#before });
   }
 
+  #cancelTransaction(): void {
+    this.#rollBack();
+    this.#isCanceled = false;
+    this.#run.names = { ...this.#run.names, [FOUND]: 0 };
+    this.events.push({ kind: 'rollback', run: this.#before });
+  }
+
   #executeStatement(instruction: Instruction, statement: Statement): number | 'blocked' {
     this.#isClockSlow = this.#run.hasSlowClock === true && this.#program.ownClockReads.has(statement);
     if (statement.verb === 'transaction') this.#run.locks = [];
@@ -384,6 +401,7 @@ export class Step implements Scope, CallLog {
         this.#rollBack();
         return instruction.exit;
       }
+      if (instruction.canCancel && !isFound) this.#isCanceled = true;
       if (statement.verb !== 'if')
         this.#run.names = { ...this.#run.names, ...outputs, [FOUND]: Number(isFound) };
       const following = getInstruction(this.#program, { flow: this.#run.flow, next: instruction.next });
@@ -404,9 +422,9 @@ export class Step implements Scope, CallLog {
     const rollBackToSavepoint = this.world.createSavepoint();
     const result = executeStatement(view, table, statement, this);
     if (result === 'blocked') {
-      if (!view.candidates && !findStatementPath(table, statement).isUnique) {
-        const matched = listRows(view.listRows(), table, statement.where, toStoreScope(view.contract, this));
-        this.#run.awaitedRows = sortRows(matched, statement).map((row) => getAddress(table, row));
+      const awaitedRows = view.candidates ? undefined : listAwaitedRows(view, table, statement, this);
+      if (awaitedRows) {
+        this.#run.awaitedRows = awaitedRows;
         this.events.push({ kind: 'wait', run: this.#before, statement });
       }
       return result;
@@ -424,12 +442,8 @@ export class Step implements Scope, CallLog {
     if (this.#isClockSlow && this.#hasLaterTimestamp(table, result.changes))
       return { ...outcome, note: 'older timestamp' };
 
-    if (this.#run.locks) {
-      for (const [address, row] of Object.entries(result.changes)) {
-        this.world.set(this.#layout.locked, address, row);
-        if (!this.#run.locks.includes(address)) this.#run.locks = [...this.#run.locks, address];
-      }
-    } else this.#commit(result.changes);
+    if (this.#run.locks) this.#holdChanges(view, table, result);
+    else this.#commit(result.changes);
     return lagging ? { ...outcome, note: 'stale' } : outcome;
   }
 
@@ -441,6 +455,28 @@ export class Step implements Scope, CallLog {
         (address) => (this.world.get(this.#layout.writeTimes, address) ?? 0) > this.now,
       )
     );
+  }
+
+  /** Keeps what a statement has locked and written until its transaction ends. */
+  #holdChanges(view: View, table: Table, { changes, isLockOnly }: StatementResult): void {
+    const { locked, written } = this.#layout;
+    for (const [address, row] of Object.entries(changes)) {
+      const previous = view.findRow(address);
+      if (!isLockOnly) {
+        const versions = this.world.get(written, address) ?? [];
+        this.world.set(
+          written,
+          address,
+          previous && table.uniqueKeys.length > 0 ? [...versions, previous] : versions,
+        );
+      }
+      const deleted =
+        !previous &&
+        view.contract?.transactions?.isInteractive &&
+        this.world.get(this.#layout.getRows(table.name), address);
+      this.world.set(locked, address, deleted ? { ...row, [GENERATION]: Number(!deleted[GENERATION]) } : row);
+      if (!this.#run.locks?.includes(address)) this.#run.locks = [...(this.#run.locks ?? []), address];
+    }
   }
 
   /** Returns the older versions of a table's rows if this step sees them. If it doesn't, the copy has caught up. */
@@ -457,7 +493,8 @@ export class Step implements Scope, CallLog {
 
   #createView(table: Table, lagging: RowChanges = {}): View {
     const { world } = this;
-    const { locked } = this.#layout;
+    const { design } = this.#program;
+    const { locked, written } = this.#layout;
     const committed = this.#layout.getRows(table.name);
     const ownLocks = this.#run.locks ?? [];
     function findRow(address: string): Fields | undefined {
@@ -465,7 +502,7 @@ export class Step implements Scope, CallLog {
       return (address in lagging ? lagging[address] : world.get(committed, address)) ?? undefined;
     }
     return {
-      contract: findContract(this.#program.design, table.name),
+      contract: findContract(design, table.name),
       candidates: this.#run.awaitedRows,
       findRow,
       listRows() {
@@ -477,10 +514,21 @@ export class Step implements Scope, CallLog {
         }
         return rows.values();
       },
+      listColumns: () => listColumns(design, table.name),
       isLocked: (address) => !ownLocks.includes(address) && world.get(locked, address) !== undefined,
-      listLockedRows: () =>
-        [...world.list(locked)].flatMap(([address, row]) =>
-          row && getTableName(address) === table.name && !ownLocks.includes(address) ? [row] : [],
+      isWritten: (address) => !ownLocks.includes(address) && world.get(written, address) !== undefined,
+      isDeleted(address) {
+        const row = ownLocks.includes(address) ? undefined : world.get(locked, address);
+        return (
+          row === null ||
+          (row !== undefined && row[GENERATION] !== world.get(committed, address)?.[GENERATION])
+        );
+      },
+      listContestedRows: () =>
+        [...world.list(written)].flatMap(([address, versions]) =>
+          getTableName(address) === table.name && !ownLocks.includes(address)
+            ? versions.concat(world.get(locked, address) ?? [])
+            : [],
         ),
     };
   }
@@ -595,8 +643,10 @@ export class Step implements Scope, CallLog {
     const { design } = this.#program;
     if (this.#environment.situation.withinSeconds === undefined || design.caches.length === 0) return;
     const { trigger, batchSeconds = 0 } = this.#flow;
-    // A cache can also be filled with the old rows for as long as its source still returns them.
-    const lagSeconds = findContract(design, source)?.lag?.seconds ?? 0;
+    // A cache can also be filled with the old rows until its source has finished a refresh. That begins a whole interval
+    // later at worst, and all that we assume about its duration is that it isn't zero.
+    const refreshSeconds = findContract(design, source)?.lag?.seconds;
+    const lagSeconds = refreshSeconds === undefined ? 0 : refreshSeconds + CLOCK_TICK_SECONDS;
     const delaySeconds = batchSeconds + (trigger.kind === 'timer' ? trigger.periodSeconds : 0) + lagSeconds;
     for (const [id, entry] of this.world.list(this.#layout.cached))
       this.world.set(
@@ -607,7 +657,10 @@ export class Step implements Scope, CallLog {
   }
 
   #rollBack(): void {
-    for (const address of this.#run.locks ?? []) this.world.set(this.#layout.locked, address, undefined);
+    for (const address of this.#run.locks ?? []) {
+      this.world.set(this.#layout.locked, address, undefined);
+      this.world.set(this.#layout.written, address, undefined);
+    }
     this.#run.locks = undefined;
     this.#run.awaitedRows = undefined;
   }

@@ -19,7 +19,7 @@ import {
   type TableStatement,
 } from '../notation/syntax.ts';
 import type { Fields, Value } from '../problem/specification.ts';
-import { type CacheEntry, EXPIRES, type RowChanges } from './layout.ts';
+import { type CacheEntry, EXPIRES, GENERATION, type RowChanges } from './layout.ts';
 import { SearchLimitError } from './state.ts';
 import {
   compareForSorting,
@@ -70,9 +70,13 @@ export interface View {
   /** These two return committed rows, and the run's own uncommitted writes. */
   findRow(address: string): Fields | undefined;
   listRows(): Iterable<Fields>;
-  /** These two concern the rows that other runs have locked. */
+  listColumns(): readonly string[];
+  /** These concern the open transactions of other runs. A row that is written is locked, and one that is deleted is written. */
   isLocked(address: string): boolean;
-  listLockedRows(): Iterable<Fields>;
+  isWritten(address: string): boolean;
+  isDeleted(address: string): boolean;
+  /** Lists the old and new versions of the rows that those transactions have written. */
+  listContestedRows(): readonly Fields[];
   /** If the statement has been waiting for a lock, it can match only the rows that it matched when it began, in that order. */
   readonly candidates?: readonly string[];
 }
@@ -82,6 +86,8 @@ export interface StatementResult {
   readonly rows: readonly Fields[];
   /** The rows that were written or locked. */
   readonly changes: RowChanges;
+  /** It wrote none of them. */
+  readonly isLockOnly?: boolean;
 }
 
 /** Returns the address of the only row that can match, if the condition sets each key column equal to one value. */
@@ -100,7 +106,7 @@ function findOnlyAddress(table: Table, where: Condition | undefined, scope: Scop
 }
 
 /** Puts rows that are in the order of their keys in the order that a statement asks for. */
-export function sortRows(rows: Fields[], statement: TableStatement): Fields[] {
+function sortRows(rows: Fields[], statement: TableStatement): Fields[] {
   const order = statement.verb === 'select' ? statement.orderBy : undefined;
   if (order) rows.sort((a, b) => compareForSorting(a[order.column], b[order.column]));
   // As when an index is read backward, ties come in the reverse order of their keys.
@@ -113,6 +119,28 @@ function keepNewest(rows: Iterable<Fields>, table: Table, count: number, scope: 
     String(row[table.key[0] ?? '']),
   );
   return Object.values(partitions).flatMap((partition) => partition.slice(-count));
+}
+
+/** A statement that waits follows a row through its updates, but doesn't see another that is inserted in its place. */
+const getRowId = (table: Table, row: Fields): string =>
+  `${getAddress(table, row)}${row[GENERATION] ? '*' : ''}`;
+
+/**
+ * Lists the candidates of a statement that begins to wait. It returns undefined if the wait changes nothing, because
+ * the statement could as well have begun after it.
+ */
+export function listAwaitedRows(
+  view: View,
+  table: Table,
+  statement: TableStatement,
+  runScope: Scope,
+): string[] | undefined {
+  if (statement.verb === 'insert') return undefined;
+  const scope = toStoreScope(view.contract, runScope);
+  const address = findOnlyAddress(table, statement.where, scope);
+  if (address !== undefined && !view.isDeleted(address)) return undefined;
+  const matched = listRows(view.listRows(), table, statement.where, scope);
+  return sortRows(matched, statement).map((row) => getRowId(table, row));
 }
 
 function selectRows(
@@ -128,7 +156,7 @@ function selectRows(
   const kept = newest ? keepNewest(examined, table, newest, scope) : examined;
   const matched = listRows(kept, table, statement.where, scope);
   const rows =
-    view.candidates?.flatMap((candidate) => matched.filter((row) => getAddress(table, row) === candidate)) ??
+    view.candidates?.flatMap((candidate) => matched.filter((row) => getRowId(table, row) === candidate)) ??
     sortRows(matched, statement);
   if (statement.verb === 'delete') return rows;
   return rows
@@ -148,14 +176,14 @@ function insertRow(
     ...(ttlSeconds && { [EXPIRES]: scope.now + ttlSeconds }),
   };
   const address = getAddress(table, row);
-  if (view.isLocked(address)) return 'blocked';
+  // An insert that would do nothing has no need of the lock. It waits only to learn whether the row will exist.
+  if (typeof onConflict === 'object' ? view.isLocked(address) : view.isWritten(address)) return 'blocked';
   const existing = view.findRow(address);
   if (!existing) return [row];
   if (typeof onConflict !== 'object' || !isTrue(where, scope, existing)) return [];
   if (onConflict.set) return [{ ...existing, ...evaluateAssignments(onConflict.set, scope, existing) }];
   const isReplaced =
-    view.contract?.expiry?.isClearedByOverwrite &&
-    Object.keys(existing).every((column) => column === EXPIRES || column in row);
+    view.contract?.expiry?.isClearedByOverwrite && view.listColumns().every((column) => column in row);
   return [{ ...(isReplaced ? omit(existing, [EXPIRES]) : existing), ...row }];
 }
 
@@ -198,7 +226,7 @@ export function executeStatement(
       : selectRows(view, table, statement, scope);
   if (matched === 'blocked') return matched;
   if (statement.verb === 'insert' && matched.length === 0)
-    return { rows: [], changes: lockConflictingRow(view, table, statement, scope) };
+    return { rows: [], changes: lockConflictingRow(view, table, statement, scope), isLockOnly: true };
   if (statement.verb === 'select' && !statement.isForUpdate) return { rows: matched, changes: {} };
   if (matched.some((row) => view.isLocked(getAddress(table, row)))) return 'blocked';
   const rows =
@@ -213,12 +241,12 @@ export function executeStatement(
     rows.length > 0 &&
     (statement.verb === 'insert' || statement.verb === 'update')
   ) {
-    const locked = [...view.listLockedRows()];
-    if (rows.some((row) => violatesUniqueKey(locked, table, row))) return 'blocked';
+    const contested = view.listContestedRows();
+    if (rows.some((row) => violatesUniqueKey(contested, table, row))) return 'blocked';
     const after = [...[...view.listRows()].filter((row) => !(getAddress(table, row) in changes)), ...rows];
     if (rows.some((row) => violatesUniqueKey(after, table, row))) return { rows: [], changes: {} };
   }
-  return { rows, changes };
+  return { rows, changes, isLockOnly: statement.verb === 'select' };
 }
 
 /** Lists that are stored and read again can double with each statement, which is faster than the search's budget can notice. */
@@ -238,7 +266,7 @@ export function readOutputs(
     const values = rows.map((row) => row[column] ?? null);
     const numbers = values.filter((value) => typeof value === 'number');
     if (aggregate === 'count') return rows.length;
-    if (aggregate === 'sum' && numbers.length === 0 && contract?.nulls?.doPropagate) return null;
+    if (aggregate === 'sum' && numbers.length === 0 && contract?.nulls?.isEmptySumNull) return null;
     if (aggregate === 'sum') return numbers.reduce((total, value) => total + value, 0);
     if (aggregate === 'max') return numbers.length > 0 ? Math.max(...numbers) : null;
     if (values.length <= 1) return values[0] ?? null;

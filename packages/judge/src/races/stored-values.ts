@@ -1,10 +1,10 @@
 /** Shows what the stores hold during a counterexample. Each step has only what changed, so verdicts stay small. */
 
-import { isEqual } from 'es-toolkit';
+import { isEqual, omit } from 'es-toolkit';
 import { type Fields, START_TIME, type Value } from '../problem/specification.ts';
 import { formatSpokenDuration } from '../spoken-duration.ts';
 import type { CounterexampleStep, RowChange } from '../verdict.ts';
-import { EXPIRES, type StoredData } from './layout.ts';
+import { EXPIRES, GENERATION, type StoredData } from './layout.ts';
 import { getTableName } from './storage.ts';
 import { isList } from './values.ts';
 
@@ -18,7 +18,7 @@ export function formatValue(value: Value): string {
 
 const formatRow = (row: Fields) =>
   Object.fromEntries(
-    Object.entries(row).map(([column, value]) => [
+    Object.entries(omit(row, [GENERATION])).map(([column, value]) => [
       column === EXPIRES ? 'TTL ends' : column,
       formatValue(value),
     ]),

@@ -103,8 +103,10 @@ export function isTrue(condition: Condition | undefined, scope: Scope, row?: Fie
   }
 }
 
-/** Orders the values of a key or of an `order by` column. */
+/** Orders the values of a key or of an `order by` column. As in PostgreSQL, null comes last. */
 export function compareForSorting(left: Value | undefined, right: Value | undefined): number {
   if (typeof left === 'number' && typeof right === 'number') return left - right;
+  const nullOrder = Number((left ?? null) === null) - Number((right ?? null) === null);
+  if (nullOrder !== 0 || (left ?? null) === null) return nullOrder;
   return String(left) < String(right) ? -1 : String(left) > String(right) ? 1 : 0;
 }

@@ -1,0 +1,81 @@
+/** Prints how the judge's contracts compare with real servers. `tests/support/servers/compare.ts` does the comparing. */
+import { parseChoice, parseInteger, UsageError } from '../src/cli/command-line.ts';
+import { LabError } from '../src/lab/lab-error.ts';
+import { compareWithServer, type ServerUnderTest } from '../tests/support/servers/compare.ts';
+import { compareFailover, POSTGRES_COPIES } from '../tests/support/servers/failover.ts';
+import { POSTGRES_UNDER_TEST } from '../tests/support/servers/postgres.ts';
+import { VALKEY_UNDER_TEST } from '../tests/support/servers/valkey.ts';
+import type { BenchmarkResult } from './result.ts';
+
+const SERVERS = { postgres: POSTGRES_UNDER_TEST, valkey: VALKEY_UNDER_TEST };
+const SERVER_NAMES = Object.keys(SERVERS) as (keyof typeof SERVERS)[];
+
+/** All the sequences and their traces are held in memory. */
+const MAX_SEQUENCES = 100_000;
+const MAX_PRINTED_DIFFERENCES = 3;
+
+const print = (text: string) => process.stderr.write(`${text}\n`);
+
+async function compareSequences(subject: ServerUnderTest, count: number): Promise<BenchmarkResult[]> {
+  const { serverName, coverage, explained, unexplained, missedMistakes } = await compareWithServer(
+    subject,
+    count,
+  );
+  for (const text of unexplained.toSorted((a, b) => a.length - b.length).slice(0, MAX_PRINTED_DIFFERENCES))
+    print(text);
+  for (const mistake of missedMistakes) print(`No sequence caught this mistake in the contract: ${mistake}.`);
+  const toRow = (name: string, value: number) => ({
+    name: `${serverName}: ${name}`,
+    value,
+    unit: 'sequences',
+  });
+  const mistakeCount = Object.keys(subject.mistakes).length;
+  return [
+    toRow('run', count),
+    ...Object.entries(coverage).map(([event, value]) => toRow(`with a ${event}`, value)),
+    ...Object.entries(explained).map(([reason, value]) => toRow(`differ by ${reason}`, value)),
+    { ...toRow('unexplained differences', unexplained.length), target: '0', ok: unexplained.length === 0 },
+    {
+      ...toRow('deliberate mistakes caught', mistakeCount - missedMistakes.length),
+      unit: 'mistakes',
+      target: `${mistakeCount}`,
+      ok: missedMistakes.length === 0,
+    },
+  ];
+}
+
+async function compareFailovers(): Promise<BenchmarkResult[]> {
+  const rows: BenchmarkResult[] = [];
+  for (const one of POSTGRES_COPIES) {
+    const { isLostInJudge, isLostOnServer } = await compareFailover(one);
+    rows.push({
+      name: `PostgreSQL with \`${one.copy}\`: lost an acknowledged write`,
+      value: Number(isLostOnServer),
+      unit: 'failovers',
+      target: `${Number(isLostInJudge)}, as in the judge`,
+      ok: isLostOnServer === isLostInJudge,
+    });
+  }
+  return rows;
+}
+
+/** @throws UsageError if an argument is wrong, or a server is not installed or does not start. */
+export async function compareWithServers(
+  names: readonly string[],
+  sequences: string,
+): Promise<BenchmarkResult[]> {
+  const chosen =
+    names.length > 0 ? names.map((name) => parseChoice(name, 'a server', SERVER_NAMES)) : SERVER_NAMES;
+  const count = parseInteger(sequences, '--sequences', 1, MAX_SEQUENCES);
+  const rows: BenchmarkResult[] = [];
+  try {
+    for (const name of chosen) {
+      print(`${name} …`);
+      if (name === 'postgres') rows.push(...(await compareFailovers()));
+      rows.push(...(await compareSequences(SERVERS[name], count)));
+    }
+  } catch (error) {
+    throw error instanceof LabError ? new UsageError(error.message) : error;
+  }
+  return rows;
+}

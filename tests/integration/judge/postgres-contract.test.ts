@@ -1,0 +1,34 @@
+/** The judge's contract for PostgreSQL holds on a real server. `npm run bench -- judge-servers` runs more, and other stores. */
+import { beforeEach, expect, it } from 'vitest';
+import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../../support/postgres.ts';
+import { compareWithServer } from '../../support/servers/compare.ts';
+import { compareFailover, POSTGRES_COPIES } from '../../support/servers/failover.ts';
+import { POSTGRES_UNDER_TEST } from '../../support/servers/postgres.ts';
+import { IS_FULL_SWEEP } from '../../support/sweep.ts';
+
+const SEQUENCES = 3000;
+
+beforeEach(({ skip }) => {
+  skip(!IS_FULL_SWEEP, 'runs only in `npm run test:full`');
+  skip(isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE);
+});
+
+it('agrees with the server on random sequences, and would not with a wrong contract', async () => {
+  const { unexplained, explained, missedMistakes, coverage } = await compareWithServer(
+    POSTGRES_UNDER_TEST,
+    SEQUENCES,
+  );
+  expect(unexplained.slice(0, 3).join('\n\n')).toBe('');
+  expect(missedMistakes).toEqual([]);
+  // The agreement would mean little if the connections never met, or if an explanation covered most sequences.
+  expect(coverage.wait).toBeGreaterThan(SEQUENCES / 10);
+  expect(coverage.deadlock).toBeGreaterThan(0);
+  for (const count of Object.values(explained)) expect(count).toBeLessThan(SEQUENCES / 50);
+});
+
+it.for(POSTGRES_COPIES)('agrees with the server on what a failover with $copy loses', async (one) => {
+  expect(await compareFailover(one)).toEqual({
+    isLostInJudge: one.isWriteLost,
+    isLostOnServer: one.isWriteLost,
+  });
+});

@@ -1,0 +1,213 @@
+/** Runs sequences on PostgreSQL, where a transaction takes a step for each statement and a step can wait for a lock. */
+import type { Flow, TableStatement } from '@quorum/judge/notation';
+import type { Fields } from '@quorum/judge/problem';
+import { CONTRACTS } from '@quorum/judge/races';
+import { sortBy } from 'es-toolkit';
+import pg from 'pg';
+import { startPrivatePostgres } from '../postgres.ts';
+import { type Difference, omitEachRefusal, type ServerUnderTest } from './compare.ts';
+import type { ConnectionId, Sequence, TableShape } from './sequences.ts';
+import { translateStatement } from './sql.ts';
+import { listFlowStatements, type Outcome, type Session, toNames } from './trace.ts';
+
+const FEATURES = {
+  hasNulls: true,
+  hasTtls: false,
+  hasLocks: true,
+  hasQueries: true,
+  hasReadsInTransactions: true,
+  advancedShare: 1,
+};
+
+const SHAPES: readonly TableShape[] = [
+  { ...FEATURES, name: 'plain', key: ['id'], columns: ['n', 's'] },
+  { ...FEATURES, name: 'constrained', key: ['id'], columns: ['n', 'u'] },
+  { ...FEATURES, name: 'compound', key: ['id', 'k'], columns: ['n', 's'] },
+];
+
+const UNIQUE_VIOLATION = '23505';
+const FEATURE_NOT_SUPPORTED = '0A000';
+
+class Connection {
+  readonly #client: pg.Client;
+  /** Another connection, which asks the server about this one. */
+  readonly #observer: pg.Client;
+  #pid = 0;
+  /** The index of the flow's next statement, and what the earlier ones have read. */
+  #position = 0;
+  #names: Fields = {};
+  /** The step in progress, which stays unfinished while it waits for a lock. */
+  #step: Promise<Outcome> | undefined;
+
+  constructor(url: string, observer: pg.Client) {
+    this.#client = new pg.Client(url);
+    this.#observer = observer;
+  }
+
+  async open(): Promise<void> {
+    await this.#client.connect();
+    // A deadlock ends a sequence, so the server must not choose a victim before both waits have been seen.
+    await this.#client.query("SET deadlock_timeout = '1h'");
+    this.#pid = (await this.#client.query('SELECT pg_backend_pid() AS pid')).rows[0].pid;
+  }
+
+  close(): Promise<void> {
+    return this.#client.end();
+  }
+
+  get canHoldLocks(): boolean {
+    return this.#position > 0 || this.#step !== undefined;
+  }
+
+  /** Returns once the step has finished, or the server reports that it waits for a lock. No timeout decides that. */
+  async advance(sequence: Sequence, flow: Flow, canWait: boolean): Promise<Outcome> {
+    this.#step ??= this.#takeStep(sequence, flow);
+    const step = this.#step;
+    let isRunning = canWait;
+    const stopAsking = () => {
+      isRunning = false;
+    };
+    step.then(stopAsking, stopAsking);
+    while (isRunning) {
+      const { rowCount } = await this.#observer.query(`SELECT unnest(pg_blocking_pids(${this.#pid}))`);
+      if (rowCount) return { status: 'waits' };
+    }
+    this.#step = undefined;
+    return step;
+  }
+
+  /** Abandons whatever a sequence that ended early has left in progress. */
+  async reset(): Promise<void> {
+    if (this.#step) await this.#observer.query(`SELECT pg_cancel_backend(${this.#pid})`);
+    await this.#step?.catch(() => {});
+    this.#step = undefined;
+    await this.#endFlow('ROLLBACK');
+  }
+
+  async #takeStep(sequence: Sequence, flow: Flow): Promise<Outcome> {
+    const { isTransaction, statements } = listFlowStatements(flow);
+    const statement = statements[this.#position];
+    if (!statement) return { status: 'done', isFound: true, names: await this.#endFlow('COMMIT') };
+    if (isTransaction && this.#position++ === 0)
+      await this.#client.query('BEGIN ISOLATION LEVEL READ COMMITTED');
+    const rows = await this.#execute(sequence, statement, isTransaction);
+    if (rows instanceof Error) return { status: 'refused', reason: rows.message };
+    const isFound = rows.length > 0;
+    if (!isFound && statement.exit) {
+      await this.#endFlow('ROLLBACK');
+      return { status: 'done', isFound, names: {} };
+    }
+    this.#names = { ...this.#names, ...toNames(statement, rows) };
+    return isTransaction
+      ? { status: 'continues', isFound, names: this.#names }
+      : { status: 'done', isFound, names: await this.#endFlow('COMMIT') };
+  }
+
+  /** Returns the statement's rows, or the error with which the server refused it. */
+  async #execute(
+    { table }: Sequence,
+    statement: TableStatement,
+    isTransaction: boolean,
+  ): Promise<Fields[] | Error> {
+    try {
+      const { rows } = await this.#client.query<Fields>(translateStatement(table, statement, {}));
+      return statement.verb === 'select' ? rows : sortBy(rows, [...table.key]);
+    } catch (error) {
+      if (!(error instanceof pg.DatabaseError)) throw error;
+      // A service can catch a unique violation, but it cannot go on with the transaction.
+      if (error.code === UNIQUE_VIOLATION) return !isTransaction || statement.exit ? [] : error;
+      if (error.code === FEATURE_NOT_SUPPORTED) return error;
+      throw error;
+    }
+  }
+
+  /** Ends the transaction if there is one, and returns what the flow has read. */
+  async #endFlow(command: 'COMMIT' | 'ROLLBACK'): Promise<Fields> {
+    if (this.#position > 0) await this.#client.query(command);
+    const names = this.#names;
+    this.#position = 0;
+    this.#names = {};
+    return names;
+  }
+}
+
+function createTable({ name, key, columns }: TableShape): string {
+  const types = { n: 'integer', s: 'text', u: 'integer UNIQUE' };
+  const definitions = [
+    ...key.map((one) => `${one} integer`),
+    ...columns.map((one) => `${one} ${types[one]}`),
+  ];
+  return `CREATE TABLE ${name} (${definitions}, PRIMARY KEY (${key}))`;
+}
+
+/**
+ * A statement that waits has already locked the rows that it came to first, and keeps the lock on a row that no longer
+ * matches when the wait ends. The other connection then waits for such a row, or skips it, and in the judge it doesn't.
+ */
+function isCausedByLocksOfWaiter({ sequence, before, server }: Difference): boolean {
+  if (!server || !('outcome' in server)) return false;
+  const turns = before.filter((entry) => 'outcome' in entry);
+  const listOpenTurns = (connection: ConnectionId) => {
+    const own = turns.filter((turn) => turn.connection === connection);
+    return own.slice(own.findLastIndex(({ outcome }) => outcome.status === 'done') + 1);
+  };
+  const flow = sequence.design.flows.find(({ text }) => text === server.flow)!;
+  const position = listOpenTurns(server.connection).filter(
+    ({ outcome }) => outcome.status === 'continues',
+  ).length;
+  const statement = listFlowStatements(flow).statements[position];
+  return (
+    listOpenTurns(server.connection === 0 ? 1 : 0).some(({ outcome }) => outcome.status === 'waits') &&
+    (server.outcome.status === 'waits' ||
+      (statement !== undefined && 'skipsLocked' in statement && statement.skipsLocked === true))
+  );
+}
+
+const { transactions, nulls } = CONTRACTS.postgres;
+
+export const POSTGRES_UNDER_TEST: ServerUnderTest = {
+  store: 'postgres',
+  shapes: SHAPES,
+  mistakes: {
+    'null counts as 0': { nulls: { ...nulls!, doPropagate: false } },
+    'the sum of no values is 0': { nulls: { ...nulls!, isEmptySumNull: false } },
+    'a transaction is one step': { transactions: { ...transactions!, isInteractive: false } },
+    'an exit keeps the earlier writes': { transactions: { ...transactions!, canRollBack: false } },
+    ...omitEachRefusal('postgres', ['lock on an aggregate']),
+  },
+  explain: (difference) =>
+    isCausedByLocksOfWaiter(difference) ? 'locks of a statement that has waited' : undefined,
+
+  async use(work) {
+    const server = await startPrivatePostgres();
+    const observer = new pg.Client(server.url);
+    const connections = [new Connection(server.url, observer), new Connection(server.url, observer)] as const;
+
+    async function openSession(sequence: Sequence): Promise<Session> {
+      const { name, key } = sequence.table;
+      for (const connection of connections) await connection.reset();
+      // Without a vacuum, every scan would have to pass the rows of all the earlier sequences.
+      await observer.query(`${sequence.seed % 100 === 0 ? 'TRUNCATE' : 'DELETE FROM'} ${name}`);
+      return {
+        advance: (id, flow) =>
+          connections[id].advance(
+            sequence,
+            flow,
+            connections.some((one) => one.canHoldLocks),
+          ),
+        listRows: async () => (await observer.query(`SELECT * FROM ${name} ORDER BY ${key}`)).rows,
+      };
+    }
+
+    try {
+      await observer.connect();
+      for (const connection of connections) await connection.open();
+      await observer.query(SHAPES.map(createTable).join('; '));
+      const { server_version: version } = (await observer.query('SHOW server_version')).rows[0];
+      return await work({ name: `PostgreSQL ${version.split(' ')[0]}`, concurrency: 1, openSession });
+    } finally {
+      await Promise.all([observer.end(), ...connections.map((connection) => connection.close())]);
+      await server.close();
+    }
+  },
+};
