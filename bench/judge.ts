@@ -78,14 +78,14 @@ export async function benchmarkRandomDesigns(): Promise<BenchmarkResult[]> {
   ];
 }
 
-/** Searches every listed design, and the mutants of each first accepted one, with and without the reductions. */
+/** Searches every listed design, and the mutants of the right ones, with and without the reductions. */
 export async function benchmarkSearchReductions(): Promise<BenchmarkResult[]> {
   let [compared, disagreements, tooLarge, reducedStates, unreducedStates] = [0, 0, 0, 0, 0];
   for (const { id, specification, designs } of await loadJudgeableProblems())
-    for (const { folder, name, text } of designs) {
-      const mutants = name === designs[0]?.name ? listMutants(createBrief(specification), text) : [];
+    for (const { folder, text } of designs) {
+      const judged = (folder === 'follow-up' && getFollowUp(specification)) || specification;
+      const mutants = folder === 'rejected' ? [] : listMutants(createBrief(judged), text);
       for (const variant of [text, ...mutants.map((mutant) => mutant.text)]) {
-        const judged = (folder === 'follow-up' && getFollowUp(specification)) || specification;
         const [reduced, unreduced] = [true, false].map((isReduced) =>
           searchRaces(judged, variant, isReduced),
         );

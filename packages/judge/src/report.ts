@@ -1,6 +1,7 @@
 /** Puts a verdict into words, for chat, MCP, the web app and the command line. */
 import { formatCountWithNoun, formatDollars, joinWithAnd } from '@quorum/util';
 import type { NotationError } from './notation/syntax.ts';
+import { TIMING } from './problem/timing.ts';
 import { formatSpokenDuration } from './spoken-duration.ts';
 import type { ComponentUsage, CounterexampleStep, Verdict } from './verdict.ts';
 
@@ -69,10 +70,17 @@ export function summarizeVerdict(verdict: Verdict): { title: string; reason: str
 export function describeBounds({ verdict, bounds }: Verdict): string | undefined {
   if (verdict !== 'accepted' || !bounds) return undefined;
   const { scenarios, states, clients, faults, pauseSeconds, horizonSeconds, variants = [] } = bounds;
+  const { retryWindowSeconds } = TIMING;
+  const withFault =
+    faults > 0 && pauseSeconds > retryWindowSeconds
+      ? ` (${formatSpokenDuration(retryWindowSeconds)} beside a fault)`
+      : '';
   const limits = [
     `up to ${formatCountWithNoun(clients, 'client')} at a time`,
     faults > 0 ? `at most ${formatCountWithNoun(faults, 'fault')}` : 'no faults',
-    pauseSeconds > 0 ? `at most 1 pause of up to ${formatSpokenDuration(pauseSeconds)}` : 'no pauses',
+    pauseSeconds > 0
+      ? `at most 1 pause of up to ${formatSpokenDuration(pauseSeconds)}${withFault}`
+      : 'no pauses',
   ];
   const further = variants.length > 0 ? ` It also searched with ${joinWithAnd(variants)}.` : '';
   return `The Races test searched ${formatCountWithNoun(states, 'state')} in ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}. It waited up to ${formatSpokenDuration(horizonSeconds)} for timers and expirations.${further}`;

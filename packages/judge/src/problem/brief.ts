@@ -91,7 +91,8 @@ function describeTiming({ scenarios, calls = {} }: Specification): string[] {
     `Normally, a statement takes up to ${times.statementSeconds}, a delivery ${times.deliverySeconds}, replication ${times.replicationSeconds} and a call its p99. Clocks differ by up to ${times.clockSkewSeconds}.`,
     holds.some((one) => one !== 'normally') &&
       'A pause or a spike in lag can outlast any delay or lease. Deadlines don’t count that time.',
-    canFail && `Unless a requirement says otherwise, retries and duplicates come within ${times.retryWindowSeconds}.`,
+    canFail &&
+      `Unless a requirement says otherwise, retries and duplicates come within ${times.retryWindowSeconds}.`,
     canFail &&
       hasThirdParty &&
       `A call that times out can still take effect up to ${times.lateCallSeconds} later.`,

@@ -11,10 +11,11 @@ import { type Fields, START_TIME } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
 import { WorldAccess } from './access.ts';
 import { type Delay, type DelayCause, EXPIRES } from './layout.ts';
-import type { Machine, Move, State } from './machine.ts';
+import type { Move, State } from './move.ts';
 import { getInstruction } from './program.ts';
 import type { InternedRun } from './state.ts';
-import { type Contents, type Entry, getContents, type Part, type World } from './world.ts';
+import type { StepContext } from './step.ts';
+import { type Contents, type Entry, getContents, type Part, type World, type WorldStore } from './world.ts';
 
 /** A pause is at most half of the three days that a scenario follows, which leaves the other half for the recovery. */
 export const MAX_PAUSE_SECONDS = 36 * 3600;
@@ -35,17 +36,31 @@ const isInFlight = ({ value }: InternedRun): boolean => value.hasStarted === tru
 
 const isLateCall = ({ value }: InternedRun): boolean => value.landsBy !== undefined;
 
+/** What the clock needs from the machine that it belongs to. */
+interface ClockContext extends StepContext {
+  readonly worlds: WorldStore;
+  wake(run: InternedRun, now: number): InternedRun;
+  holdUp(run: InternedRun): InternedRun;
+  canStep(world: World, run: InternedRun): boolean;
+}
+
+export interface DelayLimits {
+  /** The time at which the scenario ends if nothing is held up. */
+  readonly endTime: number;
+  readonly pauseSeconds: number;
+}
+
 export class Clock {
   /** The longest pause in a run that has no fault. */
   readonly maxPauseSeconds: number;
-  readonly #machine: Machine;
+  readonly #machine: ClockContext;
   readonly #deadlines = new Map<Contents, readonly number[]>();
   /** The parts that hold something with a time in it. */
   readonly #timedParts: readonly Part[];
   /** The scenario's end is a deadline for the design, and so doesn't count the time in which work was held up. */
   readonly #hasDeadline: boolean;
 
-  constructor(machine: Machine) {
+  constructor(machine: ClockContext) {
     const { withinSeconds, isWindow } = machine.environment.situation;
     this.#machine = machine;
     this.#timedParts = [...machine.layout.tables.values(), machine.layout.cached];
@@ -276,10 +291,4 @@ export class Clock {
       ? []
       : this.listDelays(state, isHeldUp && cause ? cause : 'late call', ready, limits);
   }
-}
-
-export interface DelayLimits {
-  /** The time at which the scenario ends if nothing is held up. */
-  readonly endTime: number;
-  readonly pauseSeconds: number;
 }

@@ -16,7 +16,8 @@ import type {
 } from '../verdict.ts';
 import { findCause } from './cause.ts';
 import type { StoredData } from './layout.ts';
-import type { Machine, Move } from './machine.ts';
+import type { Machine } from './machine.ts';
+import type { Move } from './move.ts';
 import { getInstruction } from './program.ts';
 import { findRelevantEvents } from './relevance.ts';
 import type { Deadlock, Violation } from './search.ts';

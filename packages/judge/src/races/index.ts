@@ -3,8 +3,10 @@
 export { CONTRACTS, type Contract } from '../contracts.ts';
 export { findUnsupportedUses } from '../paths.ts';
 export { describeViolation } from './counterexample.ts';
-export { Machine, type State } from './machine.ts';
-export { compileProgram, END, getInstruction, type Program } from './program.ts';
+export { END } from './instruction.ts';
+export { Machine } from './machine.ts';
+export type { State } from './move.ts';
+export { compileProgram, getInstruction, type Program } from './program.ts';
 export { searchForViolation, type Violation } from './search.ts';
 export { getLastState, runUntilQuiet } from './sequential.ts';
 export { createSearchBudget, type Run, SearchLimitError } from './state.ts';

@@ -11,6 +11,7 @@ import { type Location, ReadMemo, WorldAccess } from './access.ts';
 import { Clock, hasExpired } from './clock.ts';
 import { Environment } from './environment.ts';
 import { WorldLayout } from './layout.ts';
+import type { Move, State } from './move.ts';
 import { getInstruction, type Program } from './program.ts';
 import { type InternedRun, type Run, RunStore, type SearchBudget } from './state.ts';
 import { createRequestRun, createRun, type Event, type RunFault, Step } from './step.ts';
@@ -22,18 +23,6 @@ import { type Contents, type Entry, getContents, toRecord, type World, WorldStor
 const MAX_COPIES = 8;
 
 const BYTES_PER_TRANSITION = 900;
-
-/** A design in the middle of a scenario. */
-export interface State {
-  readonly world: World;
-  /** The runs that have not finished, oldest first. */
-  readonly runs: readonly InternedRun[];
-}
-
-export interface Move {
-  readonly state: State;
-  readonly events: readonly Event[];
-}
 
 /** One way in which an action can turn out. It holds in every world that agrees on what the action read. */
 interface Effect {

@@ -30,39 +30,9 @@ import {
   toRowQuery,
 } from '../notation/syntax.ts';
 import type { Specification } from '../problem/specification.ts';
+import { type CompiledFlow, END, type Instruction } from './instruction.ts';
 import { countDeadlines, findStepBounds, listExpiringTables, type StepBound } from './step-bounds.ts';
 import { FOUND } from './values.ts';
-
-export type Instruction = (
-  | { readonly kind: 'for each row' | 'acquire lease' | 'commit' }
-  /** Stores what a `select` from a cache has read after a miss. A write can slip in before it. */
-  | { readonly kind: 'fill cache'; readonly statement: StatementOf<'select'> }
-  | { readonly kind: 'statement'; readonly statement: Statement }
-) & {
-  /** The index of the instruction that follows, or `END`. */
-  next: number;
-  /** The index of the first instruction of the exit. */
-  exit?: number;
-  /** The index of the `transaction` statement that this is inside of. */
-  readonly transaction?: number;
-  /** Nothing can come between this and the instruction before it. */
-  readonly isJoined?: boolean;
-  /** It is in a transaction that cannot roll back, so its exit keeps the earlier writes. */
-  readonly commitsOnExit?: boolean;
-  /** It is a conditional write, and if it matches no row, its transaction writes nothing. */
-  readonly canCancel?: boolean;
-  /** It touches nothing that another run can change, including the clock. */
-  readonly isIndependent?: boolean;
-  /** The names that this or a later instruction reads. A run forgets the others, which merges equivalent states. */
-  readonly liveNames: Set<string>;
-};
-
-export const END = -1;
-
-interface CompiledFlow {
-  readonly flow: Flow;
-  readonly instructions: readonly Instruction[];
-}
 
 interface Failover {
   readonly store: Component;

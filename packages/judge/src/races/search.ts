@@ -22,7 +22,8 @@ import { formatSpokenDuration } from '../spoken-duration.ts';
 import type { SearchBounds } from '../verdict.ts';
 import { listRechecks } from './bounds/expiry.ts';
 import type { DelayLimits } from './clock.ts';
-import { Machine, type Move, type State } from './machine.ts';
+import { Machine } from './machine.ts';
+import type { Move, State } from './move.ts';
 import type { Program } from './program.ts';
 import {
   EndlessWorkError,

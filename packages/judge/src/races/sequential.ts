@@ -1,7 +1,8 @@
 /** Runs a design in one fixed order, without faults. This sets a scenario up, observes its result and measures traffic. */
 import { DAY_MS } from '@quorum/util';
 import { getPromiseEnd, type Scenario, START_TIME } from '../problem/specification.ts';
-import type { Machine, Move, State } from './machine.ts';
+import type { Machine } from './machine.ts';
+import type { Move, State } from './move.ts';
 import { SearchLimitError } from './state.ts';
 
 export const DEFAULT_HORIZON_SECONDS = (3 * DAY_MS) / 1000;

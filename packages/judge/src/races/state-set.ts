@@ -1,7 +1,8 @@
 // biome-ignore-all lint/style/noNonNullAssertion: This code runs for every move, and indexes arrays that it has filled.
 
 /** The states that a search has reached, packed into integer arrays. A state takes about 50 bytes. */
-import type { Machine, State } from './machine.ts';
+import type { Machine } from './machine.ts';
+import type { State } from './move.ts';
 import { type InternedRun, mixBits } from './state.ts';
 import type { World } from './world.ts';
 

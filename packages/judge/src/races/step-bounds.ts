@@ -10,8 +10,9 @@ import {
   receivesFrom,
   type Statement,
 } from '../notation/syntax.ts';
+import type { Specification } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
-import type { Instruction, Program } from './program.ts';
+import type { CompiledFlow, Instruction } from './instruction.ts';
 
 export interface StepBound {
   /**
@@ -49,7 +50,10 @@ export function listExpiringTables(design: FlowDesign): Set<string> {
   return new Set([...swept, ...withTtl].filter(isTableStatement).map(({ table }) => table));
 }
 
-type Flows = Pick<Program, 'specification' | 'flows'>;
+interface Flows {
+  readonly specification: Specification;
+  readonly flows: readonly CompiledFlow[];
+}
 
 function getOwnSeconds({ specification, flows }: Flows, flow: number, index: number): number {
   const { flow: source, instructions } = getElementOrThrow(flows, flow);

@@ -23,6 +23,7 @@ import type { Fields, Value } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
 import type { WorldAccess } from './access.ts';
 import type { CallLog, Environment } from './environment.ts';
+import { END, type Instruction } from './instruction.ts';
 import {
   type CacheEntry,
   type DelayCause,
@@ -31,7 +32,7 @@ import {
   type RowChanges,
   type WorldLayout,
 } from './layout.ts';
-import { END, getInstruction, type Instruction, type Program } from './program.ts';
+import { getInstruction, type Program } from './program.ts';
 import { CLIENT_SUFFIX, normalizeRun, type Run } from './state.ts';
 import {
   assumeLatestFill,

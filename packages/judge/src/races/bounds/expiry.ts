@@ -6,7 +6,8 @@
  */
 
 import { getPromiseEnd, type Rule, START_TIME } from '../../problem/specification.ts';
-import type { Machine, Move, State } from '../machine.ts';
+import type { Machine } from '../machine.ts';
+import type { Move, State } from '../move.ts';
 import { getLastState, runScripts, runUntilQuiet } from '../sequential.ts';
 
 /** What a deadline sets off, such as a sweeper's message and its retries, gets this long to finish. */

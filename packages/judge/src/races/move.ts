@@ -1,0 +1,16 @@
+/** The states of a search, and the moves between them. */
+import type { InternedRun } from './state.ts';
+import type { Event } from './step.ts';
+import type { World } from './world.ts';
+
+/** A design in the middle of a scenario. */
+export interface State {
+  readonly world: World;
+  /** The runs that have not finished, oldest first. */
+  readonly runs: readonly InternedRun[];
+}
+
+export interface Move {
+  readonly state: State;
+  readonly events: readonly Event[];
+}
