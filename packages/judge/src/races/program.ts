@@ -26,7 +26,6 @@ import {
   RETRY_STATUS,
   receivesFrom,
   type Statement,
-  type StatementOf,
   toRowQuery,
 } from '../notation/syntax.ts';
 import type { Specification } from '../problem/specification.ts';
