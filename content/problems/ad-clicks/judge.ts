@@ -1,5 +1,12 @@
 import type { Client, Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { findForAnyClient, type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
+import {
+  countsRetryOnce,
+  createLateRetry,
+  findForAnyClient,
+  type History,
+  NO_REPLY,
+  succeeds,
+} from '@quorum/judge/problem';
 
 const HOUR_SECONDS = 3600;
 
@@ -160,6 +167,18 @@ const adClicks: Specification = {
       'advertiser',
       'minute',
     ]),
+    {
+      title: 'An ad is clicked in two different minutes.',
+      shared: ['ad', 'advertiser'],
+      before: [['B', 'click']],
+      clients: [['A', 'click']],
+      later: [['A', 'bill']],
+      rules: [{ ...billIsExact, holds: 'normally' }],
+    },
+    createLateRetry('click', ['impression_id'], {
+      later: [['A', 'bill']],
+      rules: [countsRetryOnce(billIsExact, 'bill')],
+    }),
   ],
   traffic: [
     {

@@ -1,5 +1,9 @@
 import type { Fields, Request, Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
+import { countsRetryOnce, createLateRetry, type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
+
+/** The days are dates, so that a design can compare them. */
+const YESTERDAY = '2025-03-01';
+const TODAY = '2025-03-02';
 
 /** An earlier purchase, in the category and on the day that the scenario is about unless `fields` says otherwise. */
 const sell = (product: string, quantity: number, fields: Fields = {}): Request => ({
@@ -37,16 +41,17 @@ const nothingIsAdded: Rule = {
   },
 };
 
-const listIs = (...products: string[]): Rule => ({
+/** Products that are tied may come in either order, so there can be several right lists. */
+const listIs = (...lists: string[][]): Rule => ({
   requirement:
     "Within a minute of a purchase, the list has the category's products in the order of that day's sales.",
   holds: 'normally',
   checked: 'at the end',
   findViolation(history) {
     const list = history.listValues('C', 'best_sellers').join(', ');
+    const expected = lists.map((products) => products.join(', '));
     return (
-      list !== products.join(', ') &&
-      `The list is ${list || 'empty'}, but it should be ${products.join(', ')}.`
+      !expected.includes(list) && `The list is ${list || 'empty'}, but it should be ${expected.join(' or ')}.`
     );
   },
 });
@@ -78,7 +83,7 @@ function createScenarios(countRules: readonly Rule[]): Scenario[] {
     {
       title: 'The kettle sold yesterday, and the toaster today. Now a shopper buys two kettles.',
       fields: { product: 'kettle' },
-      before: [['C', sell('kettle', 5, { day: 'yesterday' }), sell('toaster', 1)]],
+      before: [['C', sell('kettle', 5, { day: YESTERDAY }), sell('toaster', 1)]],
       clients: [['A', 'purchase']],
       ...counting,
       rules: countRules,
@@ -92,24 +97,41 @@ function createScenarios(countRules: readonly Rule[]): Scenario[] {
       ],
       clients: twoPurchases,
       ...ranking,
-      rules: [listIs('kettle', 'toaster', 'blender')],
+      rules: [listIs(['kettle', 'toaster', 'blender'])],
     },
     {
       title:
         'The toaster sold yesterday, and the novel is in another category. Now a shopper buys two kettles.',
       fields: { product: 'kettle' },
-      before: [['C', sell('toaster', 5, { day: 'yesterday' }), sell('novel', 5, { category: 'books' })]],
+      before: [['C', sell('toaster', 5, { day: YESTERDAY }), sell('novel', 5, { category: 'books' })]],
       clients: [['A', 'purchase']],
       ...ranking,
-      rules: [listIs('kettle')],
+      rules: [listIs(['kettle'])],
     },
     {
       title: 'The kettle sold 5 units yesterday, and the toaster 3 today. Now a shopper buys two kettles.',
       fields: { product: 'kettle' },
-      before: [['C', sell('kettle', 5, { day: 'yesterday' }), sell('toaster', 3)]],
+      before: [['C', sell('kettle', 5, { day: YESTERDAY }), sell('toaster', 3)]],
       clients: [['A', 'purchase']],
       ...ranking,
-      rules: [listIs('toaster', 'kettle')],
+      rules: [listIs(['toaster', 'kettle'])],
+    },
+    {
+      title: 'The toaster has sold 2 units. Now a shopper buys two kettles.',
+      fields: { product: 'kettle' },
+      before: [['C', sell('toaster', 2)]],
+      clients: [['A', 'purchase']],
+      ...ranking,
+      rules: [listIs(['kettle', 'toaster'], ['toaster', 'kettle'])],
+    },
+    {
+      title:
+        "A shopper buys two kettles just after midnight, and then one of yesterday's purchases is reported.",
+      fields: { product: 'kettle' },
+      before: [['A', 'purchase']],
+      clients: [['C', sell('kettle', 5, { day: YESTERDAY })]],
+      ...counting,
+      rules: [{ ...nothingIsLost, holds: 'normally' }, nothingIsAdded],
     },
   ];
 }
@@ -131,10 +153,11 @@ const bestSellers: Specification = {
     category: { distinct: 10_000, value: 'kitchen' },
     quantity: { description: 'The number of units.', distinct: 100, bytes: 8, value: 2 },
     day: {
-      description: "The day of the purchase, or the day that is asked about. Only today's figures are read.",
+      description:
+        "The day of the purchase, or the day that is asked about. Only today's figures are read. Around midnight, purchases can arrive out of order.",
       distinct: 2,
       bytes: 8,
-      value: 'today',
+      value: TODAY,
       has: { product: 5e6, category: 10_000 },
     },
   },
@@ -193,7 +216,14 @@ export default {
   followUp: {
     change: 'Sellers now earn a bonus for each unit sold, so `units_sold` must be exact.',
     simplifications: bestSellers.simplifications.filter((text) => text !== MAY_COUNT_TWICE),
-    scenarios: createScenarios([nothingIsLost, { ...nothingIsAdded, holds: 'always' }]),
+    scenarios: [
+      ...createScenarios([nothingIsLost, { ...nothingIsAdded, holds: 'always' }]),
+      createLateRetry('purchase', ['order_line_id'], {
+        fields: { quantity: 1 },
+        later: [['A', 'units_sold']],
+        rules: [countsRetryOnce(nothingIsAdded, 'units_sold')],
+      }),
+    ],
     hints: ['Remember each purchase in the same transaction that counts it.'],
   },
 } satisfies Specification;

@@ -1,6 +1,7 @@
 import type { History } from '@quorum/judge/problem';
 import {
   type Client,
+  createLateRetry,
   findForAnyClient,
   type Request,
   type Rule,
@@ -80,7 +81,7 @@ const sameOrder: Rule = {
   },
 };
 
-const secondMessage = { message_id: 'message-2-A', text: 'text-2-A', sent_at: START_TIME - 5 };
+const secondMessage = { message_id: 'message-2-A', sent_at: START_TIME - 5 };
 
 const inSendingOrder: Rule = {
   requirement: 'A message that is sent after another was acknowledged comes after it.',
@@ -144,6 +145,18 @@ const longConversation = range(PAGE_SIZE + 1).map(
   ],
 );
 
+const pagesSkipNothing: Rule = {
+  ...sameOrder,
+  findViolation(history) {
+    const shown = listShown(history);
+    const skipped = longConversation.findIndex((_, number) => shown[number] !== `message-${number}`);
+    return (
+      skipped !== -1 &&
+      `After two syncs, B's device shows ${shown[skipped] ?? 'nothing'} in place of message-${skipped}.`
+    );
+  },
+};
+
 const SENDS_SUCCEED = 'Sending succeeds.';
 
 const chat = {
@@ -159,7 +172,11 @@ const chat = {
     },
     conversation: { distinct: 1e9 },
     sender: { distinct: 50e6 },
-    text: { description: 'It takes about 100 bytes.', distinct: 730e9, bytes: 100 },
+    text: {
+      description: 'It takes about 100 bytes. Different messages can have the same.',
+      distinct: 730e9,
+      bytes: 100,
+    },
     sent_at: {
       description: "The time on the sender's device, whose clock can be wrong.",
       distinct: 730e9,
@@ -220,7 +237,7 @@ const chat = {
       rules: [alertedInTime],
     },
     {
-      title: 'A sends a message, and then another from a second device.',
+      title: 'A sends a message, and then another with the same text from a second device.',
       shared: ['conversation'],
       clients: [['A', 'send', { operation: 'send', as: 'second send', fields: secondMessage }]],
       later: [['C', readAll]],
@@ -269,11 +286,17 @@ const chat = {
     },
     {
       title: `A new device opens a conversation that has ${longConversation.length} messages.`,
+      shared: ['conversation'],
       // Time passes between later scripts, so no design is left with a hundred delayed messages to put in every order.
       clients: [],
-      later: [...longConversation, ['C', readAll]],
-      rules: [replyIsOnePage],
+      later: [...longConversation, ['C', readAll], ['B', 'sync', syncAfter(Math.max)]],
+      rules: [replyIsOnePage, pagesSkipNothing],
     },
+    createLateRetry('send', ['message_id'], {
+      shared: ['conversation'],
+      later: [['C', readAll]],
+      rules: [shownOnce],
+    }),
   ],
   traffic: [
     { name: 'messages', perSecond: 50_000, clients: [['A', 'send']], deadlineSeconds: 10 },

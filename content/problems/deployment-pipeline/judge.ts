@@ -144,6 +144,27 @@ const rollouts: Rollout[] = [
     fleet: 1,
   },
   {
+    title: 'Versions 3, 4 and 5 have failed when the slow build of version 2 finishes.',
+    before: [3, 4, 5].flatMap((version) => [release(version), fail(version)]),
+    changes: [[release(2)]],
+    canary: 2,
+    fleet: 1,
+  },
+  {
+    title: 'Version 2 has failed, and its release and its promotion arrive again.',
+    before: [...ship(2), fail(2)],
+    changes: [ship(2)],
+    canary: 1,
+    fleet: 1,
+  },
+  {
+    title: 'Version 3 reverts version 2, so it has the same artifact as version 1.',
+    before: ship(2),
+    changes: [[{ ...release(3), fields: { version: 3, artifact: 'artifact-1' } }]],
+    canary: 1,
+    fleet: 2,
+  },
+  {
     title: 'Another service promotes its version 2, and its version 1 fails.',
     before: [release(2), ...ship(1).map(ofAnotherService)],
     changes: [[...ship(2), fail(1)].map(ofAnotherService)],
@@ -188,7 +209,11 @@ export default {
       bytes: 8,
       value: 1,
     },
-    artifact: { description: 'The digest of what was built from that version.', distinct: 1.8e6, bytes: 64 },
+    artifact: {
+      description: 'The digest of what was built from that version. A revert can repeat an earlier one.',
+      distinct: 1.8e6,
+      bytes: 64,
+    },
   },
   operations: {
     release: {

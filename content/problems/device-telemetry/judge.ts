@@ -1,5 +1,12 @@
 import type { Client, Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { findForAnyClient, type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
+import {
+  compareValues,
+  findForAnyClient,
+  type History,
+  NO_REPLY,
+  START_TIME,
+  succeeds,
+} from '@quorum/judge/problem';
 
 const DEVICES = 10e6;
 const REPORTS_PER_DAY = 1440;
@@ -20,15 +27,16 @@ const listSenders = (
 
 function findWrongChart(history: History): string | false {
   const listReadings = (...statuses: string[]) =>
-    listSenders(history, 'A', ['device', 'day'], statuses).map((sender) => history.getFields(sender).reading);
-  const shown = history.listValues('A', 'chart');
-  if (listReadings('ok').some((reading) => !shown.includes(String(reading))))
-    return "A report was acknowledged, but the chart doesn't have it.";
-  if (new Set(shown).size < shown.length) return 'The chart has the same report twice.';
-  return (
-    shown.some((value) => !listReadings('ok', NO_REPLY).includes(value)) &&
-    'The chart has something that is not a reading of that device on that day.'
-  );
+    listSenders(history, 'A', ['device', 'day'], statuses).map(
+      (sender) => history.getFields(sender).reading ?? null,
+    );
+  const possible = listReadings('ok', NO_REPLY);
+  const { missing, extra } = compareValues(history.listValues('A', 'chart'), listReadings('ok'), possible);
+  if (missing !== undefined) return "A report was acknowledged, but the chart doesn't have it.";
+  if (extra === undefined) return false;
+  return possible.includes(extra)
+    ? 'The chart has the same report twice.'
+    : 'The chart has something that is not a reading of that device on that day.';
 }
 
 const chartIsComplete: Rule = {
@@ -128,7 +136,8 @@ const deviceTelemetry: Specification = {
       has: { device: DEVICES, group: 1000 },
     },
     reading: {
-      description: 'The temperatures and the state of the heating. It takes 450 bytes.',
+      description:
+        'The temperatures and the state of the heating. It takes 450 bytes, and is often the same as the last one.',
       distinct: DEVICES * perDevice.measured_at,
       bytes: 450,
     },
@@ -208,6 +217,22 @@ const deviceTelemetry: Specification = {
       title: 'Two thermostats report their first failures at the same time.',
       shared: ['group', 'measured_at', 'day'],
       fields: FAILING,
+      ...secondReport,
+    },
+    {
+      title: 'A failure lasts past midnight, so B and then A report it on different days.',
+      shared: SAME_DEVICE,
+      fields: FAILING,
+      ...secondReport,
+    },
+    {
+      title:
+        'A thermostat reports its second failure as B. Then its report of the first, A, arrives five hours late with the same reading.',
+      shared: [...SAME_DEVICE, 'day', 'reading'],
+      clientFields: {
+        A: { failure: 1, measured_at: START_TIME - 5 * 3600 },
+        B: { failure: 2, measured_at: START_TIME },
+      },
       ...secondReport,
     },
   ],

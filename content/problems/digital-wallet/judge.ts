@@ -1,5 +1,5 @@
 import type { Client, History, Request, Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { succeeds } from '@quorum/judge/problem';
+import { createLateRetry, LATE_RETRY_REQUESTS, succeeds } from '@quorum/judge/problem';
 import { isEqual, sum } from 'es-toolkit';
 
 const OPENING_BALANCE = 100;
@@ -90,6 +90,18 @@ const senderSeesDebit: Rule = {
     const balance = history.getTotal('A', 'balance');
     const [expected] = computeBalances(history, ['A']);
     return balance !== expected && `A's balance is ${balance} after the transfer, and should be ${expected}.`;
+  },
+};
+
+/** Each of the different transfers moves 1 from the first account to the second. */
+const retryMovesNothing: Rule = {
+  ...movesOnce,
+  findViolation(history) {
+    const [sender = 0, recipient = 0] = listBalances(history);
+    const moved = Math.max(OPENING_BALANCE - sender, recipient - OPENING_BALANCE);
+    return (
+      moved > LATE_RETRY_REQUESTS && `${LATE_RETRY_REQUESTS} transfers of 1 changed a balance by ${moved}.`
+    );
   },
 };
 
@@ -223,6 +235,12 @@ const digitalWallet = {
       ...twoTransfers,
       clientFields: { A: send(30, 1, 2), B: send(40, 2, 1) },
     },
+    createLateRetry('transfer', ['transfer_id'], {
+      data,
+      clientFields: { A: send(1, 1, 2) },
+      later: oneTransfer.later,
+      rules: [retryMovesNothing],
+    }),
   ],
   traffic: [
     {

@@ -158,10 +158,11 @@ const errorAlerts: Specification = {
       rules: [{ ...spikeIsPaged, holds: 'normally' }],
     },
     {
-      title: "Two services report 150 errors each for the same window. A's threshold is 100, and B's is 200.",
+      title:
+        "Two services report 150 errors each for the same window. A's threshold is 100, and B's is exactly 150.",
       shared: ['window'],
       fields: SPIKE,
-      clientFields: { B: { threshold: 200 } },
+      clientFields: { B: { threshold: 150 } },
       ...twoReports,
       rules: [{ ...spikeIsPaged, holds: 'normally' }, noExtraPages],
     },

@@ -1,5 +1,6 @@
 import type { Client, History, Request, Rule, Scenario, Specification } from '@quorum/judge/problem';
 import { createOverlappingRetry, findForAnyClient, succeeds } from '@quorum/judge/problem';
+import { range } from 'es-toolkit';
 
 const listContents = (history: History, client: Client) =>
   history.listValues(client, 'open').filter((value) => String(value).startsWith('content-'));
@@ -33,11 +34,11 @@ const neverLost: Rule = {
     ),
 };
 
-const newerEditSurvives: Rule = {
+const newerEditSurvives = (version: number): Rule => ({
   ...neverLost,
   findViolation: (history) =>
-    !listContents(history, 'C').includes('content-3-C') && "C's last save is no longer in the file.",
-};
+    !listContents(history, 'C').includes(`content-${version}-C`) && "C's last save is no longer in the file.",
+});
 
 const neverPartial: Rule = {
   requirement:
@@ -77,6 +78,7 @@ const opensLatest = (expected: Partial<Record<Client, string>>): Rule => ({
     }),
 });
 
+const MANY_EDITS = 10;
 const SAVES_SUCCEED = 'A save that is based on the latest version succeeds.';
 
 /** C has created the file, and A and B both have that version. */
@@ -109,7 +111,7 @@ const fileSync = {
     },
     content: { description: 'The 500 KB of the file.', distinct: 500e9, bytes: 500_000 },
     hash: {
-      description: 'The SHA-256 of the content. Different files can have the same.',
+      description: 'The SHA-256 of the content. Different files and versions can have the same.',
       distinct: 500e9,
       bytes: 32,
     },
@@ -189,7 +191,7 @@ const fileSync = {
       ...syncedFile,
       before: [['C', 'save', saveAgain('C', 1), saveAgain('C', 2)]],
       clients: [['A', 'save']],
-      rules: [neverLost, newerEditSurvives],
+      rules: [neverLost, newerEditSurvives(3)],
     },
     {
       title: 'A edits a file while B opens it.',
@@ -199,6 +201,26 @@ const fileSync = {
         ['B', 'open'],
       ],
       rules: [neverLost, neverPartial],
+    },
+    {
+      title: `C edits a file ${MANY_EDITS} times while A is offline, and then A uploads an edit of the first version.`,
+      ...syncedFile,
+      clients: [],
+      later: [
+        ...range(1, MANY_EDITS + 1).map((version) => ['C', saveAgain('C', version)] as const),
+        ['A', 'save'],
+        ['C', 'open'],
+      ],
+      rules: [neverLost, newerEditSurvives(MANY_EDITS + 1)],
+    },
+    {
+      title: 'C edits a file, and A changes it back to what it was.',
+      ...syncedFile,
+      clientFields: { A: { base_version: 2, content: 'content-C', hash: 'hash-C' } },
+      before: [['C', 'save', saveAgain('C', 1)]],
+      clients: [['A', 'save']],
+      withinSeconds: 10,
+      rules: [succeeds(['A'], ['save'], SAVES_SUCCEED), opensLatest({ C: 'content-C' })],
     },
   ],
   traffic: [

@@ -189,11 +189,16 @@ function listScenarios(limit: number): Scenario[] {
       rules: [acceptSucceeds('C')],
     },
     {
-      title: 'Two couriers in the same area are on their way, and each reports a new position.',
+      title: "Two couriers are on their way. A moves into B's cell, and B moves within it.",
       shared: ['cell'],
       before: [
         ['A', 'place', 'accept', ...locateAndTrackEarlier],
-        ['B', 'place', 'accept'],
+        [
+          'B',
+          'place',
+          'accept',
+          { operation: 'locate', as: 'first locate', fields: { position: 'position-1' } },
+        ],
       ],
       clients: [
         ['A', 'locate'],

@@ -1,5 +1,5 @@
 import type { Rule, Scenario, Specification, Traffic } from '@quorum/judge/problem';
-import { type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
+import { countsRetryOnce, createLateRetry, type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
 
 const getStock = (history: History) => Number(history.getFields('A').stock);
 
@@ -42,6 +42,8 @@ const countIsFresh: Rule = {
     history.getTotal('B', 'available') !== 1 &&
     `One unit is left, but \`available\` says ${history.getTotal('B', 'available')}.`,
 };
+
+const CAN_BUY = 'A unit that is available can be reserved and confirmed.';
 
 const lastUnit = {
   shared: ['sku'],
@@ -146,14 +148,7 @@ export default {
       ...lastUnit,
       fields: { stock: 2 },
       clients: bothBuy,
-      rules: [
-        ...lastUnit.rules,
-        succeeds(
-          ['A', 'B'],
-          ['reserve', 'confirm'],
-          'A unit that is available can be reserved and confirmed.',
-        ),
-      ],
+      rules: [...lastUnit.rules, succeeds(['A', 'B'], ['reserve', 'confirm'], CAN_BUY)],
     },
     {
       title: 'A unit arrives while an order reserves another and is abandoned.',
@@ -179,6 +174,28 @@ export default {
       clients: [['A', 'reserve']],
       rules: [{ ...countIsExact, holds: 'normally' }],
     },
+    {
+      title: 'A SKU has no stock when A wants it. Then a unit arrives, and C wants that.',
+      shared: ['sku'],
+      fields: { stock: 0 },
+      before: [['A', 'reserve', 'confirm']],
+      clients: [['B', 'receive']],
+      later: [['C', 'reserve']],
+      rules: [
+        {
+          ...neverOversold,
+          holds: 'normally',
+          findViolation: (history) =>
+            history.isOk('A', 'confirm') && 'An order was confirmed without a unit.',
+        },
+        succeeds(['C'], ['reserve'], CAN_BUY),
+      ],
+    },
+    createLateRetry('receive', ['event_id'], {
+      fields: { stock: 0 },
+      later: [['A', 'available']],
+      rules: [countsRetryOnce(countIsExact, 'available')],
+    }),
   ],
   traffic: listTraffic(1500),
   peakToAverage: 4,

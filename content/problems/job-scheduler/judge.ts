@@ -138,6 +138,14 @@ function listScenarios(once: Rule): Scenario[] {
       rules: [startsInTime(1)],
     },
     {
+      title: "B's job is due in two hours, and then A creates one that is due in ten minutes.",
+      clientFields: { B: { first_run: START_TIME + 2 * HOUR_SECONDS } },
+      before: [['B', { operation: 'create', as: 'earlier create' }]],
+      clients: [['A', 'create']],
+      withinSeconds: 600 + 60,
+      rules: [startsInTime(1)],
+    },
+    {
       title: 'Two jobs are due at the same time, and one is canceled.',
       before: [['B', 'create']],
       clients: [['A', 'create', 'cancel']],

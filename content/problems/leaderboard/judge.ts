@@ -1,5 +1,12 @@
 import type { Client, Rule, Scenario, Specification, Value } from '@quorum/judge/problem';
-import { findForAnyClient, type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
+import {
+  countsRetryOnce,
+  createLateRetry,
+  findForAnyClient,
+  type History,
+  NO_REPLY,
+  succeeds,
+} from '@quorum/judge/problem';
 
 const CLIENTS = ['A', 'B', 'C'] as const;
 
@@ -59,13 +66,15 @@ const boardAddsNothing: Rule = {
 function findWrongBoard(history: History): string | false | undefined {
   // A result without a reply may or may not count, so there is no one right board.
   if (history.countReplies('submit', NO_REPLY) > 0) return undefined;
+  const board = readBoard(history, 'C');
+  // Tied players may come in any order, so the board's own is taken.
+  const findPlace = (player: Value | undefined) => board.findIndex((entry) => entry.player === player);
   const expected = [...new Set(CLIENTS.map((client) => history.getFields(client).player))]
     .map((player) => ({ player, total: sumCertainPoints(history, player) }))
     .filter(({ total }) => total > 0)
-    .sort((a, b) => b.total - a.total);
+    .sort((a, b) => b.total - a.total || findPlace(a.player) - findPlace(b.player));
   const format = (board: typeof expected) =>
     board.map(({ player, total }) => `${player} with ${total}`).join(', ') || 'empty';
-  const board = readBoard(history, 'C');
   if (format(board) !== format(expected))
     return `The board is ${format(board)}, but it should be ${format(expected)}.`;
   return findForAnyClient((client) => {
@@ -125,7 +134,8 @@ const leaderboard: Specification = {
     },
     player: { distinct: 10e6 },
     season: {
-      description: 'Everyone starts each season from zero. Only the current season is read.',
+      description:
+        'Everyone starts each season from zero. Only the current season is read, but a result of the last one can still arrive.',
       distinct: 1,
       value: 'this season',
     },
@@ -208,13 +218,38 @@ const leaderboard: Specification = {
       rules: [totalIsExact, boardIsFresh],
     },
     {
-      title: 'A player who scored last season wins 30 points in this one.',
+      title:
+        "A player who scored last season wins 30 points in this one. Then another of last season's results arrives.",
       shared: ['player'],
       before: [['C', { operation: 'submit', as: 'old result', fields: { season: 'last season' } }]],
       clients: [['A', 'submit']],
-      later: [['C', 'total', 'top']],
+      later: [
+        ['B', { operation: 'submit', as: 'late result', fields: { season: 'last season' } }],
+        ['C', 'total', 'top'],
+      ],
       rules: [totalIsExact, boardAddsNothing, boardIsFresh],
     },
+    {
+      title: 'Cy has 40 points and Ben has 50. Ana wins 50 too.',
+      clientFields: {
+        A: { player: 'Ana', points: 50 },
+        B: { player: 'Ben', points: 50 },
+        C: { player: 'Cy', points: 40 },
+      },
+      before: [
+        ['C', 'submit'],
+        ['B', 'submit'],
+      ],
+      clients: [['A', 'submit']],
+      withinSeconds: 5,
+      later: [...readRanks, ['B', 'players_ahead']],
+      rules: [boardIsFresh],
+    },
+    createLateRetry('submit', ['match_id'], {
+      fields: { points: 1 },
+      later: [['A', 'total']],
+      rules: [countsRetryOnce(totalIsExact, 'total')],
+    }),
   ],
   traffic: [
     {

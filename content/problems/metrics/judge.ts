@@ -1,5 +1,5 @@
 import type { Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { type History, NO_REPLY, succeeds } from '@quorum/judge/problem';
+import { compareValues, type History, NO_REPLY, START_TIME, succeeds } from '@quorum/judge/problem';
 
 const POINTS_PER_SECOND = 1e6;
 const POINTS_PER_SERIES_PER_DAY = 8640;
@@ -18,14 +18,17 @@ const listWritten = (history: History, statuses: readonly string[], period: 'day
     .map((client) => Number(history.getFields(client).value));
 
 function findWrongGraph(history: History): string | undefined {
-  const shown = history.listValues('A', 'graph');
-  const missing = listWritten(history, ['ok']).find((value) => !shown.includes(value));
+  const possible = listWritten(history, ['ok', NO_REPLY]);
+  const { missing, extra } = compareValues(
+    history.listValues('A', 'graph'),
+    listWritten(history, ['ok']),
+    possible,
+  );
   if (missing !== undefined)
     return `The point with the value ${missing} was acknowledged, but the graph doesn't have it.`;
-  if (new Set(shown).size < shown.length) return 'The graph has the same point twice.';
-  const extra = shown.find((value) => !listWritten(history, ['ok', NO_REPLY]).includes(Number(value)));
-  return extra === undefined
-    ? undefined
+  if (extra === undefined) return undefined;
+  return possible.includes(Number(extra))
+    ? 'The graph has the same point twice.'
     : `The graph has ${extra}, which is not a value of that series on that day.`;
 }
 
@@ -96,7 +99,12 @@ function createFields(days: number): Specification['fields'] {
       bytes: 8,
       has: { series: SERIES, host: 100_000 },
     },
-    value: { distinct: 1e6, bytes: 8, value: 70 },
+    value: {
+      description: 'It can be zero or negative, and often repeats.',
+      distinct: 1e6,
+      bytes: 8,
+      value: 70,
+    },
   };
 }
 
@@ -125,7 +133,8 @@ const metrics: Specification = {
   retentionDays: { timestamp: 7 },
   scenarios: [
     {
-      title: 'An agent sends a point.',
+      title: 'An agent sends a point with a negative value.',
+      fields: { value: -5 },
       clients: [['A', 'write']],
       later: [['A', 'graph']],
       rules: [graphIsComplete, succeeds(['A'], ['write'], ACCEPTS_POINTS)],
@@ -147,6 +156,16 @@ const metrics: Specification = {
     createScenario('A series gets points on two different days.', SAME_SERIES),
     createScenario('A host reports two metrics at the same time.', ['host', ...SAME_TIME]),
     createScenario('Two hosts report the same metric at the same time.', ['metric', ...SAME_TIME]),
+    {
+      title: 'A series gets the value 0 from B, and then another 0 from A that is almost an hour older.',
+      shared: [...SAME_SERIES, 'day'],
+      fields: { value: 0 },
+      clientFields: { A: { timestamp: START_TIME - 3500 }, B: { timestamp: START_TIME } },
+      before: [['B', 'write']],
+      clients: [['A', 'write']],
+      later: [['A', 'graph']],
+      rules: [{ ...graphIsComplete, holds: 'normally' }],
+    },
   ],
   traffic: [
     {
@@ -191,9 +210,8 @@ function findWrongPeak(history: History): string | false {
   if ((peak ?? -Infinity) < least)
     return `\`peak\` says ${peak ?? 'nothing'}, but the highest acknowledged value is ${least}.`;
   // A design may say 0 for an hour without points.
-  const extra = shown.find(
-    (value) => value !== 0 && !listWritten(history, ['ok', NO_REPLY], 'hour').includes(value),
-  );
+  const allowed = [...listWritten(history, ['ok', NO_REPLY], 'hour'), ...(least === -Infinity ? [0] : [])];
+  const extra = shown.find((value) => !allowed.includes(value));
   return extra !== undefined && `\`peak\` says ${extra}, which is not a value of that series in that hour.`;
 }
 
@@ -228,6 +246,14 @@ export default {
           'hour',
           'day',
         ]),
+        {
+          ...createScenario('A series gets the values -5 and -20 in the same hour.', [
+            ...SAME_SERIES,
+            'hour',
+            'day',
+          ]),
+          clientFields: { A: { value: -5 }, B: { value: -20 } },
+        },
         createScenario('A series gets the value 70 in one hour, and 90 in the next.', [
           ...SAME_SERIES,
           'day',

@@ -1,5 +1,5 @@
 import type { Client, History, Request, Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { findForAnyClient, succeeds } from '@quorum/judge/problem';
+import { createLateRetry, findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const DAY_SECONDS = 86_400;
 const KIND_NAMES = { order: 'an order update', login: 'a login code', marketing: 'a marketing message' };
@@ -118,7 +118,8 @@ const notifications = {
     customer: { distinct: 100e6 },
     kind: { description: "It is `'login'`, `'order'` or `'marketing'`.", distinct: 3, value: 'order' },
     content: {
-      description: 'The template and its variables. They take about 800 bytes.',
+      description:
+        'The template and its variables. They take about 800 bytes. Different notifications can have the same.',
       distinct: 9e9,
       bytes: 800,
     },
@@ -239,11 +240,12 @@ const notifications = {
       }),
     ),
     {
-      title: 'A and B submit order updates for the same customer.',
-      shared: ['customer'],
+      title: 'A and B submit different order updates with the same content for the same customer.',
+      shared: ['customer', 'content'],
       ...twoNotifications,
       rules: [neverLost, statusIsRight],
     },
+    createLateRetry('submit', ['notification_id'], { rules: [deliveredOnce] }),
   ],
   traffic: [
     {

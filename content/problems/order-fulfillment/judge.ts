@@ -147,7 +147,8 @@ const longTimelineIsComplete: Rule = {
   findViolation(history) {
     const shown = history.listValues('C', 'track');
     const count = manyScans.filter(({ fields }) => shown.includes(fields.details)).length;
-    return count < LONG_TIMELINE_SCANS && `\`track\` lists only ${count} of them.`;
+    if (count < LONG_TIMELINE_SCANS) return `\`track\` lists only ${count} of them.`;
+    return shown.filter((value) => value === 'details-0').length > 1 && '`track` lists the first scan twice.';
   },
 };
 
@@ -302,8 +303,11 @@ const orderFulfillment = {
       rules: [statusNeverRegresses],
     },
     {
-      title: `A package has ${LONG_TIMELINE_SCANS} scans.`,
-      before: [['C', 'place'], ...manyScans.map((scan): Script => ['C', scan])],
+      title: `A package has ${LONG_TIMELINE_SCANS} scans, and then the carrier repeats the first.`,
+      before: [
+        ['C', 'place'],
+        ...[...manyScans, ...manyScans.slice(0, 1)].map((scan): Script => ['C', scan]),
+      ],
       clients: [],
       later: [['C', 'track']],
       rules: [longTimelineIsComplete],

@@ -162,6 +162,37 @@ const productSearch = {
         finds(LATEST, { B: 'update' }, 'C', []),
       ],
     },
+    {
+      title: 'A gives a product another keyword, and leaves its listing as it is.',
+      ...versions,
+      clientFields: {
+        ...versions.clientFields,
+        A: { version: 2, keyword: 'keyword-2', listing: 'listing-C' },
+      },
+      clients: [['A', 'update']],
+      withinSeconds: LAG_SECONDS,
+      later: [
+        ['A', 'search'],
+        ['C', 'search'],
+      ],
+      rules: [finds(FRESH, {}, 'A', ['listing-C']), finds(FRESH, {}, 'C', [])],
+    },
+    {
+      title: "B's version 3 of a product has the same listing as version 1. A's version 2 arrives last.",
+      ...versions,
+      before: [...versions.before, ['B', { operation: 'update', fields: { listing: 'listing-C' } }]],
+      clients: [['A', 'update']],
+      later: [['C', 'search']],
+      rules: [finds({ ...LATEST, holds: 'normally' }, {}, 'C', ['listing-C'])],
+    },
+    {
+      title: "B delists a new product before A's earlier change, which lists it, has arrived.",
+      ...versions,
+      before: [['B', 'delist']],
+      clients: [['A', 'update']],
+      later: [['C', 'search']],
+      rules: [finds({ ...LATEST, holds: 'normally' }, {}, 'C', [])],
+    },
   ],
   traffic: [
     {

@@ -1,5 +1,11 @@
 import type { Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
-import { createOverlappingRetry, findForAnyClient, succeeds } from '@quorum/judge/problem';
+import {
+  createLateRetry,
+  createOverlappingRetry,
+  findForAnyClient,
+  LATE_RETRY_REQUESTS,
+  succeeds,
+} from '@quorum/judge/problem';
 
 const capHolds: Rule = {
   requirement: 'No more orders commit a code than its cap allows.',
@@ -35,6 +41,8 @@ const holdIsHonored: Rule = {
 
 const REFUSAL_IS_TRUE =
   'A code is refused only if a limit has been reached, counting the uses that are held.';
+
+const REPEAT_SUCCEEDS = 'A request that succeeded and is sent again succeeds again.';
 
 const someoneRedeems: Rule = {
   requirement: REFUSAL_IS_TRUE,
@@ -109,7 +117,7 @@ const listLimitScenarios = (field: 'customer' | 'card'): Scenario[] => {
   ];
 };
 
-/** Lists the situations in which A and B are copies of one request, so that they share the order's fields. */
+/** Lists the situations in which a request is sent twice. If A and B are its copies, they share the order's fields. */
 function listRetryScenarios(...orderFields: string[]): Scenario[] {
   const shared = ['code', 'order_id', ...orderFields];
   const anotherOrder = Object.fromEntries(['order_id', ...orderFields].map((name) => [name, `${name}-C`]));
@@ -123,6 +131,12 @@ function listRetryScenarios(...orderFields: string[]): Scenario[] {
       rules: [succeeds(['C'], ['redeem'], REFUSAL_IS_TRUE)],
     }),
     createOverlappingRetry('commit', { ...lastUse, shared, before: [['C', 'redeem']] }),
+    createLateRetry('redeem', ['order_id', ...orderFields], {
+      shared: ['code'],
+      fields: { cap: LATE_RETRY_REQUESTS + 1 },
+      later: [['C', 'redeem']],
+      rules: [succeeds(['A'], ['retry'], REPEAT_SUCCEEDS), succeeds(['C'], ['redeem'], REFUSAL_IS_TRUE)],
+    }),
   ];
 }
 
@@ -224,11 +238,7 @@ const promoCodes = {
       isWindow: true,
       later: [redeemAndCommit('B'), redeemAndCommit('C')],
       rules: [
-        succeeds(
-          ['A'],
-          ['redeem', 'second redeem', 'commit', 'second commit'],
-          'A request that succeeded and is sent again succeeds again.',
-        ),
+        succeeds(['A'], ['redeem', 'second redeem', 'commit', 'second commit'], REPEAT_SUCCEEDS),
         succeeds(['B'], ['redeem'], REFUSAL_IS_TRUE),
         capHolds,
       ],

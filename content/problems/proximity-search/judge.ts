@@ -1,5 +1,5 @@
 import type { Client, Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { CLIENTS, type History, succeeds } from '@quorum/judge/problem';
+import { CLIENTS, countsRetryOnce, createLateRetry, type History, succeeds } from '@quorum/judge/problem';
 
 const LAG_SECONDS = 60;
 
@@ -171,6 +171,27 @@ const proximitySearch = {
       rules: [finds(LATEST, ['listing-A'])],
     },
     {
+      title: 'A changes the listing of a business, which stays in its cell.',
+      shared: ['business', 'cell'],
+      clientFields: searchTwoCells,
+      before: [['C', 'save']],
+      clients: [['A', 'save']],
+      later: [['C', 'search']],
+      rules: [finds({ ...LATEST, holds: 'normally' }, ['listing-A'])],
+    },
+    {
+      title: 'B moves a business away, and A moves it back with its first listing.',
+      shared: ['business'],
+      clientFields: { ...searchTwoCells, A: { cell: 'cell-1' }, B: { cell: 'cell-3' } },
+      before: [
+        ['C', 'save'],
+        ['B', 'save'],
+      ],
+      clients: [['A', { operation: 'save', fields: { listing: 'listing-C' } }]],
+      later: [['C', 'search']],
+      rules: [finds({ ...LATEST, holds: 'normally' }, ['listing-C'])],
+    },
+    {
       title: 'A and B save the same business at once, in different cells.',
       shared: ['business'],
       clientFields: { ...searchTwoCells, A: { cell: 'cell-1' }, B: { cell: 'cell-2' } },
@@ -218,6 +239,24 @@ const proximitySearch = {
         ]),
       ],
     },
+    {
+      title: 'Two users give a business 5 stars, in the same words.',
+      shared: ['business', 'text'],
+      before: [
+        ['C', 'save'],
+        ['B', 'review'],
+      ],
+      clients: [['A', 'review']],
+      withinSeconds: LAG_SECONDS,
+      later: [['A', 'rating']],
+      rules: [totals(COUNTED_SOON, (history) => [getStars(history, 'A') + getStars(history, 'B')])],
+    },
+    createLateRetry('review', ['user'], {
+      fields: { stars: 1 },
+      before: [['A', 'save']],
+      later: [['A', 'rating']],
+      rules: [countsRetryOnce(COUNTED, 'rating')],
+    }),
   ],
   traffic: [
     {

@@ -71,7 +71,7 @@ const versions = {
   before: [['C', 'save', firstQuestion]] as const,
 } satisfies Partial<Scenario>;
 
-const moveToAnotherTeam = { operation: 'save', fields: { team: 'team-2' } };
+const moveToAnotherTeam = { operation: 'save', fields: { team: 'team-2', passage: 'passage-C' } };
 
 const scenarios: Scenario[] = [
   {
@@ -126,7 +126,7 @@ const scenarios: Scenario[] = [
   },
   ...[
     { action: 'removes a document', request: 'remove' },
-    { action: 'moves a document to another team', request: moveToAnotherTeam },
+    { action: 'moves a document to another team without editing it', request: moveToAnotherTeam },
   ].map(
     ({ action, request }): Scenario => ({
       title: `A ${action}, and then asks about it as one of its former readers.`,
@@ -166,6 +166,35 @@ const scenarios: Scenario[] = [
     rules: [retrieves(LATEST, { B: 'save' }, 'B', ['passage-B']), retrieves(LATEST, { B: 'save' }, 'C', [])],
   },
   {
+    title: 'A edits a document, which gives it another topic.',
+    ...versions,
+    clientFields: { ...versions.clientFields, A: { version: 2, topic: 'topic-2' } },
+    clients: [['A', 'save']],
+    withinSeconds: LAG_SECONDS,
+    later: [
+      ['A', 'ask'],
+      ['C', 'ask'],
+    ],
+    rules: [retrieves(FRESH, {}, 'A', ['passage-A']), retrieves(FRESH, {}, 'C', [])],
+  },
+  {
+    title: "B's version 3 of a document has the same text as version 1. A's version 2 arrives last.",
+    ...versions,
+    clientFields: { ...versions.clientFields, B: { version: 3, passage: 'passage-C' } },
+    before: [...versions.before, ['B', 'save']],
+    clients: [['A', 'save']],
+    later: [['C', 'ask']],
+    rules: [retrieves({ ...LATEST, holds: 'normally' }, {}, 'C', ['passage-C'])],
+  },
+  {
+    title: "B removes a new document before A's earlier change, which saves it, has arrived.",
+    ...versions,
+    before: [['B', 'remove']],
+    clients: [['A', 'save']],
+    later: [['C', 'ask']],
+    rules: [retrieves({ ...LATEST, holds: 'normally' }, {}, 'C', [])],
+  },
+  {
     title: `Of the ${DOCUMENTS_PER_TOPIC} documents on a topic, A's team may read only one.`,
     shared: ['topic', 'team'],
     data: {
@@ -191,7 +220,7 @@ export default {
   ],
   fields: {
     document: { distinct: 10e6 },
-    topic: { distinct: 10e6 / DOCUMENTS_PER_TOPIC },
+    topic: { description: 'An edit can give a document another one.', distinct: 10e6 / DOCUMENTS_PER_TOPIC },
     team: { description: 'A change can give a document to another one.', distinct: 50 },
     passage: { description: "The document's text. It takes 8 KB.", distinct: 10e6, bytes: 8000 },
     version: {

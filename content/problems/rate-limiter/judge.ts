@@ -1,5 +1,6 @@
 import type { Rule, Specification, Traffic } from '@quorum/judge/problem';
 import { CLIENTS, type History, succeeds } from '@quorum/judge/problem';
+import { range } from 'es-toolkit';
 
 /** The clock stops just before the first second is over. */
 const SAME_SECOND = 0.99;
@@ -14,15 +15,18 @@ const countAllowed = (history: History, requests = ['request', 'second request']
 const AT_MOST = 'In one second, no more requests are allowed for a key than its quota.';
 const AT_LEAST = 'A request is allowed if its key has quota left in that second.';
 
-const allowsExactly = (quota: number): Rule[] => [
-  {
-    requirement: AT_MOST,
-    holds: 'normally',
-    checked: 'at every step',
-    findViolation: (history) =>
-      countAllowed(history) > quota &&
-      `The quota is ${quota}, but ${countAllowed(history)} requests were allowed.`,
+const allowsAtMost = (quota: number, requests?: string[]): Rule => ({
+  requirement: AT_MOST,
+  holds: 'normally',
+  checked: 'at every step',
+  findViolation(history) {
+    const allowed = countAllowed(history, requests);
+    return allowed > quota && `The quota is ${quota}, but ${allowed} requests were allowed.`;
   },
+});
+
+const allowsExactly = (quota: number): Rule[] => [
+  allowsAtMost(quota),
   {
     requirement: AT_LEAST,
     holds: 'normally',
@@ -32,6 +36,13 @@ const allowsExactly = (quota: number): Rule[] => [
       `The quota is ${quota}, but the limiter allowed ${countAllowed(history)}.`,
   },
 ];
+
+/** A request that reads and then writes can lose a race to each of these. */
+const BUSY_QUOTA = 5;
+const busyRequests = range(BUSY_QUOTA).map((number) => ({
+  operation: 'request',
+  as: `request ${number + 1}`,
+}));
 
 const newQuotaApplies = (requirement: string, holds: Rule['holds']): Rule => ({
   requirement,
@@ -174,6 +185,28 @@ export default {
       withinSeconds: CHANGE_SECONDS,
       later: [twoLaterRequests],
       rules: [otherQuotaStays],
+    },
+    {
+      title: "A lowers a key's quota from 2 to 1. A minute later, it sends two requests.",
+      shared: ['api_key'],
+      fields: { quota: 2 },
+      before: [['B', 'request']],
+      clients: [['A', { operation: 'set_quota', fields: { quota: 1 } }]],
+      withinSeconds: CHANGE_SECONDS,
+      later: [twoLaterRequests],
+      rules: [allowsAtMost(1, ['second request', 'third request'])],
+    },
+    {
+      title: `A key with a quota of ${BUSY_QUOTA} sends one request to gateway A while it sends ${BUSY_QUOTA} in a row to gateway B.`,
+      shared: ['api_key'],
+      fields: { quota: BUSY_QUOTA },
+      clients: [
+        ['A', 'request'],
+        ['B', ...busyRequests],
+      ],
+      withinSeconds: SAME_SECOND,
+      isWindow: true,
+      rules: [allowsAtMost(BUSY_QUOTA, ['request', ...busyRequests.map(({ as }) => as)])],
     },
   ],
   traffic: [requests, quotaChanges],

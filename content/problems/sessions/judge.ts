@@ -116,6 +116,18 @@ const sessions = {
     },
     { ...logoutDuringCheck, withinSeconds: LOGOUT_SECONDS },
     { ...logoutDuringCheck, withinSeconds: ALMOST_A_DAY_SECONDS, isWindow: true },
+    {
+      title: 'A user logs out as A, and logs in again on the same device as B.',
+      shared: ['user', 'device'],
+      before: [['A', 'login', 'logout']],
+      clients: [['B', 'login']],
+      withinSeconds: LOGOUT_SECONDS,
+      later: [
+        ['A', 'check'],
+        ['B', 'check'],
+      ],
+      rules: [{ ...logoutHolds, holds: 'normally' }, staysLoggedIn(['B'])],
+    },
   ],
   traffic: [
     {

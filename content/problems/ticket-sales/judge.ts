@@ -278,6 +278,16 @@ const ticketSales = {
       clients: [['B', 'hold', 'pay']],
       rules: [{ ...ticketIsPaid, holds: 'normally' }],
     },
+    {
+      title: 'A fan holds a seat on device A, and pays while starting another order for it on device B.',
+      shared: ['seat', 'section', 'fan'],
+      before: [['A', 'hold']],
+      clients: [
+        ['A', 'pay'],
+        ['B', 'hold', 'pay'],
+      ],
+      rules: [soldOnce, paymentIsHonored].map((rule): Rule => ({ ...rule, holds: 'normally' })),
+    },
   ],
   traffic: [
     { name: 'map views', perSecond: 19_800, before: [['A', 'hold']], clients: [['A', 'browse']] },

@@ -68,7 +68,7 @@ const otherLinksStay: Rule = {
   ...linkIsKept,
   findViolation(history) {
     const wrongRedirect = findWrongRedirect(history, 'B', 'B');
-    return wrongRedirect && `B has another link of the same owner. ${wrongRedirect}`;
+    return wrongRedirect && `B has another link of the same owner to the same URL. ${wrongRedirect}`;
   },
 };
 
@@ -81,7 +81,7 @@ const clicksAreCounted = (expected: Partial<Record<Client, number>>): Rule => ({
       const count = history.getTotal(client, 'clicks');
       return (
         count !== (expected[client] ?? 0) &&
-        `\`clicks\` says ${count} for ${client}'s link${client === 'B' ? ', which has the same owner' : ''}, and the right count is ${expected[client]}.`
+        `\`clicks\` says ${count} for ${client}'s link${client === 'B' ? ', which has the same owner and URL' : ''}, and the right count is ${expected[client]}.`
       );
     }),
 });
@@ -110,7 +110,11 @@ export default {
   ],
   fields: {
     code: { description: 'The short code in the link.', distinct: 12e9, bytes: 8 },
-    url: { description: 'The long URL, with its metadata.', distinct: 12e9, bytes: 450 },
+    url: {
+      description: 'The long URL, with its metadata. Several links can have the same.',
+      distinct: 12e9,
+      bytes: 450,
+    },
     owner: { distinct: 10e6 },
   },
   operations: {
@@ -164,13 +168,20 @@ export default {
       rules: [codeIsUnique, linkIsKept, someoneGetsCode],
     },
     {
+      title: 'B asks for the alias that A has, and for the same URL.',
+      shared: ['code', 'url'],
+      before: [['A', 'create']],
+      clients: [['B', 'create']],
+      rules: [{ ...codeIsUnique, holds: 'normally' }],
+    },
+    {
       title: 'C opens a link that nobody has created.',
       clients: [['C', 'open']],
       rules: [deadLinkIsMissing],
     },
     {
       title: "A removes a link while C's browser is opening it.",
-      shared: ['owner'],
+      shared: ['owner', 'url'],
       clientFields: { C: { code: 'code-A' } },
       before: [
         ['A', 'create'],
@@ -200,7 +211,7 @@ export default {
     },
     ...[COUNT_DELAY_SECONDS, undefined].map((withinSeconds) => ({
       title: "A and C open A's link at once.",
-      shared: ['owner'],
+      shared: ['owner', 'url'],
       clientFields: { C: { code: 'code-A' } },
       before: [
         ['A', 'create'],

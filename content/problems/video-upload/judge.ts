@@ -114,7 +114,11 @@ const videoUpload = {
   fields: {
     video_id: { description: 'The app creates it, and sends the same one when it retries.', distinct: 180e6 },
     creator: { distinct: 300_000 },
-    original: { description: 'The uploaded file. It takes 100 MB.', distinct: 180e6, bytes: 100e6 },
+    original: {
+      description: 'The uploaded file. It takes 100 MB. Different videos can have the same.',
+      distinct: 180e6,
+      bytes: 100e6,
+    },
     renditions: { description: 'The three converted files. They take 60 MB.', distinct: 180e6, bytes: 60e6 },
   },
   operations: {
@@ -224,8 +228,10 @@ const videoUpload = {
       rules: [staysDeleted],
     },
     {
-      title: 'One creator uploads two videos, on devices A and B, and deletes a third.',
+      title:
+        'One creator uploads two videos, on devices A and B, and deletes a third that has the same file as the first.',
       shared: ['creator'],
+      clientFields: { C: { original: 'original-A' } },
       before: [['C', 'upload']],
       clients: [
         ['A', 'upload'],

@@ -1,5 +1,5 @@
 import type { History, Rule, Scenario, Specification } from '@quorum/judge/problem';
-import { findForAnyClient, succeeds, TIMING } from '@quorum/judge/problem';
+import { createLateRetry, findForAnyClient, succeeds, TIMING } from '@quorum/judge/problem';
 
 const MONTH_SECONDS = 30 * 86_400;
 
@@ -67,7 +67,8 @@ const fetchedOnce: Rule = {
   requirement: 'A URL that has been fetched is not fetched again when another link to it is found.',
   holds: 'normally',
   checked: 'at every step',
-  findViolation: (history) => history.countCalls('fetch') > 1 && 'The same URL was fetched again.',
+  findViolation: (history) =>
+    history.countCalls('fetch', history.getFields('A').url) > 1 && 'The same URL was fetched again.',
 };
 
 const hostsAreIndependent: Rule = {
@@ -183,6 +184,12 @@ const webCrawler = {
       clients: [],
       withinSeconds: 120,
       rules: [fetchedInTime(['url-A', 'url-B']), hostsAreIndependent],
+    },
+    {
+      ...createLateRetry('discover', ['url'], { rules: [fetchedOnce] }),
+      // A URL must be remembered for longer than a retry, and the fetches take time.
+      withinSeconds: undefined,
+      isWindow: false,
     },
   ],
   traffic: [

@@ -97,6 +97,8 @@ export interface Contract {
   readonly clock?: Rule<{ isShared: boolean }>;
   /** Whether arithmetic on a null column gives null, and whether a sum of no values does. Otherwise, null counts as 0. */
   readonly nulls?: Rule<{ doPropagate: boolean; isEmptySumNull: boolean }>;
+  /** A query without `order by` may return its rows in any order. Otherwise, they come in the order of their keys. */
+  readonly arbitraryOrder?: Clause;
   readonly changeStream?: Clause;
   /** What one row, partition or index key can hold and run at once. The limits are figures of the catalog. */
   readonly partition?: Rule<{
@@ -186,6 +188,10 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       text: 'Arithmetic on a null column gives null, and so does the `sum` of no values. Null sorts last.',
       url: `${POSTGRES}/functions-aggregate.html`,
     },
+    arbitraryOrder: {
+      text: 'A query without `order by` returns its rows in no particular order. The judge tries the order of their keys, and its reverse.',
+      url: `${POSTGRES}/queries-order.html`,
+    },
     changeStream: CHANGED_ROWS,
     partition: {
       locksRows: true,
@@ -205,7 +211,7 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
         url: `${POSTGRES}/explicit-locking.html#LOCKING-DEADLOCKS`,
       },
       {
-        text: 'Rows that no `order by` tells apart come in the order of their keys, as if the query asked for that.',
+        text: 'Rows that are tied in an `order by` come in the order of their keys, as if the query asked for that. So do those of an `update` with a `limit`.',
       },
       FILTERED_EXPIRY,
       {

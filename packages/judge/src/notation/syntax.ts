@@ -262,3 +262,16 @@ export const isIncrement = (statement: TableStatement): boolean =>
   listAssignments(statement).some(
     ({ column, value }) => 'left' in value && value.left.kind === 'column' && value.left.name === column,
   );
+
+/** Returns a design in which each statement, however deeply nested, has been replaced. `replace` gets the original. */
+export function mapStatements(design: FlowDesign, replace: (statement: Statement) => Statement): FlowDesign {
+  const map = (statement: Statement): Statement => ({
+    ...replace(statement),
+    ...(statement.exit && { exit: statement.exit.map(map) }),
+    ...(statement.verb === 'transaction' && { statements: statement.statements.map(map) }),
+  });
+  return {
+    ...design,
+    flows: design.flows.map((flow) => ({ ...flow, statements: flow.statements.map(map) })),
+  };
+}

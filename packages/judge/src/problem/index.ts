@@ -4,11 +4,15 @@ export { CLIENTS, getReplyKey, History, NO_REPLY, type Observations } from './hi
 export {
   atMostOnce,
   chargedAtMostOnce,
+  compareValues,
+  countsRetryOnce,
   createCardCalls,
+  createLateRetry,
   createOverlappingRetry,
   declineCard,
   findForAnyClient,
   isPaid,
+  LATE_RETRY_REQUESTS,
   onlyAfter,
   succeeds,
 } from './rules.ts';

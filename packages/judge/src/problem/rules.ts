@@ -1,6 +1,7 @@
 /** The rules and third parties that many problems share. A problem writes any others as functions of the history. */
+import { range } from 'es-toolkit';
 import { CLIENTS, type History, NO_REPLY } from './history.ts';
-import type { CallSpecification, Client, Rule, Scenario, Situation, Value } from './specification.ts';
+import type { CallSpecification, Client, Rule, Scenario, Script, Situation, Value } from './specification.ts';
 
 /** Returns the first violation that a check finds for any client. */
 export const findForAnyClient = (check: (client: Client) => string | false | undefined): string | undefined =>
@@ -42,6 +43,25 @@ export const succeeds = (
   },
 });
 
+/**
+ * Compares a reply's values with those that were written. Different writes can have the same value, so each is counted.
+ *
+ * @param certain The values of the writes that were acknowledged.
+ * @param possible Those, and the values of the writes that got no reply.
+ * @returns A value that the reply has too seldom, and one that it has too often, if there are any.
+ */
+export function compareValues(
+  shown: readonly Value[],
+  certain: readonly Value[],
+  possible: readonly Value[],
+): { missing?: Value; extra?: Value } {
+  const count = (values: readonly Value[], value: Value) => values.filter((one) => one === value).length;
+  return {
+    missing: certain.find((value) => count(shown, value) < count(certain, value)),
+    extra: shown.find((value) => count(shown, value) > count(possible, value)),
+  };
+}
+
 /** No hold or lease runs out in this time, so nothing but the copies themselves can change the answer. */
 const RETRY_OVERLAP_SECONDS = 10;
 
@@ -81,6 +101,58 @@ export function createOverlappingRetry(
     rules: [getsSameAnswer, ...rules],
   };
 }
+
+/**
+ * How many different requests `createLateRetry` sends, including the one that it repeats. A table starts with at most
+ * eight copies of a row, and each request may use one up, so this leaves one for a later request.
+ */
+export const LATE_RETRY_REQUESTS = 7;
+
+/**
+ * Returns the scenario in which A's retry arrives after several requests that are just like it, so a design can't get by
+ * with remembering the last few. They are sent one at a time, which leaves nothing to search. The clock stops within the
+ * retry window, perhaps before all work has finished, so a rule may only check that nothing happened too often.
+ *
+ * @param ownFields The fields in which the other requests differ from the first, such as its id.
+ * @param scenario Its `later` scripts run after the retry, whose reply has the name `retry`.
+ */
+export function createLateRetry(
+  operation: string,
+  ownFields: readonly string[],
+  { later = [], ...scenario }: Omit<Scenario, 'title' | 'clients' | 'withinSeconds' | 'isWindow'>,
+): Scenario {
+  const others = range(2, LATE_RETRY_REQUESTS + 1).map(
+    (number): Script => [
+      'A',
+      {
+        operation,
+        as: `${operation} ${number}`,
+        fields: Object.fromEntries(ownFields.map((name) => [name, `${name.replace(/_id$/, '')}-${number}`])),
+      },
+    ],
+  );
+  return {
+    title: `A sends ${LATE_RETRY_REQUESTS} different \`${operation}\` requests, and then a retry of the first.`,
+    ...scenario,
+    clients: [],
+    withinSeconds: RETRY_OVERLAP_SECONDS,
+    isWindow: true,
+    later: [['A', operation], ...others, ['A', { operation, as: 'retry' }], ...later],
+  };
+}
+
+/** Checks the total in A's reply after `createLateRetry`, each of whose different requests must add 1 to it. */
+export const countsRetryOnce = (rule: Pick<Rule, 'requirement' | 'holds'>, request: string): Rule => ({
+  ...rule,
+  checked: 'at the end',
+  findViolation(history) {
+    const total = history.getTotal('A', request);
+    return (
+      total > LATE_RETRY_REQUESTS &&
+      `\`${request}\` says ${total}, but it should be at most ${LATE_RETRY_REQUESTS}.`
+    );
+  },
+});
 
 /** Counts how many times money was taken for a subject, whether in one step or by capturing an authorization. */
 const countPayments = (history: History, subject: Value | undefined): number =>

@@ -19,7 +19,7 @@ import { getAddress, getTableName, listRows, toStoreScope } from './storage.ts';
 import { evaluate, evaluateAssignments } from './values.ts';
 import { type Contents, type Entry, getContents, toRecord, type World, WorldStore } from './world.ts';
 
-/** Three clients cannot use up more copies of a row than this. */
+/** No scenario uses up more copies of a row than this. */
 const MAX_COPIES = 8;
 
 const BYTES_PER_TRANSITION = 900;

@@ -125,6 +125,12 @@ export function findClient({ request, start }: Run): string | undefined {
   return letters.size === 1 ? [...letters][0] : undefined;
 }
 
+/**
+ * Other keys share a key's partition of the log, so its offsets are far apart. They must stay well below `START_TIME`, or
+ * the clock would take them for times.
+ */
+const OFFSET_GAP = 1_000_000;
+
 /** The names always come in the instruction's order, so that equal runs have equal JSON. */
 function keepLiveNames(known: Fields, { liveNames }: Instruction): Fields {
   const names: Record<string, Value> = {};
@@ -682,7 +688,7 @@ export class Step implements Scope, CallLog {
     const { flow, instructions } = getElementOrThrow(this.#program.flows, index);
     const lane = isOrdered(this.#program.design, flow) ? `${index}|${key}` : undefined;
     const offset: Fields =
-      lane && instructions[0]?.liveNames.has('offset') ? { offset: this.#count(lane) } : {};
+      lane && instructions[0]?.liveNames.has('offset') ? { offset: this.#count(lane) * OFFSET_GAP } : {};
     // A batch can close at once or at the end of its window. Only a window that outlasts the scenario is certain to matter.
     const { batchSeconds = 0 } = flow;
     const waitSeconds =

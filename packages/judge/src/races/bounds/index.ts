@@ -4,14 +4,16 @@
  *
  *   expiry.ts   Checks again after each long TTL or sweep age. The search does this wherever a run ends.
  *   limits.ts   Scales each `limit` and `newest` down to the size of a scenario.
+ *   order.ts    Reverses the rows of each query whose order the store doesn't promise.
  *   readers.ts  Races a reader against each cached read.
  *
- * The last two give variants of the problem and the design, which are searched once the originals have passed.
+ * All but the first give variants of the problem and the design, which are searched once the originals have passed.
  */
 
 import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import { uniq } from 'es-toolkit';
 import type { Lineage } from '../../lineage.ts';
+import type { Statement } from '../../notation/syntax.ts';
 import { READER } from '../../problem/history.ts';
 import type { Scenario } from '../../problem/specification.ts';
 import type { CounterexampleStep, TestFailure } from '../../verdict.ts';
@@ -20,6 +22,7 @@ import { compileProgram, type Program } from '../program.ts';
 import { searchForViolation, type Violation } from '../search.ts';
 import { createSearchBudget } from '../state.ts';
 import { listRowBounds, type RowBound, SCALED_ROWS, scaleDown } from './limits.ts';
+import { listUnorderedQueries, reverseQueries } from './order.ts';
 import { listReaderRaces } from './readers.ts';
 
 interface Variant {
@@ -56,9 +59,26 @@ function createScaledVariant(original: Program, bounds: readonly RowBound[]): Va
   };
 }
 
+function createReversedVariant(original: Program, queries: readonly Statement[]): Variant {
+  const { specification, design } = original;
+  return {
+    program: compileProgram(specification, reverseQueries(design, queries)),
+    scenarios: specification.scenarios,
+    summary: 'rows in reverse order where there is no `order by`',
+    change: `This run reverses the rows of ${joinWithAnd(queries.map(({ line }) => `the query on line ${line}`))}.`,
+    reasons: queries.map(({ line }) => ({
+      text: 'This query has no `order by`, so the store may return its rows in any order.',
+      line,
+    })),
+    parts: queries.length > 1 ? queries.map((query) => createReversedVariant(original, [query])) : [],
+  };
+}
+
 function* listVariants(program: Program, lineage: Lineage): Generator<Variant> {
   const bounds = listRowBounds(program.specification, program.design, lineage);
   if (bounds.length > 0) yield createScaledVariant(program, bounds);
+  const unordered = listUnorderedQueries(program.specification, program.design);
+  if (unordered.length > 0) yield createReversedVariant(program, unordered);
   for (const race of listReaderRaces(program.specification, program.design))
     yield {
       program: compileProgram(race.specification, race.design),

@@ -17,6 +17,7 @@ import {
   listAssignments,
   listOperands,
   listReferences,
+  mapStatements,
   type Statement,
   type StatementOf,
   type Table,
@@ -257,18 +258,12 @@ export function listRowBounds(
 
 /** Returns the design with these bounds scaled down. The statements keep their text, so that a trace quotes the learner. */
 export function scaleDown(design: FlowDesign, bounds: readonly RowBound[]): FlowDesign {
-  const scale = (statement: Statement): Statement => ({
+  return mapStatements(design, (statement) => ({
     ...statement,
-    ...(statement.exit && { exit: statement.exit.map(scale) }),
-    ...(statement.verb === 'transaction' && { statements: statement.statements.map(scale) }),
     ...Object.fromEntries(
       bounds
         .filter(({ queries }) => queries.includes(statement))
         .map(({ keyword }) => [keyword, SCALED_ROWS]),
     ),
-  });
-  return {
-    ...design,
-    flows: design.flows.map((flow) => ({ ...flow, statements: flow.statements.map(scale) })),
-  };
+  }));
 }
