@@ -166,9 +166,9 @@ describe('a design that comes close', () => {
       ),
     ],
     [
-      'remembers a match only for the retry window',
+      'remembers a match for only a day',
       BOARD,
-      ['results in db, key (player, match_id)', 'results in db, key (match_id, player)'],
+
       [':points) else', ':points) ttl 1 day else'],
     ],
   ])('passes if it %s', async (_, design, ...edits) => {

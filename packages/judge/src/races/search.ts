@@ -314,6 +314,11 @@ class ScenarioSearch {
     return [...machine.listRunFaults(state, ready), ...machine.listFailovers(state)];
   }
 
+  /** Whether all requests are made one at a time, before or afterward. */
+  get isScripted(): boolean {
+    return this.#scenario.clients.length === 0;
+  }
+
   /** Makes the later requests in a state in which all is quiet, and checks the result. */
   #finish(node: number, quiet: State): Violation | undefined {
     this.#addEdge(node, NO_NODE);
@@ -440,17 +445,20 @@ export function searchForViolation(
   let stateCount = 0;
   let horizonSeconds = getLargest('horizonSeconds');
   let deadlock: Deadlock | undefined;
-  for (const disturbances of DISTURBANCE_ORDER)
-    for (const search of searches) {
-      const earlierCount = search.stateCount;
-      const violation = search.search(disturbances);
-      stateCount += search.stateCount - earlierCount;
-      if (violation) return { violation, stateCount };
-      horizonSeconds = Math.max(horizonSeconds, search.lastRecheckSeconds);
-      deadlock ??= search.findDeadlock();
-      // A scenario that has had all its disturbances gives its memory back.
-      if (disturbances === search.lastDisturbances) searches.delete(search);
-    }
+  // A scenario without concurrent clients is a long script, so any other counterexample is easier to read, even with a fault.
+  for (const isScripted of [false, true])
+    for (const disturbances of DISTURBANCE_ORDER)
+      for (const search of searches) {
+        if (search.isScripted !== isScripted) continue;
+        const earlierCount = search.stateCount;
+        const violation = search.search(disturbances);
+        stateCount += search.stateCount - earlierCount;
+        if (violation) return { violation, stateCount };
+        horizonSeconds = Math.max(horizonSeconds, search.lastRecheckSeconds);
+        deadlock ??= search.findDeadlock();
+        // A scenario that has had all its disturbances gives its memory back.
+        if (disturbances === search.lastDisturbances) searches.delete(search);
+      }
   const bounds = {
     scenarios: scenarios.length,
     states: stateCount,
