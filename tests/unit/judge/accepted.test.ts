@@ -30,7 +30,9 @@ describe('an accepted verdict', () => {
   });
 
   it('has no warning if transactions only wait for each other', () => {
-    const scenarios = digitalWallet.scenarios.slice(0, -1);
+    const scenarios = digitalWallet.scenarios.filter(
+      ({ title }) => !title.endsWith('from the second to the first.'),
+    );
     expect(judgeDesign({ ...digitalWallet, scenarios }, DEADLOCKING_WALLET_DESIGN)).toMatchObject({
       verdict: 'accepted',
       warnings: [],
