@@ -8,6 +8,7 @@ import {
   isTableStatement,
   listAssignments,
   receivesFrom,
+  type StatementOf,
   type Table,
 } from './notation/syntax.ts';
 import type { Specification } from './problem/specification.ts';
@@ -21,6 +22,15 @@ export interface Lineage {
   listOrigins(flow: Flow, expression: Expression): string[];
   /** Lists the tables in which some column can hold a field's values. */
   listTablesWith(field: string): Table[];
+  /** Finds all that an expression's value has come through. Its columns are those of `table`. A table's first rows have no flow. */
+  traceSources(expression: Expression, flow: Flow | undefined, table: string): Sources;
+}
+
+interface Sources {
+  readonly origins: readonly string[];
+  readonly columns: readonly { readonly table: string; readonly column: string }[];
+  /** The queries whose `count(*)` it can be. */
+  readonly counts: readonly StatementOf<'select'>[];
 }
 
 export function traceLineage(specification: Specification, design: FlowDesign): Lineage {
@@ -55,6 +65,7 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
     ...design.tables.flatMap(({ name }) => listColumns(design, name)),
   ]);
   const sends: [Flow, string][] = [];
+  const counts: [node: string, query: StatementOf<'select'>][] = [];
   for (const flow of design.flows) {
     const { trigger, forEachRow } = flow;
     const getNode = (name: string) => getNameNode(flow, name);
@@ -77,6 +88,7 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
       for (const { name, column } of 'outputs' in statement ? statement.outputs : []) {
         allNames.add(name);
         link(getNode(name), [column ? getColumnNode(table, column) : GENERATED]);
+        if (!column && statement.verb === 'select') counts.push([getNode(name), statement]);
       }
     }
   }
@@ -84,11 +96,13 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
     for (const receiver of design.flows.filter((flow) => receivesFrom(flow, queue)))
       for (const name of allNames) link(getNameNode(receiver, name), [getNameNode(sender, name)]);
 
-  function listReachableOrigins(start: readonly string[]): string[] {
+  function findReachableNodes(start: readonly string[]): Set<string> {
     const reached = new Set(start);
     for (const node of reached) for (const source of sources.get(node) ?? []) reached.add(source);
-    return [...reached].filter((node) => !node.includes('/'));
+    return reached;
   }
+  const listReachableOrigins = (start: readonly string[]) =>
+    [...findReachableNodes(start)].filter((node) => !node.includes('/'));
   return {
     listColumnOrigins: (table, column) => listReachableOrigins([getColumnNode(table, column)]),
     listTablesWith: (field) =>
@@ -99,5 +113,22 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
       ),
     listOrigins: (flow, expression) =>
       listReachableOrigins(listNodes(expression, (name) => getNameNode(flow, name))),
+    traceSources(expression, flow, table) {
+      const start = listNodes(
+        expression,
+        (name) => (flow ? getNameNode(flow, name) : getFieldNode(name)),
+        table,
+      );
+      const reached = findReachableNodes(start);
+      return {
+        origins: listReachableOrigins(start),
+        columns: design.tables.flatMap(({ name }) =>
+          listColumns(design, name)
+            .filter((column) => reached.has(getColumnNode(name, column)))
+            .map((column) => ({ table: name, column })),
+        ),
+        counts: counts.filter(([node]) => reached.has(node)).map(([, query]) => query),
+      };
+    },
   };
 }

@@ -53,7 +53,7 @@ import {
 import { CLOCK_TICK_SECONDS, evaluate, FOUND, isTrue, type Scope, toSingle } from './values.ts';
 import type { Part } from './world.ts';
 
-const RETRY_DELAY_SECONDS = 1;
+export const RETRY_DELAY_SECONDS = 1;
 
 export type RunFault =
   | 'duplicate'

@@ -2,15 +2,16 @@
  * A problem's scenarios are small and know nothing of the design, so a constant that is merely larger than a scenario
  * would pass. This takes the bounds of the search from the design instead:
  *
- *   expiry.ts   Checks again after each long TTL or sweep age. The search does this wherever a run ends.
- *   limits.ts   Scales each `limit` and `newest` down to the size of a scenario.
- *   order.ts    Reverses the rows of each query whose order the store doesn't promise.
- *   readers.ts  Races a reader against each cached read.
+ *   expiry.ts      Checks again after each long TTL or sweep age. The search does this wherever a run ends.
+ *   limits.ts      Scales each `limit` and `newest` down to the size of a scenario.
+ *   thresholds.ts  Does the same for each number that a counter or a field is compared with.
+ *   order.ts       Reverses the rows of each query whose order the store doesn't promise.
+ *   readers.ts     Races a reader against each cached read.
  *
  * All but the first give variants of the problem and the design, which are searched once the originals have passed.
  */
 
-import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
+import { formatCountWithNoun, formatRoundedCount, joinWithAnd } from '@quorum/util';
 import { uniq } from 'es-toolkit';
 import type { Lineage } from '../../lineage.ts';
 import type { Statement } from '../../notation/syntax.ts';
@@ -24,10 +25,14 @@ import { createSearchBudget } from '../state.ts';
 import { listRowBounds, type RowBound, SCALED_ROWS, scaleDown } from './limits.ts';
 import { listUnorderedQueries, reverseQueries } from './order.ts';
 import { listReaderRaces } from './readers.ts';
+import { listThresholds, moveThreshold, type Threshold, withoutFaults } from './thresholds.ts';
 
-interface Variant {
+interface Search {
   readonly program: Program;
   readonly scenarios: readonly Scenario[];
+}
+
+interface Variant extends Search {
   /** A phrase for the bounds of an accepted verdict. */
   readonly summary: string;
   /** A sentence for the headline of a counterexample, which says how this differs from the original. */
@@ -36,6 +41,8 @@ interface Variant {
   readonly reasons: readonly CounterexampleStep[];
   /** The variants that each make only one of this one's changes, and so say more exactly what is wrong. */
   readonly parts?: readonly Variant[];
+  /** A violation counts only if these searches find none. Otherwise, it is the change that is to blame. */
+  readonly controls?: readonly Search[];
 }
 
 function createScaledVariant(original: Program, bounds: readonly RowBound[]): Variant {
@@ -74,9 +81,44 @@ function createReversedVariant(original: Program, queries: readonly Statement[])
   };
 }
 
+function* listThresholdVariants(
+  { specification, design }: Program,
+  threshold: Threshold,
+): Generator<Variant> {
+  const { value, line, excess, scenarios, canGoLower, isCount } = threshold;
+  const compile = (amount: number) => compileProgram(specification, moveThreshold(design, threshold, amount));
+  // A number that can't be raised either is one that the problem needs, such as how many parts make up a whole.
+  const raised = { program: compile(value), scenarios: specification.scenarios };
+  const cause = isCount
+    ? 'A count can get that far over time, under load, or in the retries of an outage or a failover'
+    : 'The problem allows values on both sides of that number';
+  const createVariant = (amount: number): Variant => ({
+    program: compile(-amount),
+    scenarios,
+    summary: `the number ${formatRoundedCount(value)} on line ${line} scaled down`,
+    change: `This run scales the number ${formatRoundedCount(value)} on line ${line} down to ${value - amount}.`,
+    reasons: [
+      {
+        text: `The scenario is too small to reach ${formatRoundedCount(value)}, so the judge scaled it down to ${value - amount}, along with the numbers that go with it. ${cause}, and then the same happens to the design as it is written.`,
+        line,
+      },
+    ],
+    controls: [raised],
+  });
+  if (excess > 0) yield createVariant(excess);
+  if (!canGoLower) return;
+  // A counter that is at 0 for the first attempt needs one less for a single fault to use it up. For any other counter,
+  // that would leave no attempt at all, which shows in the runs that have no fault.
+  const lower = createVariant(excess + 1);
+  const faultless = { program: lower.program, scenarios: withoutFaults(specification.scenarios) };
+  yield isCount ? { ...lower, controls: [faultless, raised] } : lower;
+}
+
 function* listVariants(program: Program, lineage: Lineage): Generator<Variant> {
   const bounds = listRowBounds(program.specification, program.design, lineage);
   if (bounds.length > 0) yield createScaledVariant(program, bounds);
+  for (const threshold of listThresholds(program.specification, program.design, lineage))
+    yield* listThresholdVariants(program, threshold);
   const unordered = listUnorderedQueries(program.specification, program.design);
   if (unordered.length > 0) yield createReversedVariant(program, unordered);
   for (const race of listReaderRaces(program.specification, program.design))
@@ -106,7 +148,7 @@ export function searchVariants(
 ): { failure?: TestFailure; stateCount: number; summaries: string[] } {
   let stateCount = 0;
   const summaries = new Set<string>();
-  function findViolation({ program, scenarios }: Variant): Violation | undefined {
+  function findViolation({ program, scenarios }: Search): Violation | undefined {
     for (const scenario of scenarios) {
       // Each search gives its memory back, so each has a budget of its own.
       const result = searchForViolation(program, [scenario], createSearchBudget(shouldStop));
@@ -119,7 +161,7 @@ export function searchVariants(
     for (const variant of variants) {
       summaries.add(variant.summary);
       const violation = findViolation(variant);
-      if (!violation) continue;
+      if (!violation || variant.controls?.some(findViolation)) continue;
       const failure = describeViolation(violation);
       return (
         findFailure(variant.parts ?? []) ?? {

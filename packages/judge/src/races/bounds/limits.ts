@@ -202,12 +202,12 @@ class BoundFinder {
     if (!source) return this.#specification.fields[expression.name]?.list?.length ?? 1;
     return Math.min(
       source.limit ?? Infinity,
-      this.#countMostRows(source, earlier.slice(0, earlier.indexOf(source))),
+      this.countMostRows(source, earlier.slice(0, earlier.indexOf(source))),
     );
   }
 
   /** Returns the most rows that a query's condition can match. */
-  #countMostRows(query: Query, earlier: readonly Statement[]): number {
+  countMostRows(query: Query, earlier: readonly Statement[]): number {
     const table = getTable(this.#design, query.table);
     const equalities = listEqualities(query.where);
     const keys = equalities
@@ -226,7 +226,7 @@ class BoundFinder {
       const { limit: rows = Infinity, table, line } = query;
       const canCut =
         rows > SCALED_ROWS &&
-        this.#countMostRows(query, all.slice(0, all.indexOf(query))) > rows &&
+        this.countMostRows(query, all.slice(0, all.indexOf(query))) > rows &&
         !(query.verb === 'select' && (this.#feedsPage(query, rows) || this.#trimsToPage(query, rows)));
       return canCut ? { keyword: 'limit' as const, rows, table, line, queries: [query] } : [];
     });
@@ -254,6 +254,22 @@ export function listRowBounds(
     ...design.tables.flatMap((table) => finder.listTrimmings(table)),
     ...design.flows.flatMap((flow) => finder.listLimits(flow)),
   ];
+}
+
+/** Returns the most rows that the problem's figures let a query's condition match. */
+export function countMostRows(
+  specification: Specification,
+  design: FlowDesign,
+  lineage: Lineage,
+  query: Query,
+): number {
+  const all =
+    design.flows.map(({ statements }) => flattenStatements(statements)).find((one) => one.includes(query)) ??
+    [];
+  return new BoundFinder(specification, design, lineage).countMostRows(
+    query,
+    all.slice(0, all.indexOf(query)),
+  );
 }
 
 /** Returns the design with these bounds scaled down. The statements keep their text, so that a trace quotes the learner. */
