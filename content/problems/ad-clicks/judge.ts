@@ -9,6 +9,7 @@ import {
 } from '@quorum/judge/problem';
 
 const HOUR_SECONDS = 3600;
+const DAY_SECONDS = 24 * HOUR_SECONDS;
 
 /** The clicks of a month, at 10,000 per second. */
 const MONTHLY_CLICKS = 26e9;
@@ -159,6 +160,26 @@ const adClicks: Specification = {
         },
       ],
     },
+    {
+      title: 'An ad is clicked on the first and the last day of the month, and is billed three days later.',
+      shared: ['ad', 'advertiser'],
+      before: [
+        ['A', 'click'],
+        ['B', { operation: 'click', atSeconds: 30 * DAY_SECONDS }],
+      ],
+      clients: [],
+      withinSeconds: 33 * DAY_SECONDS,
+      later: [['C', 'bill']],
+      // The first click is old enough to have expired.
+      rules: [
+        {
+          ...billIsExact,
+          holds: 'normally',
+          findViolation: (history) =>
+            history.getTotal('C', 'bill') < 1 && 'Not even the last click was billed.',
+        },
+      ],
+    },
     ...createTwoClickScenarios(
       'One user is shown an ad twice in a minute, on devices A and B, and clicks both times.',
       ['ad', 'advertiser', 'user', 'minute'],
@@ -180,6 +201,7 @@ const adClicks: Specification = {
       rules: [countsRetryOnce(billIsExact, 'bill')],
     }),
   ],
+  steadyReads: ['dashboard'],
   traffic: [
     {
       name: 'clicks',

@@ -213,6 +213,7 @@ export default {
     },
   },
   scenarios: listScenarios(3600, 'an hour'),
+  steadyReads: ['suggest'],
   traffic: listTraffic(3600),
   peakToAverage: 2,
   faults: [{ kind: 'lose a server' }],

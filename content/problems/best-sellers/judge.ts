@@ -182,6 +182,7 @@ const bestSellers: Specification = {
   },
   retentionDays: { quantity: 1 },
   scenarios: createScenarios([nothingIsLost, nothingIsAdded]),
+  steadyReads: ['best_sellers'],
   traffic: [
     {
       name: 'purchases',

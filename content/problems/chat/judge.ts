@@ -5,6 +5,7 @@ import {
   findForAnyClient,
   type Request,
   type Rule,
+  type Scenario,
   type Script,
   type Specification,
   START_TIME,
@@ -157,6 +158,53 @@ const pagesSkipNothing: Rule = {
   },
 };
 
+const DAY_SECONDS = 24 * 3600;
+
+/** Each message of a slow conversation is sent while the one before must still be kept. */
+const SLOW_INTERVAL_DAYS = 300;
+
+function createSlowConversation(messageCount: number): Scenario {
+  const numbers = range(messageCount);
+  const getSeconds = (number: number) => number * SLOW_INTERVAL_DAYS * DAY_SECONDS;
+  const endsWithLatest: Rule = {
+    ...neverLost,
+    holds: 'normally',
+    findViolation(history) {
+      const listLastTwo = (number: number) =>
+        listMessages(history, 'C', `history ${number}`).slice(-2).join();
+      const number = numbers
+        .slice(1)
+        .find(
+          (one) =>
+            !history.isOk('A', `send ${one}`) || listLastTwo(one) !== `message-${one - 1},message-${one}`,
+        );
+      return (
+        number !== undefined &&
+        `The day after message-${number} was sent, the conversation does not end with it and the one before.`
+      );
+    },
+  };
+  return {
+    title: `A conversation gets a message every ${SLOW_INTERVAL_DAYS} days.`,
+    shared: ['conversation'],
+    before: numbers.flatMap((number): Script[] => {
+      const atSeconds = getSeconds(number);
+      const fields = {
+        message_id: `message-${number}`,
+        text: `text-${number}`,
+        sent_at: START_TIME + atSeconds,
+      };
+      return [
+        ['A', { operation: 'send', as: `send ${number}`, fields, atSeconds }],
+        ['C', { operation: 'sync', as: `history ${number}`, atSeconds: atSeconds + DAY_SECONDS }],
+      ];
+    }),
+    clients: [],
+    withinSeconds: getSeconds(messageCount - 1) + DAY_SECONDS,
+    rules: [endsWithLatest],
+  };
+}
+
 const SENDS_SUCCEED = 'Sending succeeds.';
 
 const chat = {
@@ -297,6 +345,8 @@ const chat = {
       later: [['C', readAll]],
       rules: [shownOnce],
     }),
+    // The first gives a short counterexample, and the second spans over ten years.
+    ...[3, 14].map(createSlowConversation),
   ],
   traffic: [
     { name: 'messages', perSecond: 50_000, clients: [['A', 'send']], deadlineSeconds: 10 },

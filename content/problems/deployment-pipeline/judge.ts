@@ -242,6 +242,7 @@ export default {
     },
   },
   scenarios: [...scenarios, createScenario({ ...lateAlarm, canary: 3 })],
+  steadyReads: ['poll_canary', 'poll_fleet'],
   traffic: [
     { name: 'fleet polls', perSecond: 9500, ...polls, clients: [['A', 'poll_fleet']] },
     { name: 'canary polls', perSecond: 500, ...polls, clients: [['A', 'poll_canary']] },

@@ -236,6 +236,7 @@ const deviceTelemetry: Specification = {
       ...secondReport,
     },
   ],
+  steadyReads: ['chart', 'latest'],
   traffic: [
     {
       name: 'reports',

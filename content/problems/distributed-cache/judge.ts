@@ -135,6 +135,7 @@ const distributedCache = {
       rules: [writesSucceed(['A', 'B']), readCatchesUp],
     },
   ],
+  steadyReads: ['read'],
   traffic: [
     {
       name: 'reads',

@@ -275,6 +275,7 @@ export default {
     },
   },
   scenarios: listScenarios(1),
+  steadyReads: ['track'],
   traffic: [
     { name: 'orders', perSecond: 170, clients: [['A', 'place', 'accept', 'deliver']] },
     {

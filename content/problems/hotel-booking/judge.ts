@@ -112,6 +112,7 @@ const hotelBooking = {
   simplifications: [
     'A stay is one room for one night, so `:room_type` stands for a room type of one hotel on one date.',
     'The database keeps a year of bookings. Older ones are archived.',
+    'We assume that one reservation in four is never paid for.',
   ],
   fields: {
     booking_id: {
@@ -220,7 +221,10 @@ const hotelBooking = {
       clients: [['A', 'reserve']],
     },
   ],
-  traffic: [{ name: 'bookings', perSecond: 75, clients: [['A', 'reserve', 'pay', 'status']] }],
+  traffic: [
+    { name: 'bookings', perSecond: 75, clients: [['A', 'reserve', 'pay', 'status']] },
+    { name: 'reservations that are never paid for', perSecond: 25, clients: [['A', 'reserve']] },
+  ],
   peakToAverage: 3,
   faults: [{ kind: 'lose a server' }],
   monthlyBudget: 50_000,

@@ -64,6 +64,7 @@ const listTraffic = (dealPerSecond: number): Traffic[] => [
     clients: [['A', 'reserve', 'confirm']],
     hottest: { sku: 1 },
   },
+  { name: 'abandoned orders', perSecond: 150, clients: [['A', 'reserve']] },
   { name: 'receipts', perSecond: 500, clients: [['A', 'receive']] },
 ];
 
@@ -197,6 +198,7 @@ export default {
       rules: [countsRetryOnce(countIsExact, 'available')],
     }),
   ],
+  steadyReads: ['available'],
   traffic: listTraffic(1500),
   peakToAverage: 4,
   faults: [{ kind: 'lose a server' }],

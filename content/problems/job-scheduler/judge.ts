@@ -10,6 +10,7 @@ import {
 } from '@quorum/judge/problem';
 
 const HOUR_SECONDS = 3600;
+const TWENTY_YEARS_SECONDS = 20 * 365 * 24 * HOUR_SECONDS;
 const RECOVERY_SECONDS = 1800;
 const ORDINALS = ['first', 'second', 'third'];
 
@@ -129,6 +130,14 @@ function listScenarios(once: Rule): Scenario[] {
       rules: [cancellationIsFinal, succeeds(['A'], ['cancel'], SUCCEEDS)],
     },
     {
+      // Following every run for that long would take too many steps.
+      title: 'A team creates a job that is due in twenty years.',
+      fields: { first_run: START_TIME + TWENTY_YEARS_SECONDS },
+      clients: [['A', 'create']],
+      withinSeconds: TWENTY_YEARS_SECONDS + 60,
+      rules: [startsInTime(1)],
+    },
+    {
       title: 'Two jobs are due at the same time.',
       clients: [
         ['A', 'create'],
@@ -175,7 +184,7 @@ export default {
   fields: {
     job_id: { description: 'The team creates it, and sends the same one when it retries.', distinct: 2e6 },
     first_run: {
-      description: 'The time of the first run, which is now or later.',
+      description: 'The time of the first run, which is now or later, even by years.',
       distinct: HOUR_SECONDS,
       bytes: 8,
       value: START_TIME + 600,

@@ -251,6 +251,7 @@ const leaderboard: Specification = {
       rules: [countsRetryOnce(totalIsExact, 'total')],
     }),
   ],
+  steadyReads: ['top', 'players_ahead'],
   traffic: [
     {
       name: 'results',

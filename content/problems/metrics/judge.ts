@@ -167,6 +167,7 @@ const metrics: Specification = {
       rules: [{ ...graphIsComplete, holds: 'normally' }],
     },
   ],
+  steadyReads: ['graph'],
   traffic: [
     {
       name: 'points',

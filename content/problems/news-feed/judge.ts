@@ -237,12 +237,14 @@ const newsFeed = {
     },
     ...fullPageScenarios,
   ],
+  steadyReads: ['feed'],
   traffic: [
     {
       name: 'feed loads',
       perSecond: 36_000,
       ...network,
       before: [
+        ['A', 'post'],
         ['B', 'post'],
         ['C', 'post'],
       ],

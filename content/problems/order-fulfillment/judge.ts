@@ -313,6 +313,7 @@ const orderFulfillment = {
       rules: [longTimelineIsComplete],
     },
   ],
+  steadyReads: ['track'],
   traffic: [
     { name: 'orders', perSecond: 600, clients: [['A', 'place']], deadlineSeconds: 60 },
     { name: 'cancellations', perSecond: 10, before: [['A', 'place']], clients: [['A', 'cancel']] },

@@ -194,6 +194,7 @@ const productSearch = {
       rules: [finds({ ...LATEST, holds: 'normally' }, {}, 'C', [])],
     },
   ],
+  steadyReads: ['search'],
   traffic: [
     {
       name: 'searches',

@@ -144,6 +144,7 @@ const promoCodes = {
   simplifications: [
     'Checkout has already checked the cart against the rules of the code, so only the limits are left.',
     'The store keeps the redemptions of one sale.',
+    'We assume that for every ten orders that are paid for, one more redeems the code and is abandoned.',
   ],
   fields: {
     order_id: { description: 'Checkout creates it, and sends the same one when it retries.', distinct: 10e6 },
@@ -261,6 +262,7 @@ const promoCodes = {
       clients: [redeemAndCommit('A')],
       hottest: { code: 1 },
     },
+    { name: 'abandoned checkouts', perSecond: 250, clients: [['A', 'redeem']], hottest: { code: 1 } },
   ],
   // A rush lasts minutes, so requests are billed as if there were a few sales per day.
   peakToAverage: 100,

@@ -258,6 +258,7 @@ const proximitySearch = {
       rules: [countsRetryOnce(COUNTED, 'rating')],
     }),
   ],
+  steadyReads: ['search', 'rating'],
   traffic: [
     {
       name: 'searches',

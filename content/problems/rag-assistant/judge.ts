@@ -252,6 +252,7 @@ export default {
     },
   },
   scenarios,
+  steadyReads: ['ask'],
   traffic: [
     { name: 'questions', perSecond: 20, clients: [['A', 'ask']] },
     {

@@ -78,7 +78,7 @@ const otherQuotaStays: Rule = {
 const raiseQuota = ['A', { operation: 'set_quota', fields: { quota: 2 } }] as const;
 const twoLaterRequests = [
   'C',
-  { ...secondRequest, fields: { second: 61 } },
+  { ...secondRequest, fields: { second: 61 }, atSeconds: CHANGE_SECONDS },
   { ...thirdRequest, fields: { second: 61 } },
 ] as const;
 
@@ -209,6 +209,7 @@ export default {
       rules: [allowsAtMost(BUSY_QUOTA, ['request', ...busyRequests.map(({ as }) => as)])],
     },
   ],
+  steadyReads: [{ operation: 'request', getFields: (seconds) => ({ second: 1 + Math.floor(seconds) }) }],
   traffic: [requests, quotaChanges],
   peakToAverage: 2,
   faults: [{ kind: 'lose a server' }],

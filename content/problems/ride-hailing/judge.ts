@@ -1,5 +1,6 @@
 import type { Client, Request, Rule, Scenario, Script, Specification } from '@quorum/judge/problem';
 import { CLIENTS, findForAnyClient, type History, succeeds } from '@quorum/judge/problem';
+import { range } from 'es-toolkit';
 
 const listOffers = (history: History, client: Client) =>
   history.listCalls('offer', history.getFields(client).ride_id);
@@ -101,6 +102,28 @@ const twoDrivers = {
     ['B', 'locate'],
   ],
 } satisfies Partial<Scenario>;
+
+const REPORT_SECONDS = 4;
+
+/** A position that expires although it is being updated is missing only until the next report, so each gap is tried. */
+const steadyDriverScenarios = range(2, 60 / REPORT_SECONDS + 1).map(
+  (reportCount): Scenario => ({
+    title: 'A driver keeps reporting, and a rider asks for a ride just before the next report.',
+    shared: ['cell', 'city'],
+    before: [
+      ...range(reportCount).map(
+        (index): Script => [
+          'A',
+          { operation: 'locate', as: `report ${index}`, atSeconds: index * REPORT_SECONDS },
+        ],
+      ),
+      ['B', { operation: 'request', atSeconds: reportCount * REPORT_SECONDS }],
+    ],
+    clients: [],
+    withinSeconds: reportCount * REPORT_SECONDS + 4,
+    rules: [getsOffer(['B'], FINDS_DRIVER)],
+  }),
+);
 
 const rideHailing = {
   simplifications: [
@@ -310,6 +333,7 @@ const rideHailing = {
       ],
       rules: [oneDriverPerRide],
     },
+    ...steadyDriverScenarios,
   ],
   traffic: [
     {

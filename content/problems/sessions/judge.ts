@@ -129,6 +129,7 @@ const sessions = {
       rules: [{ ...logoutHolds, holds: 'normally' }, staysLoggedIn(['B'])],
     },
   ],
+  steadyReads: ['check'],
   traffic: [
     {
       name: 'checks',

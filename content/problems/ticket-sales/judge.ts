@@ -122,7 +122,11 @@ const oneSeat = {
 const mapOfSection = { shared: ['section'], later: [['B', 'browse']] } as const;
 
 const ticketSales = {
-  simplifications: ['An order is one seat.', 'The map is loaded one section of 500 seats at a time.'],
+  simplifications: [
+    'An order is one seat.',
+    'The map is loaded one section of 500 seats at a time.',
+    'We assume that for every ten purchases, one more hold is abandoned.',
+  ],
   fields: {
     order_id: {
       description: 'The app creates it, and sends the same one when it retries.',
@@ -289,9 +293,11 @@ const ticketSales = {
       rules: [soldOnce, paymentIsHonored].map((rule): Rule => ({ ...rule, holds: 'normally' })),
     },
   ],
+  steadyReads: ['browse'],
   traffic: [
     { name: 'map views', perSecond: 19_800, before: [['A', 'hold']], clients: [['A', 'browse']] },
     { name: 'purchases', perSecond: 100, clients: [['A', 'hold', 'pay']], deadlineSeconds: 60 },
+    { name: 'abandoned holds', perSecond: 10, clients: [['A', 'hold']] },
   ],
   // A sale lasts minutes, so requests are billed as if there were a few sales per day.
   peakToAverage: 100,

@@ -229,6 +229,7 @@ export default {
       rules: [clicksAreCounted({ A: 2, B: 1 })],
     })),
   ],
+  steadyReads: ['open'],
   traffic: [redirects, ...otherTraffic],
   peakToAverage: 5,
   faults: [{ kind: 'lose a server' }],

@@ -203,6 +203,7 @@ const videoStreaming: Specification = {
     { title: 'Two viewers watch the same title.', shared: ['title'], ...twoViewers },
     { title: 'One viewer watches two titles, on devices A and B.', shared: ['profile'], ...twoViewers },
   ],
+  steadyReads: ['resume'],
   traffic: [
     {
       name: 'segment requests',

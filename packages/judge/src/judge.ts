@@ -22,6 +22,7 @@ import { estimateDemand } from './capacity/demand.ts';
 import { type CapacityResult, testCapacity } from './capacity/index.ts';
 import { findLostRecord } from './capacity/retention.ts';
 import { sampleVisit, type VisitSample } from './capacity/sample.ts';
+import { findSweeperBacklog } from './capacity/sweepers.ts';
 import { type Catalog, getCatalog } from './catalog.ts';
 import { type Lineage, traceLineage } from './lineage.ts';
 import { testFaults } from './load/faults.ts';
@@ -91,7 +92,8 @@ export function* runTrafficTests(
     );
     const failure = findLostRecord(program, lineage, createSearchBudget(shouldStop));
     if (failure) return { failure: { ...failure, mistake: 'data-model' } };
-    return testCapacity(program, estimateDemand(program, lineage, visits, catalog), catalog);
+    const result = testCapacity(program, estimateDemand(program, lineage, visits, catalog), catalog);
+    return { ...result, failure: result.failure ?? findSweeperBacklog(program, lineage, visits) };
   });
   if (specification.sizingOnly) return;
 

@@ -113,7 +113,11 @@ export class RowEstimator {
     const copies = column === COPY_NUMBER_COLUMN ? table.initialRows?.copies : undefined;
     if (copies) {
       const names = mapValues(fields, ({ value }) => value ?? 1);
-      return Number(evaluate(copies, { now: 0, names: { ...names, ...traffic?.fields } })) || 1;
+      const count = Number(evaluate(copies, { now: 0, names: { ...names, ...traffic?.fields } })) || 1;
+      // The copies start out alike, and are told apart by what is written to them later, such as who has claimed each.
+      const initialFields = this.#listFields(table, table.initialRows?.values.map((one) => one.column) ?? []);
+      const laterFields = givenFields.filter((field) => !initialFields.includes(field));
+      return Math.max(1, count / Math.max(1, ...laterFields.map((field) => this.#countValues(field))));
     }
     // A generated id stands for whatever the row is about.
     const isGenerated = this.#lineage.listColumnOrigins(table.name, column).includes(GENERATED);

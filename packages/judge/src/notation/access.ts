@@ -113,8 +113,13 @@ function choosePath(table: Table, allBounds: readonly ColumnBound[]): AccessPath
       partition,
     };
   });
-  const best = maxBy(paths, ({ isUnique, equalities, range }) =>
-    isUnique ? Infinity : equalities.length + (range ? 0.5 : 0),
+  // A column that is compared with a constant, such as a status, has few values, so its index loses a tie.
+  const isByConstant = ({ isPrimaryKey, equalities }: AccessPath) =>
+    !isPrimaryKey && equalities.some(({ values }) => values.every(({ kind }) => kind === 'literal'));
+  const best = maxBy(paths, (path) =>
+    path.isUnique
+      ? Infinity
+      : path.equalities.length + (path.range ? 0.5 : 0) - (isByConstant(path) ? 0.25 : 0),
   );
   return best && (best.equalities.length > 0 || best.range)
     ? best

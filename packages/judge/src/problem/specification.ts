@@ -28,6 +28,11 @@ export interface Specification {
   readonly promiseDays?: number;
   /** The situations that the Races test explores. The simplest should come first. */
   readonly scenarios: readonly Scenario[];
+  /**
+   * The operations that clients repeat all the time, and whose repeats change nothing that a rule checks. If a scenario
+   * with a deadline requests one both early and `later`, the judge also repeats the early request until the deadline.
+   */
+  readonly steadyReads?: readonly SteadyRead[];
   /** The load at the peak, for the Capacity, Load and Faults tests. A tutorial may have none. */
   readonly traffic: readonly Traffic[];
   /** For a problem whose database cannot grow: the most keys that all durable stores together can read per second. */
@@ -53,6 +58,9 @@ export interface Specification {
   /** A changed requirement. Each property that it has replaces that of the original problem. */
   readonly followUp?: { readonly change: string } & Partial<Omit<Specification, 'followUp'>>;
 }
+
+/** An operation's name, or that with the fields that depend on the seconds since the start of the scenario. */
+type SteadyRead = string | { readonly operation: string; readonly getFields: (seconds: number) => Fields };
 
 interface FieldSpecification {
   /** Says what the field means, if its name doesn't. */
@@ -130,6 +138,13 @@ export type Request =
       readonly fields?: Fields | ((previousReply: readonly Value[]) => Fields);
       /** The client waits until this call has been accepted, as a viewer waits for a video to be published. */
       readonly afterCall?: string;
+      /**
+       * For the first request of a script in `before` or `later`: time passes until this many seconds after the start
+       * of the scenario. `withinSeconds` counts from that start too.
+       */
+      readonly atSeconds?: number;
+      /** A counterexample leaves this request out, because it is one of many that are alike. */
+      readonly isOmitted?: boolean;
     };
 
 /** A client's requests. It sends each after the one before has been answered with `ok`, and otherwise stops. */
@@ -153,7 +168,7 @@ export interface Situation {
   readonly data?: Readonly<Record<string, readonly Fields[]>>;
   /** The calls that are refused for a client's subject, such as `{ charge: ['A'] }` for a declined card. */
   readonly refusedCalls?: Readonly<Record<string, readonly Client[]>>;
-  /** Scripts that run first, one at a time and without faults. Background work finishes, but no time passes. */
+  /** Scripts that run first, one at a time and without faults. Background work finishes, but no time passes unless a request has `atSeconds`. */
   readonly before?: readonly Script[];
   /** Scripts that run at the same time. */
   readonly clients: readonly Script[];

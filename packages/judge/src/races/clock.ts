@@ -24,6 +24,9 @@ export const MAX_PAUSE_SECONDS = 36 * 3600;
 const MAX_SHORT_WAITS = 6;
 const SHORT_WAITS = 'short waits';
 
+/** The time that has passed is counted from the latest request that came at a stated time, if there is one. */
+const LAST_TIMED_REQUEST = 'last timed request';
+
 /** Times are near a billion seconds, so their differences are not exact. */
 const ROUNDING_SECONDS = 1e-6;
 
@@ -131,7 +134,10 @@ export class Clock {
     const changes = this.#listExpirations(state.world, now, false);
     if (isShort)
       changes.push(
-        worlds.getEntry(worlds.getCell(layout.counters, SHORT_WAITS), this.#countShortWaits(state.world) + 1),
+        worlds.getEntry(
+          worlds.getCell(layout.counters, SHORT_WAITS),
+          this.#getCounter(state.world, SHORT_WAITS) + 1,
+        ),
       );
     // Forgetting a delay that no longer matters lets the run merge with those that had none.
     if (!this.#hasDeadline && !this.hasHadLongPause(state.world))
@@ -146,9 +152,9 @@ export class Clock {
     };
   }
 
-  #countShortWaits(world: World): number {
+  #getCounter(world: World, name: string): number {
     const { worlds, layout } = this.#machine;
-    return new WorldAccess(worlds, world).get(layout.counters, SHORT_WAITS) ?? 0;
+    return new WorldAccess(worlds, world).get(layout.counters, name) ?? 0;
   }
 
   findNextDeadline(state: State): number | undefined {
@@ -160,6 +166,17 @@ export class Clock {
     return time > this.#machine.layout.getTime(state.world) ? this.#wait(state, time, false) : undefined;
   }
 
+  /** Lets time pass until a request is sent. The work that it causes is then followed as closely as that of the first. */
+  waitForRequest(state: State, time: number): Move {
+    const { worlds, layout } = this.#machine;
+    const { state: waited, events } = this.waitUntil(state, time) ?? { state, events: [] };
+    const world = worlds.write(waited.world, [
+      worlds.getEntry(worlds.getCell(layout.counters, SHORT_WAITS), undefined),
+      worlds.getEntry(worlds.getCell(layout.counters, LAST_TIMED_REQUEST), time),
+    ]);
+    return { state: { ...waited, world }, events };
+  }
+
   /** Lets time pass until the next deadline, if one comes by the end. This is for a state in which nothing else can happen. */
   waitForDeadline(state: State, plannedEndTime: number): Move | undefined {
     const { layout } = this.#machine;
@@ -168,9 +185,9 @@ export class Clock {
     const now = layout.getTime(state.world);
     const [deadline = Infinity] = this.#listDeadlines(state);
     if (deadline > endTime) return undefined;
-    const doubled = now + (now - START_TIME);
+    const doubled = now + (now - (this.#getCounter(state.world, LAST_TIMED_REQUEST) || START_TIME));
     if (deadline > doubled) return this.#wait(state, deadline, false);
-    return this.#countShortWaits(state.world) < MAX_SHORT_WAITS
+    return this.#getCounter(state.world, SHORT_WAITS) < MAX_SHORT_WAITS
       ? this.#wait(state, deadline, true)
       : this.#wait(state, Math.min(doubled, endTime), false);
   }

@@ -387,10 +387,17 @@ class Narrator {
     return trace.filter((one) => !repeats.has(one));
   }
 
-  /** The requests that set a scenario up or observe its result are told only as they look from outside. */
+  /**
+   * The requests that set a scenario up or observe its result are told only as they look from outside. A setup in
+   * which time passes is part of the story, and is told in full.
+   */
   isTold(one: TraceEvent): boolean {
     const { phase, event } = one;
     if (phase === 'clients') return true;
+    const { environment } = this.#machine;
+    if ('run' in event && event.run.request && environment.findRequest(event.run.request)?.isOmitted)
+      return false;
+    if (phase === 'before' && environment.hasTimedSetup) return true;
     const kind = this.describe(one)?.event?.kind;
     if (kind === 'request' || kind === 'reply') return true;
     return (

@@ -30,6 +30,8 @@ export class Environment {
   readonly situation: Situation;
   /** The clients send the same request more than once, whatever the faults. */
   readonly hasRepeatedRequest: boolean;
+  /** Time passes between the scripts that come before the concurrent ones. */
+  readonly hasTimedSetup: boolean;
   readonly #scripts = new Map<string, Script>();
   readonly #fields: Map<Client, Fields>;
 
@@ -41,6 +43,9 @@ export class Environment {
       script.map((request) => this.#identifyRequest(client, request)),
     );
     this.hasRepeatedRequest = new Set(requests).size < requests.length;
+    this.hasTimedSetup = (situation.before ?? []).some(
+      ([, first]) => typeof first === 'object' && first.atSeconds,
+    );
   }
 
   #identifyRequest(client: Script[0], request: Request): string {

@@ -89,7 +89,16 @@ export const runUntilQuiet = (machine: Machine, start: State, endTime: number): 
     (state) => findUsefulTick(machine, state) ?? machine.clock.waitForDeadline(state, endTime),
   );
 
-/** Runs the scripts that come before or after the concurrent ones. No time passes before. */
+/** Lets the design work until a stated time, unless that has come already. */
+function runUntil(machine: Machine, start: State, time: number): Move[] {
+  const moves = runUntilQuiet(machine, start, time);
+  const state = getLastState(start, moves);
+  return time < machine.layout.getTime(state.world)
+    ? moves
+    : [...moves, machine.clock.waitForRequest(state, time)];
+}
+
+/** Runs the scripts that come before or after the concurrent ones. Before, time passes only for a request that waits. */
 export function runScripts(
   machine: Machine,
   start: State,
@@ -98,6 +107,8 @@ export function runScripts(
 ): Move[] {
   const moves: Move[] = [];
   for (const script of machine.environment.listScripts(phase)) {
+    const atSeconds = machine.environment.findRequest({ script, index: 0 })?.atSeconds;
+    if (atSeconds) moves.push(...runUntil(machine, getLastState(start, moves), START_TIME + atSeconds));
     const state = machine.startScripts(getLastState(start, moves), [script]);
     const now = machine.layout.getTime(state.world);
     moves.push(

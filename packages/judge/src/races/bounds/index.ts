@@ -2,11 +2,12 @@
  * A problem's scenarios are small and know nothing of the design, so a constant that is merely larger than a scenario
  * would pass. This takes the bounds of the search from the design instead:
  *
- *   expiry.ts      Checks again after each long TTL or sweep age. The search does this wherever a run ends.
- *   limits.ts      Scales each `limit` and `newest` down to the size of a scenario.
- *   thresholds.ts  Does the same for each number that a counter or a field is compared with.
- *   order.ts       Reverses the rows of each query whose order the store doesn't promise.
- *   readers.ts     Races a reader against each cached read.
+ *   expiry.ts        Checks again after each long TTL or sweep age. The search does this wherever a run ends.
+ *   limits.ts        Scales each `limit` and `newest` down to the size of a scenario.
+ *   thresholds.ts    Does the same for each number that a counter or a field is compared with.
+ *   order.ts         Reverses the rows of each query whose order the store doesn't promise.
+ *   readers.ts       Races a reader against each cached read.
+ *   steady-reads.ts  Repeats each read that could renew a TTL, until the scenario's deadline.
  *
  * All but the first give variants of the problem and the design, which are searched once the originals have passed.
  */
@@ -17,6 +18,7 @@ import type { Lineage } from '../../lineage.ts';
 import type { Statement } from '../../notation/syntax.ts';
 import { READER } from '../../problem/history.ts';
 import type { Scenario } from '../../problem/specification.ts';
+import { formatSpokenDuration } from '../../spoken-duration.ts';
 import type { CounterexampleStep, TestFailure } from '../../verdict.ts';
 import { describeViolation } from '../counterexample.ts';
 import { compileProgram, type Program } from '../program.ts';
@@ -25,6 +27,7 @@ import { createSearchBudget } from '../state.ts';
 import { listRowBounds, type RowBound, SCALED_ROWS, scaleDown } from './limits.ts';
 import { listUnorderedQueries, reverseQueries } from './order.ts';
 import { listReaderRaces } from './readers.ts';
+import { listSteadyReads } from './steady-reads.ts';
 import { listThresholds, moveThreshold, type Threshold, withoutFaults } from './thresholds.ts';
 
 interface Search {
@@ -132,6 +135,17 @@ function* listVariants(program: Program, lineage: Lineage): Generator<Variant> {
           text: `${READER} stands for any other \`${race.operation}\` request, of which only the reads and the cache's fill are shown. It can miss \`${race.cache}\` at any moment, because an entry can expire or be evicted.`,
         },
       ],
+    };
+  for (const { operation, intervalSeconds, scenario } of listSteadyReads(
+    program.specification,
+    program.design,
+  ))
+    yield {
+      program,
+      scenarios: [scenario],
+      summary: `steady \`${operation}\` requests`,
+      change: `Meanwhile, \`${operation}\` is sent again at intervals of ${formatSpokenDuration(intervalSeconds)}.`,
+      reasons: [{ text: `Only the first and the last repeat of \`${operation}\` are shown.` }],
     };
 }
 

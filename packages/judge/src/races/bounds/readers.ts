@@ -56,7 +56,7 @@ interface ReaderRace {
   readonly scenarios: readonly Scenario[];
 }
 
-const isWrite = (statement: Statement): statement is StatementOf<'insert' | 'update' | 'delete'> =>
+export const isWrite = (statement: Statement): statement is StatementOf<'insert' | 'update' | 'delete'> =>
   isTableStatement(statement) && statement.verb !== 'select';
 
 /** Lists the flows that a statement's message or change starts. */
@@ -68,7 +68,7 @@ const listStartedFlows = (design: FlowDesign, statement: Statement): Flow[] =>
   );
 
 /** Lists the statements of these flows, and of all the background work that they can start. */
-function listReachableStatements(design: FlowDesign, flows: readonly Flow[]): Statement[] {
+export function listReachableStatements(design: FlowDesign, flows: readonly Flow[]): Statement[] {
   const reached = new Set(flows.flatMap(({ statements }) => flattenStatements(statements)));
   for (const statement of reached)
     for (const { statements } of listStartedFlows(design, statement))
