@@ -162,6 +162,18 @@ export default {
       rules: [nextSecondIsAllowed],
     },
     {
+      title:
+        'A key with a quota of 1 sends two requests in one second. One from the second before arrives between them.',
+      shared: ['api_key'],
+      fields: { second: 2 },
+      before: [['A', 'request']],
+      clients: [['B', { operation: 'request', as: 'slow request', fields: { second: 1 } }]],
+      withinSeconds: SAME_SECOND,
+      isWindow: true,
+      later: [['A', secondRequest]],
+      rules: [allowsAtMost(1)],
+    },
+    {
       title: "A raises a key's quota from 1 to 2 while it is in use. A minute later, it sends two requests.",
       shared: ['api_key'],
       clients: [raiseQuota, ['B', 'request']],

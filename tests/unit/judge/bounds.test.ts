@@ -162,6 +162,20 @@ describe('a long TTL or sweep age', () => {
   });
 });
 
+it.each(['null', "''"])(
+  'rejects a timer that overwrites records with %s before their time',
+  async (blank) => {
+    const erase = `every 1 h, for each row in transfers where erase_at < now:
+  update transfers set details = ${blank}, erase_at = null where account = :account and transfer_id = :transfer_id`;
+    expect(
+      await judgeCase(WALLET, [
+        [':amount, :details)', ':amount, :details, erase_at = now + 30 days)'],
+        addFlow('on balance:', erase),
+      ]),
+    ).toMatchObject({ verdict: 'rejected', headline: 'Nothing keeps `:details` for long enough.' });
+  },
+);
+
 it('rejects a sweep that each request does on the side, of records that no request reads', async () => {
   const sweep = '  delete from transfers where account = :account and at < now - 30 days';
   expect(

@@ -133,6 +133,25 @@ describe('a design that forgets an input', () => {
         'select count(*) as newer from releases where service = :service and version > :version\n  if :newer >= 3: return ok',
       ),
     ],
+    [
+      'ignores the version of a second delisting',
+      'both delist it',
+      SEARCH,
+      [
+        'keyword = null) on conflict do update where',
+        'keyword = null) on conflict do update where keyword is not null and',
+      ],
+    ],
+    [
+      'starts its count again whenever the second differs',
+      'from the second before',
+      LIMITER,
+      ['key (api_key, second)', 'key (api_key)'],
+      [
+        '  insert into counts',
+        '  update counts set second = :second, n = 0 where api_key = :api_key and second != :second\n  insert into counts',
+      ],
+    ],
     ['allows a request that loses two races', 'in a row', LIMITER, compareAndSetTwice('ok')],
     [
       'only ever raises a quota',

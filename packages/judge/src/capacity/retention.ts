@@ -8,7 +8,6 @@ import { listColumns, listStatements } from '../notation/names.ts';
 import {
   type FlowDesign,
   flattenStatements,
-  isNull,
   isTableStatement,
   listAssignments,
   listOperands,
@@ -16,23 +15,29 @@ import {
   type Table,
 } from '../notation/syntax.ts';
 import { describeRetention } from '../problem/brief.ts';
-import type { Traffic } from '../problem/specification.ts';
+import type { Traffic, Value } from '../problem/specification.ts';
 import { listAges, type Program } from '../races/program.ts';
 import type { SearchBudget } from '../races/state.ts';
 import { getTableName } from '../races/storage.ts';
 import type { TestFailure } from '../verdict.ts';
 import { listRowsLeftAfter } from './sample.ts';
 
-/** Whether any statement can end the life of a row, or blank a column that holds the field. */
-const canRemove = (design: FlowDesign, table: string, columns: readonly string[]): boolean =>
+/** Whether any statement can end the life of a row. */
+const canRemove = (design: FlowDesign, table: string): boolean =>
   listStatements(design).some(
     (one) =>
       isTableStatement(one) &&
       one.table === table &&
-      (one.verb === 'delete' ||
-        (one.verb === 'insert' && one.ttlSeconds !== undefined) ||
-        listAssignments(one).some(({ column, value }) => columns.includes(column) && isNull(value))),
+      (one.verb === 'delete' || (one.verb === 'insert' && one.ttlSeconds !== undefined)),
   );
+
+/** Lists the constants, such as null or an empty string, that statements write over these columns. */
+const listBlanks = (design: FlowDesign, table: string, columns: readonly string[]): Value[] =>
+  listStatements(design)
+    .flatMap((one) => (isTableStatement(one) && one.table === table ? listAssignments(one) : []))
+    .flatMap(({ column, value }) =>
+      columns.includes(column) && value.kind === 'literal' ? [value.value] : [],
+    );
 
 /** Whether a request or its background work deletes older rows by their age alone. One visit has no older rows to show that. */
 function isSweptByRequests(design: FlowDesign, table: string, days: number): boolean {
@@ -63,15 +68,17 @@ export function findLostRecord(
       const columns = listColumns(design, name).filter((column) =>
         lineage.listColumnOrigins(name, column).includes(field),
       );
+      const blanks = listBlanks(design, name, columns);
+      const isFilled = (value: Value = null) => value !== null && !blanks.includes(value);
       // A sweeper of abandoned holds deletes too, but it leaves the rows of completed visits.
       const isKeptAfter = (traffic: Traffic) =>
         Object.entries(listRowsLeftAfter(program, traffic, days, budget)).some(
           ([address, row]) =>
-            getTableName(address) === name && columns.some((column) => (row[column] ?? null) !== null),
+            getTableName(address) === name && columns.some((column) => isFilled(row[column])),
         );
       if (
         isSweptByRequests(design, name, days) ||
-        (canRemove(design, name, columns) && !specification.traffic.some(isKeptAfter))
+        ((canRemove(design, name) || blanks.length > 0) && !specification.traffic.some(isKeptAfter))
       )
         return 'it expires or is deleted sooner';
       return newest && 'keeps only its newest rows';
