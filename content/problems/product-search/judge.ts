@@ -196,12 +196,15 @@ const productSearch = {
     {
       title: "Versions 2 and 4 of a product both delist it. A's version 3, which lists it, arrives last.",
       ...versions,
-      clientFields: { C: { version: 1 }, B: { version: 2 }, A: { version: 3 } },
       before: [
         ...versions.before,
-        ['B', 'delist', { operation: 'delist', as: 'second delist', fields: { version: 4 } }],
+        [
+          'B',
+          { operation: 'delist', fields: { version: 2 } },
+          { operation: 'delist', as: 'second delist', fields: { version: 4 } },
+        ],
       ],
-      clients: [['A', 'update']],
+      clients: [['A', { operation: 'update', fields: { version: 3 } }]],
       later: [['C', 'search']],
       rules: [finds({ ...LATEST, holds: 'normally' }, {}, 'C', [])],
     },
