@@ -8,6 +8,7 @@ import { evaluateGraders } from './graders.ts';
 import { evaluateHistories } from './histories.ts';
 import { evaluateJudge, evaluateReaders, evaluateSyntax } from './judge.ts';
 import { printPlans } from './plans.ts';
+import { evaluatePuzzles } from './puzzles.ts';
 import { evaluateQuestions, QUESTION_MATCHERS } from './questions.ts';
 import { evaluateRubric, RUBRIC_MATCHERS } from './rubric.ts';
 
@@ -38,6 +39,11 @@ program
   .description('Score the answers of readers who saw only the readbacks of designs')
   .argument('<file>', 'a TSV file with the columns id, question, expect and answer')
   .action((file) => evaluateReaders(resolve(process.env.INIT_CWD ?? '.', file)));
+program
+  .command('puzzles')
+  .description('Solve design review puzzles, and measure how far random play and guessing get')
+  .argument('[ids...]', 'the puzzles (default: all)')
+  .action(evaluatePuzzles);
 program
   .command('ask')
   .description('Measure how often /ask finds the right lesson and declines off-topic questions')

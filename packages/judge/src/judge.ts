@@ -19,6 +19,7 @@
  *   mutants.ts   A design with one part dropped or swapped, by which a problem is tested.
  *   audit.ts     What those mutants show about a problem's rules.
  *   deep-check.ts Test 2 again for an accepted design, with a third client or a second fault.
+ *   puzzle/      Design review puzzles, in which a player makes the moves of test 2.
  *   probes.ts    Questions about a design, which an interviewer asks before and after the verdict.
  */
 

@@ -109,6 +109,7 @@ function createScenario(outline: Outline, timing: Timing | undefined, promiseDay
   return {
     ...plan.situation,
     title: outline.title,
+    isWritten: outline.kind === 'written',
     isSymmetric: outline.isSymmetric ?? false,
     observer: createObserver(plan),
     rules: createRules(plan, strongest ?? 'normally'),

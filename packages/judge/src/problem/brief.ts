@@ -169,7 +169,7 @@ export const describeBudget = (dollars: number): string =>
 
 const formatNames = (names: readonly string[]) => names.map((name) => `:${name}`).join(', ');
 
-const DEDUPLICATION = {
+export const DEDUPLICATION = {
   always: 'Repeating it has no further effect.',
   'by key': 'It accepts an idempotency key. Without one, every call takes effect.',
   never: 'Every call takes effect.',

@@ -280,6 +280,8 @@ export interface Requirement extends Pick<Rule, 'requirement' | 'holds' | 'promi
 export interface Scenario extends Situation {
   /** A complete sentence that sets the scene for a counterexample, such as "Two fans want the same seat." */
   readonly title: string;
+  /** The text of a problem spells it out, where the others are generated. */
+  readonly isWritten?: boolean;
   /** Whether A and B do the same things. By default, the search works that out from the scripts. */
   readonly isSymmetric?: boolean;
   /** Faults are injected only if one of these holds `always`. */

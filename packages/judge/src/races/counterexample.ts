@@ -584,6 +584,20 @@ function introduceLaterSteps(steps: readonly ToldStep[], { withinSeconds, isWind
   );
 }
 
+/** Tells every step of a run, which may be unfinished, and says which move each one belongs to. */
+export function describeRun(
+  machine: Machine,
+  scenario: Scenario,
+  trace: readonly TraceEvent[],
+): { step: CounterexampleStep; move?: Move }[] {
+  const narrator = new Narrator(machine);
+  const told = narrator.describeAll(narrator.omitRepeats(trace).filter((one) => narrator.isTold(one)));
+  return addRowChanges(introduceLaterSteps(told, scenario)).map((step, index) => ({
+    step,
+    move: told[index]?.events.at(-1)?.move,
+  }));
+}
+
 export function describeViolation(violation: Violation): TestFailure {
   const { scenario, machine, broken, before, moves, later } = violation;
   const narrator = new Narrator(machine);

@@ -14,44 +14,30 @@
  */
 
 import { getOrThrow, requireDefined } from '@quorum/util';
-import { isEqual, partition, sumBy, takeWhile } from 'es-toolkit';
+import { isEqual, partition, takeWhile } from 'es-toolkit';
 import { listStatements } from '../notation/names.ts';
-import type { History } from '../problem/history.ts';
-import {
-  type Finding,
-  type Rule,
-  type RuleContext,
-  type Scenario,
-  type Script,
-  START_TIME,
-} from '../problem/specification.ts';
-import { TIMING } from '../problem/timing.ts';
-import { formatSpokenDuration } from '../spoken-duration.ts';
+import { type Scenario, type Script, START_TIME } from '../problem/specification.ts';
 import type { SearchBounds } from '../verdict.ts';
-import { listRechecks } from './bounds/expiry.ts';
-import type { DelayLimits } from './clock.ts';
+import {
+  BOTH_FAULTS,
+  FAULT,
+  JITTER,
+  listApplicableRules,
+  listDisturbances,
+  listMoves,
+  PAUSE,
+  SECOND_FAULT,
+  setUpScenario,
+  TOLERATED,
+} from './legal-moves.ts';
 import { Machine } from './machine.ts';
 import type { Move, State } from './move.ts';
 import type { Program } from './program.ts';
-import {
-  EndlessWorkError,
-  findUsefulTick,
-  getEndTime,
-  getLastState,
-  runScripts,
-  runUntilQuiet,
-} from './sequential.ts';
-import { CLIENT_SUFFIX, type InternedRun, isAsleep, type SearchBudget, SearchLimitError } from './state.ts';
+import { type BrokenRule, Referee } from './referee.ts';
+import { EndlessWorkError, getEndTime, runUntilQuiet } from './sequential.ts';
+import { CLIENT_SUFFIX, type InternedRun, type SearchBudget, SearchLimitError } from './state.ts';
 import { describeBusiestFlows } from './state-explosion.ts';
 import { IntList, StateSet } from './state-set.ts';
-
-/** The disturbances that a run has had, as bits. */
-const FAULT = 1;
-const PAUSE = 2;
-/** Slow work, clock skew or a collision of two codes. Every rule must hold under it, since nothing has failed. */
-const JITTER = 4;
-const SECOND_FAULT = 8;
-const BOTH_FAULTS = FAULT | SECOND_FAULT;
 
 /**
  * The order in which the sets of disturbances are searched. Each comes after its subsets. All the scenarios have the
@@ -62,13 +48,6 @@ const STAGES = [
   [PAUSE, FAULT, FAULT | PAUSE, BOTH_FAULTS],
 ];
 
-/** The disturbances under which each kind of rule must hold. */
-const TOLERATED: Record<Rule['holds'], number> = {
-  normally: JITTER,
-  'without faults': JITTER | PAUSE,
-  always: JITTER | PAUSE | BOTH_FAULTS,
-};
-
 const BYTES_PER_NODE = 100;
 
 /** The parent of the first node. */
@@ -78,7 +57,7 @@ export interface Violation {
   readonly scenario: Scenario;
   readonly machine: Machine;
   /** The rule that was broken, and how. This is absent if the work never finishes. */
-  readonly broken?: { readonly rule: Rule; readonly message: string; readonly finding?: Finding };
+  readonly broken?: BrokenRule;
   readonly before: readonly Move[];
   readonly moves: readonly Move[];
   readonly later: readonly Move[];
@@ -96,31 +75,6 @@ type ScenarioBounds = Omit<SearchBounds, 'scenarios' | 'states' | 'variants'>;
 interface Layer {
   readonly start: number;
   readonly end: number;
-}
-
-/** The rules to check at each kind of moment, and the one that each history has been found to break, if any. */
-type Checks = Record<
-  Rule['checked'],
-  { readonly rules: readonly Rule[]; readonly results: Map<History, Violation['broken']> }
->;
-
-function createChecks(rules: readonly Rule[]): Checks {
-  const select = (moment: Rule['checked']) => ({
-    rules: rules.filter(({ checked }) => checked === moment),
-    results: new Map(),
-  });
-  return { 'at every step': select('at every step'), 'at the end': select('at the end') };
-}
-
-function findBrokenRule(context: RuleContext, history: History): Violation['broken'] {
-  for (const rule of context.rules) {
-    const finding = rule.findViolation(history, context);
-    if (finding)
-      return typeof finding === 'string'
-        ? { rule, message: finding }
-        : { rule, message: finding.message, finding };
-  }
-  return undefined;
 }
 
 /** Whether exchanging A and B maps the scenario onto itself, and the design cannot tell them apart. */
@@ -159,11 +113,9 @@ class ScenarioSearch {
   readonly #parents = new IntList();
   readonly #depths = new IntList();
   readonly #layers = new Map<number, Layer>();
-  /** The nodes in which nothing can happen until time passes. */
-  readonly #quietNodes = new Set<number>();
   /** The moves within the current layer, as pairs of nodes. A node that is known to finish leads to `NO_NODE`. */
   #edges = new IntList();
-  #checks: Checks;
+  #referee: Referee;
   #disturbances = 0;
   #before: readonly Move[] = [];
   #firstDeadlockedNode: number | undefined;
@@ -179,16 +131,12 @@ class ScenarioSearch {
     this.#machine = new Machine(program, scenario, { spend }, (this.allowedDisturbances & FAULT) !== 0);
     this.#states = new StateSet(this.#machine);
     this.#isReduced = isReduced;
-    this.#checks = createChecks(scenario.rules);
+    this.#referee = new Referee(this.#machine, scenario.rules);
   }
 
   /** The disturbances of the last layer that this scenario has. */
   get lastDisturbances(): number {
     return this.allowedDisturbances & ~JITTER || JITTER;
-  }
-
-  get #hasFault(): boolean {
-    return (this.#disturbances & FAULT) !== 0;
   }
 
   get stateCount(): number {
@@ -212,10 +160,9 @@ class ScenarioSearch {
   /** Searches the runs that have exactly these disturbances. The sets that come earlier must have been searched. */
   search(disturbances: number): Violation | undefined {
     if (disturbances & ~this.allowedDisturbances) return undefined;
-    const rules = this.#scenario.rules.filter(({ holds }) => !(disturbances & ~TOLERATED[holds]));
+    const rules = listApplicableRules(this.#scenario, disturbances);
     // Layers that have the same rules share their results.
-    if (rules.length < sumBy(Object.values(this.#checks), (check) => check.rules.length))
-      this.#checks = createChecks(rules);
+    if (rules.length < this.#referee.rules.length) this.#referee = new Referee(this.#machine, rules);
     this.#disturbances = disturbances;
     const start = this.#states.size;
     let current = NO_NODE;
@@ -256,11 +203,8 @@ class ScenarioSearch {
 
   #start(): void {
     const machine = this.#machine;
-    this.#before = runScripts(machine, machine.initialState, 'before');
-    const state = machine.startScripts(
-      machine.outlastClockSkew(getLastState(machine.initialState, this.#before)),
-      machine.environment.listScripts('clients'),
-    );
+    const { before, state } = setUpScenario(machine);
+    this.#before = before;
     // Work that feeds itself can make new states forever, so one run in a fixed order looks for it first.
     runUntilQuiet(machine, state, getEndTime(machine));
     this.#states.isSymmetric =
@@ -287,27 +231,20 @@ class ScenarioSearch {
   #expand(node: number): Violation | undefined {
     const machine = this.#machine;
     const state = this.#states.getState(node);
-    const broken = this.#findBrokenRule(state, 'at every step');
+    const broken = this.#referee.check(state, this.#disturbances);
     if (broken) return { ...this.#report(node), broken };
 
     const ready = machine.listReadyRuns(state);
-    const independent = this.#findIndependentRun(state, ready);
-    const moves = machine.listSteps(state, independent ? [independent] : ready);
-    if (moves.length === 0) {
-      moves.push(...machine.listDeadlockBreaks(state));
-      // A cycle of waits takes at least two transactions that hold locks.
-      if (moves.length > 1) this.#firstDeadlockedNode ??= node;
-    }
-    // Runs can be blocked by one that sleeps, and then only time can help them.
-    const isIdle =
-      ready.length === 0 || (moves.length === 0 && state.runs.some(({ value }) => isAsleep(value)));
-    if (isIdle && !findUsefulTick(machine, state)) {
-      this.#quietNodes.add(node);
-      const wait = machine.clock.waitForDeadline(state, getEndTime(machine));
-      if (!wait) return this.#finish(node, state);
-      moves.push(wait);
-    } else if (!independent) moves.push(...machine.listTicks(state));
-    if (!independent) moves.push(...this.#listLongerDelays(state, ready, this.#disturbances));
+    const moves = listMoves(
+      machine,
+      state,
+      ready,
+      this.#disturbances,
+      this.#findIndependentRun(state, ready),
+    );
+    if (!moves) return this.#finish(node, state);
+    // A cycle of waits takes at least two transactions that hold locks.
+    if (moves[1]?.events[0]?.kind === 'deadlock') this.#firstDeadlockedNode ??= node;
 
     for (const move of moves) this.#addEdge(node, this.#add(move.state, node));
     return undefined;
@@ -317,104 +254,20 @@ class ScenarioSearch {
     return this.#isReduced ? ready.find((run) => this.#machine.isIndependent(state, run)) : undefined;
   }
 
-  #getDelayLimits(disturbances: number): DelayLimits {
-    const pauseSeconds =
-      disturbances & FAULT ? TIMING.retryWindowSeconds : this.#machine.clock.maxPauseSeconds;
-    return { endTime: getEndTime(this.#machine), pauseSeconds };
-  }
-
-  #listLongerDelays(state: State, ready: readonly InternedRun[], disturbances: number): Move[] {
-    if (disturbances === 0) return [];
-    const cause = disturbances & PAUSE ? 'pause' : disturbances & JITTER ? 'slow work' : undefined;
-    return this.#machine.clock.listLongerDelays(state, cause, ready, this.#getDelayLimits(disturbances));
-  }
-
   #listDisturbances(node: number, bit: number): Move[] {
-    const machine = this.#machine;
-    if (bit === SECOND_FAULT)
-      return this.#listDisturbances(node, FAULT).map((move) => ({
-        ...move,
-        state: machine.forgetLastWrites(move.state),
-      }));
     const state = this.#states.getState(node);
-    const ready = machine.listReadyRuns(state);
-    // Any other disturbance can just as well come after the independent step.
+    const ready = this.#machine.listReadyRuns(state);
     const independent = this.#findIndependentRun(state, ready);
-    if (bit !== FAULT) {
-      const limits = this.#getDelayLimits(this.#states.getLabel(node) | bit);
-      const delays = independent
-        ? []
-        : machine.clock.listDelays(state, bit === PAUSE ? 'pause' : 'slow work', ready, limits);
-      if (bit === PAUSE) return delays;
-      const next = independent ? [independent] : ready;
-      return [...delays, ...machine.listSkews(state, next), ...machine.listCollisions(state, next)];
-    }
-    if (machine.clock.hasHadLongPause(state.world)) return [];
-    // An instance can crash or lose a key before the independent step, which may be one of its own.
-    const instanceFaults = machine.listInstanceFaults(state);
-    if (independent) return [...machine.listRunFaults(state, [independent]), ...instanceFaults];
-    return [...machine.listRunFaults(state, ready), ...machine.listFailovers(state), ...instanceFaults];
+    return listDisturbances(this.#machine, state, ready, this.#states.getLabel(node), bit, independent);
   }
 
-  /** Makes the later requests in a state in which all is quiet, and checks the result. */
   #finish(node: number, quiet: State): Violation | undefined {
     this.#addEdge(node, NO_NODE);
-    const later = runScripts(this.#machine, quiet, 'later');
-    for (const [index, { state }] of later.entries()) {
-      const broken = this.#findBrokenRule(state, 'at every step');
-      if (broken) return { ...this.#report(node), broken, later: later.slice(0, index + 1) };
-    }
-    const last = getLastState(quiet, later);
-    const broken = this.#findBrokenRule(last, 'at the end');
-    if (broken) return { ...this.#report(node), broken, later: this.#trim(quiet, later, broken) };
-    const isStillRetrying =
-      this.#scenario.withinSeconds === undefined && last.runs.some(({ value }) => value.isRetry);
-    return isStillRetrying ? { ...this.#report(node), later } : this.#recheck(node, quiet);
-  }
-
-  /** Leaves out the later requests that begin after the violation is plain. */
-  #trim(quiet: State, later: readonly Move[], broken: Violation['broken']): readonly Move[] {
-    const replyCount = broken?.finding?.replyCount ?? Infinity;
-    const countReplies = ({ world }: State) =>
-      Object.keys(this.#machine.getHistory(world).observations.replies).length;
-    return takeWhile(
-      later,
-      ({ events }, index) =>
-        countReplies(later[index - 1]?.state ?? quiet) < replyCount ||
-        !events.some((event) => event.kind === 'start' && event.run.request),
-    );
-  }
-
-  /** Checks the result again after each TTL or sweep age that the scenario was too short for. */
-  #recheck(node: number, quiet: State): Violation | undefined {
-    const allRules = Object.values(this.#checks).flatMap(({ rules }) => rules);
-    for (const { seconds, waits, later, rules } of listRechecks(this.#machine, quiet, allRules)) {
-      this.#lastRecheckSeconds = Math.max(this.#lastRecheckSeconds, seconds);
-      // A history only grows, so the last state also shows what broke a rule at an earlier step.
-      const { world } = getLastState(quiet, [...waits, ...later]);
-      const broken = findBrokenRule({ rules, hasFault: this.#hasFault }, this.#machine.getHistory(world));
-      if (!broken) continue;
-      const violation = this.#report(node);
-      const message = `${broken.message} This is ${formatSpokenDuration(seconds)} after the start.`;
-      return {
-        ...violation,
-        broken: { ...broken, message },
-        moves: [...violation.moves, ...waits],
-        later: this.#trim(quiet, later, broken),
-      };
-    }
-    return undefined;
-  }
-
-  #findBrokenRule({ world }: State, checked: Rule['checked']): Violation['broken'] {
-    const { rules, results } = this.#checks[checked];
-    if (rules.length === 0) return undefined;
-    const history = this.#machine.getHistory(world);
-    if (results.has(history)) return results.get(history);
-    this.#machine.budget.spend(0);
-    const broken = findBrokenRule({ rules, hasFault: this.#hasFault }, history);
-    results.set(history, broken);
-    return broken;
+    const { failure, recheckSeconds } = this.#referee.finish(quiet, this.#disturbances);
+    this.#lastRecheckSeconds = Math.max(this.#lastRecheckSeconds, recheckSeconds);
+    if (!failure) return undefined;
+    const violation = this.#report(node);
+    return { ...violation, ...failure, moves: [...violation.moves, ...failure.moves] };
   }
 
   #report(last: number): Violation {
@@ -437,21 +290,11 @@ class ScenarioSearch {
     if (parent === NO_NODE) return { state: this.#states.getState(node), events: [] };
     const state = this.#states.getState(parent);
     const bit = this.#states.getLabel(node) & ~this.#states.getLabel(parent);
-    const ready = machine.listReadyRuns(state);
     const moves = bit
       ? this.#listDisturbances(parent, bit)
-      : [
-          ...(this.#quietNodes.has(parent)
-            ? [machine.clock.waitForDeadline(state, getEndTime(machine))]
-            : [
-                ...machine.listSteps(state, ready),
-                ...machine.listDeadlockBreaks(state),
-                ...machine.listTicks(state),
-              ]),
-          ...this.#listLongerDelays(state, ready, this.#states.getLabel(parent)),
-        ];
+      : listMoves(machine, state, machine.listReadyRuns(state), this.#states.getLabel(parent));
     return requireDefined(
-      moves.find((move) => move && this.#states.isEqual(node, move.state)),
+      moves?.find((move) => this.#states.isEqual(node, move.state)),
       'the move to a state that was reached',
     );
   }

@@ -24,10 +24,10 @@ const formatRow = (row: Fields) =>
     ]),
   );
 
-type StoredRow = Omit<RowChange, 'id'>;
+export type StoredRow = Omit<RowChange, 'id'>;
 
 /** Lists the rows of all tables and caches, by address. */
-function listStoredRows({ now, rows, locked, cached }: StoredData): Map<string, StoredRow> {
+export function listStoredRows({ now, rows, locked, cached }: StoredData): Map<string, StoredRow> {
   const stored = new Map<string, StoredRow>();
   const add = (table: string, address: string, row: Fields, pending?: RowChange['pending']) => {
     if (Number(row[EXPIRES] ?? Number.POSITIVE_INFINITY) > now)

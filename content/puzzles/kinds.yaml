@@ -1,0 +1,19 @@
+# The kinds of bug. Review cards refer to these IDs, so they are permanent.
+- { id: check-then-act, name: Check-then-act, lesson: isolation, mistake: race }
+- { id: lost-update, name: Lost update, lesson: isolation, mistake: race }
+- { id: missing-row-lock, name: Phantom (a lock on a missing row), lesson: isolation, mistake: race }
+- { id: write-skew, name: Write skew, lesson: isolation, mistake: race }
+- { id: read-skew, name: Read skew, lesson: isolation, mistake: race }
+- { id: expiry-race, name: Expiry racing with payment, lesson: isolation, mistake: race }
+- { id: early-mark, name: Marked as processed too early, lesson: sqs, mistake: partial-failure }
+- { id: dual-write, name: Dual write, lesson: saga, mistake: partial-failure }
+- { id: new-key-retry, name: Retry with a new idempotency key, lesson: api-design, mistake: repeated-request }
+- { id: duplicate-delivery, name: Non-idempotent consumer, lesson: sqs, mistake: repeated-message }
+- { id: out-of-order, name: Out-of-order messages, lesson: sqs, mistake: race }
+- { id: publish-before-commit, name: Publishing before the commit, lesson: saga, mistake: race }
+- { id: skipping-cursor, name: Cursor that skips rows, lesson: event-sourcing, mistake: race }
+- { id: stale-refill, name: Stale cache refill, lesson: caching, mistake: stale-cache }
+- { id: replica-lag, name: Stale read from a replica, lesson: consistency, mistake: stale-read }
+- { id: unfenced-lease, name: Lease without fencing, lesson: lock, mistake: lost-lease }
+- { id: failover-loss, name: Write lost in a failover, lesson: rds, mistake: lost-server }
+- { id: clock-skew, name: Last write wins under clock skew, lesson: clocks, mistake: race }

@@ -1,0 +1,159 @@
+/** Names the moves of an attack in a few words, which fit on a phone's button. */
+import { isTableStatement, type Statement } from '../notation/syntax.ts';
+import type { Machine } from '../races/machine.ts';
+import type { Move } from '../races/move.ts';
+import { getInstruction } from '../races/program.ts';
+import { type Event, findClient } from '../races/step.ts';
+import { createTrace, type TraceEvent } from '../races/trace.ts';
+import { formatSpokenDuration } from '../spoken-duration.ts';
+import type { AttackChoice } from './play.ts';
+
+const FAULT_LABELS: Partial<Record<Event['kind'], string>> = {
+  duplicate: 'arrives twice',
+  'crash and retry': 'crash, then retry',
+  crash: 'crash, no retry',
+  'time out and retry': 'call times out, retry',
+  'time out': 'call times out, no retry',
+  'lose lease': 'lose the lease',
+  'slow clock': 'get a slow clock',
+  collision: 'codes collide',
+};
+
+/** Nothing retries a tick, but the next one comes anyway. */
+const TIMER_FAULT_LABELS: typeof FAULT_LABELS = {
+  duplicate: 'runs twice',
+  crash: 'crash',
+  'time out': 'call times out',
+};
+
+const STEP_LABELS: Partial<Record<Event['kind'], string>> = {
+  'for each row': 'find its rows',
+  'generate ids': 'take an ID',
+  'fill cache': 'fill the cache',
+  wait: 'wait for the lock',
+  rollback: 'roll back',
+  deadlock: 'lose the deadlock',
+  retry: 'ask for a retry',
+  schedule: 'begin the next step',
+};
+
+const READ_NOTES: Partial<Record<string, string>> = {
+  stale: ' (lagging copy)',
+  'cache hit': ' (cached)',
+  'outdated cache hit': ' (old entry)',
+};
+
+function getKind({ events: [first] }: Move): AttackChoice['kind'] {
+  if (first?.kind === 'time') return 'time';
+  return first && (!('run' in first) || first.kind in FAULT_LABELS) ? 'fault' : 'step';
+}
+
+/** Returns a key that keeps each client's button in its place from one move to the next. */
+export function getChoiceOrder(move: Move): string {
+  const run = move.events.find((event) => 'run' in event)?.run;
+  const actor = run ? `${run.request ? 0 : 1} ${findClient(run)} ${run.flow}` : '2';
+  return `${['step', 'time', 'fault'].indexOf(getKind(move))} ${actor}`;
+}
+
+function labelStatement(statement: Statement): string {
+  if (isTableStatement(statement))
+    return `${statement.verb === 'select' ? 'read' : statement.verb} ${statement.table}`;
+  if (statement.verb === 'call') return `call ${statement.name}`;
+  if (statement.verb === 'send') return `${statement.command ?? 'send to'} ${statement.queue}`;
+  return statement.verb === 'wait' ? 'wait' : 'next step';
+}
+
+/** Names a client or a worker. The second attempt at the same work is `#2`. */
+function nameActor(trace: readonly TraceEvent[], { attempt, event }: TraceEvent): string {
+  if (!attempt || !('run' in event)) return '';
+  const { client, flow, work } = attempt;
+  const name = event.run.request ? `${client}` : client ? `${flow.service} for ${client}` : flow.service;
+  if (event.run.isAbandoned) return `${name} (late)`;
+  const attempts = trace.filter((one) => one.event.kind === 'start' && one.attempt?.work === work);
+  const number = attempts.findIndex((one) => one.attempt === attempt) + 1 || attempts.length + 1;
+  return number > 1 ? `${name} #${number}` : name;
+}
+
+function labelEvent(event: Event, isTimer: boolean): string {
+  switch (event.kind) {
+    case 'time': {
+      const { delay, seconds } = event;
+      const isWait = !delay || delay.cause === 'late call';
+      return `${isWait ? 'Wait' : delay.holdsWork ? 'Pause all work' : 'Stall replication'} for ${formatSpokenDuration(seconds)}`;
+    }
+    case 'lose last write':
+      return `${event.store.name} fails over, loses last write`;
+    case 'lose all writes':
+      return `${event.store.name} fails over, loses all`;
+    case 'instance crash':
+      return `${event.service.name} ${event.instance} crashes${event.isRetried ? ', client retries' : ''}`;
+    case 'rebalance':
+      return `${event.value} moves to ${event.service.name} ${event.instance}`;
+    case 'tick': {
+      const key = Object.values(event.run.names).find((value) => typeof value === 'string');
+      return key ? `pick up ${key}` : 'timer fires';
+    }
+    case 'reply':
+      return `reply ${event.reply.status}`;
+    case 'statement':
+      return labelStatement(event.statement) + (READ_NOTES[event.note ?? ''] ?? '');
+    default:
+      return (
+        (isTimer && TIMER_FAULT_LABELS[event.kind]) ||
+        (FAULT_LABELS[event.kind] ?? STEP_LABELS[event.kind] ?? event.kind)
+      );
+  }
+}
+
+/** A move can begin with the arrival of a request and with work in memory, which is not what a player chooses it for. */
+const isPreliminary = ({ event }: TraceEvent): boolean =>
+  event.kind === 'start' ||
+  (event.kind === 'statement' && ['if', 'compute', 'loop'].includes(event.statement.verb));
+
+function labelChoice(
+  machine: Machine,
+  trace: readonly TraceEvent[],
+  move: Move,
+  previous?: Move,
+): AttackChoice {
+  const own = trace.filter((one) => one.move === move);
+  const main = own.find((one) => !isPreliminary(one)) ?? own[0];
+  const kind = getKind(move);
+  if (!main) {
+    // Only the end of a run that has no reply to send makes no event.
+    const run = previous?.state.runs.find((one) => !move.state.runs.includes(one))?.value;
+    const actor = run && [machine.program.flows[run.flow]?.flow.service, findClient(run)].filter(Boolean);
+    return { kind, label: actor ? `${actor.join(' for ')}: finish` : 'Finish' };
+  }
+  const { event, attempt } = main;
+  const action = labelEvent(event, attempt?.flow.trigger.kind === 'timer');
+  if (!('run' in event)) return { kind, label: action };
+  const source = 'statement' in event ? event : getInstruction(machine.program, event.run);
+  const server = event.run.instance ? ` on ${attempt?.flow.service} ${event.run.instance}` : '';
+  return {
+    kind,
+    label: `${nameActor(trace, main)}: ${action}${server}`,
+    ...('statement' in source && { line: source.statement.line }),
+  };
+}
+
+/** Labels the moves that can follow those that have been played. */
+export function labelChoices(
+  machine: Machine,
+  before: readonly Move[],
+  played: readonly Move[],
+  offered: readonly Move[],
+): AttackChoice[] {
+  const choices = offered.map((move) =>
+    labelChoice(machine, createTrace(machine, { before, clients: [...played, move] }), move, played.at(-1)),
+  );
+  return choices.map((choice) => {
+    const twins = choices.filter(({ label }) => label === choice.label);
+    if (twins.length === 1) return choice;
+    const isOnOwnLine = choice.line && twins.filter(({ line }) => line === choice.line).length === 1;
+    return {
+      ...choice,
+      label: `${choice.label} (${isOnOwnLine ? `line ${choice.line}` : twins.indexOf(choice) + 1})`,
+    };
+  });
+}

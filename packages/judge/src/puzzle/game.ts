@@ -1,0 +1,199 @@
+/** The rules of a design review puzzle: Call it, Break it and Fix it. */
+import { getElementOrThrow, requireDefined } from '@quorum/util';
+import { diffLines } from 'diff';
+import { memoize, once, pick } from 'es-toolkit';
+import { judgeDesign } from '../judge.ts';
+import { readFlowDesign } from '../notation/read.ts';
+import { type Brief, createBrief, DEDUPLICATION } from '../problem/brief.ts';
+import type { Requirement, Specification } from '../problem/specification.ts';
+import { createReadback } from '../readback/index.ts';
+import {
+  type AttackView,
+  IllegalMoveError,
+  type Puzzle,
+  type PuzzleAction,
+  type PuzzlePlay,
+  type PuzzleView,
+} from './play.ts';
+import { listStatedRequirements, openPuzzleAttack, readPuzzleProblem } from './solve.ts';
+
+const CONDITIONS: Partial<Record<Requirement['holds'], string>> = {
+  normally: 'when nothing fails',
+  'without faults': 'when nothing fails, even after a pause',
+};
+
+const ACTION_STAGES: Record<PuzzleAction['kind'], PuzzleView['stage']> = {
+  call: 'call',
+  move: 'break',
+  undo: 'break',
+  restart: 'break',
+  'give up': 'break',
+  fix: 'fix',
+  edit: 'fix',
+};
+
+function listFacts({ operations, calls }: Brief): string[] {
+  return [
+    ...Object.entries(operations).map(([name, { description }]) => `\`${name}\`: ${description}`),
+    ...Object.entries(calls).map(
+      ([name, call]) => `\`${name}\`: ${call.description} ${DEDUPLICATION[call.deduplicates]}`,
+    ),
+    'Steps can run in any order, with one long pause and one fault: a crash, a duplicate, a timeout or a failover.',
+  ];
+}
+
+const listChangedLines = (before: string, after: string): string[] =>
+  diffLines(`${before}\n`, `${after}\n`).flatMap(({ added, removed, value }) =>
+    added || removed
+      ? value
+          .split('\n')
+          .filter(Boolean)
+          .map((line) => `${added ? '+' : '-'} ${line}`)
+      : [],
+  );
+
+/** One puzzle, with what has been computed about it. It keeps nothing about a player, so any number of them can share it. */
+export class PuzzleGame {
+  readonly #puzzle: Puzzle;
+  readonly #specification: Specification;
+  readonly #brief: Brief;
+  readonly #requirements: PuzzleView['requirements'];
+  readonly #getAttack = once(() => openPuzzleAttack(this.#specification, this.#puzzle.design));
+  readonly #readBack = memoize((design: string) =>
+    createReadback(this.#brief, readFlowDesign(this.#brief, design).design),
+  );
+  readonly #judgeFix = memoize((index: number) => {
+    const fix = getElementOrThrow(this.#puzzle.fixes, index);
+    return { ...fix, verdict: judgeDesign(this.#specification, fix.design) };
+  });
+
+  constructor(puzzle: Puzzle) {
+    this.#puzzle = puzzle;
+    this.#specification = readPuzzleProblem(puzzle.problem);
+    this.#brief = createBrief(this.#specification);
+    this.#requirements = listStatedRequirements(this.#specification).map(({ requirement, holds }) => ({
+      text: requirement,
+      condition: CONDITIONS[holds],
+    }));
+  }
+
+  /** Returns an attack at par: the index and the label of each move, and how it ends. */
+  readonly getShortestAttack = once((): { moves: number[]; labels: string[]; view: AttackView } => {
+    const attack = this.#getAttack();
+    const moves = requireDefined(attack.findShortest(), 'an attack on a puzzle');
+    const labels = moves.map(
+      (index, turn) => getElementOrThrow(attack.play(moves.slice(0, turn)).choices, index).label,
+    );
+    return { moves, labels, view: attack.play(moves) };
+  });
+
+  #getStage({ call, attack, fixes }: PuzzlePlay): PuzzleView['stage'] {
+    if (call === undefined) return 'call';
+    if (!attack) return 'break';
+    const last = fixes.at(-1);
+    return (typeof last === 'number' ? this.#judgeFix(last).verdict.verdict : last) === 'accepted'
+      ? 'done'
+      : 'fix';
+  }
+
+  /** @throws IllegalMoveError if the moves were made in another version of the puzzle, and are impossible in this one. */
+  show(play: PuzzlePlay): PuzzleView {
+    const { original, answer, ...puzzle } = this.#puzzle;
+    const stage = this.#getStage(play);
+    const design = stage === 'call' && original ? original.design : puzzle.design;
+    const opening = {
+      ...pick(puzzle, ['id', 'title', 'level', 'story']),
+      stage,
+      requirements: this.#requirements,
+      facts: listFacts(this.#brief),
+      brief: this.#brief,
+      design,
+      readback: this.#readBack(design),
+    };
+    if (play.call === undefined) return opening;
+
+    const call = {
+      chosen: play.call,
+      answer: original ? this.#requirements.length : answer.requirement,
+      change: original?.change,
+    };
+    const isGivenUp = play.attack === 'given up';
+    const attack = {
+      ...(isGivenUp ? this.getShortestAttack().view : this.#getAttack().play(play.moves)),
+      par: answer.par,
+      isGivenUp,
+    };
+    if (stage === 'break') return { ...opening, call, attack };
+
+    const last = play.fixes.at(-1);
+    return {
+      ...opening,
+      call,
+      attack,
+      fixes: puzzle.fixes.map((fix, index) => ({
+        label: fix.label,
+        diff: listChangedLines(design, fix.design),
+        isTried: play.fixes.includes(index),
+      })),
+      ...(typeof last === 'number' && { lastFix: this.#judgeFix(last) }),
+      ...(stage === 'done' && {
+        result: {
+          isCalled: call.chosen === call.answer,
+          movesOverPar: isGivenUp ? null : play.moves.length - answer.par,
+          isFixed: play.fixes.length === 1,
+          ...pick(puzzle, ['kind', 'takeaway']),
+        },
+      }),
+    };
+  }
+
+  /**
+   * Takes one action. A wrong call and a given-up attack lead on to the next part, and Fix it goes on until a fix is accepted.
+   *
+   * @param shouldStop Limits the time for judging an `edit`. One that is not judged doesn't count as a try.
+   * @throws IllegalMoveError if the action was not on offer.
+   */
+  act(
+    play: PuzzlePlay,
+    action: PuzzleAction,
+    shouldStop?: () => boolean,
+  ): { play: PuzzlePlay; view: PuzzleView } {
+    const assertOffered = (isOffered: boolean) => {
+      if (!isOffered)
+        throw new IllegalMoveError('That isn’t one of the choices now. Choose one of those shown.');
+    };
+    const update = (change: Partial<PuzzlePlay>) => {
+      const next = { ...play, ...change };
+      return { play: next, view: this.show(next) };
+    };
+    assertOffered(ACTION_STAGES[action.kind] === this.#getStage(play));
+    switch (action.kind) {
+      case 'call':
+        assertOffered(action.index in this.#requirements || action.index === this.#requirements.length);
+        return update({ call: action.index });
+      case 'move': {
+        const moves = [...play.moves, action.index];
+        const moved = update({ moves });
+        return moved.view.attack?.status === 'broken' ? update({ moves, attack: 'won' }) : moved;
+      }
+      case 'undo':
+      case 'restart':
+        assertOffered(play.moves.length > 0);
+        return update({ moves: action.kind === 'undo' ? play.moves.slice(0, -1) : [] });
+      case 'give up':
+        return update({ attack: 'given up' });
+      case 'fix':
+        assertOffered(action.index in this.#puzzle.fixes && !play.fixes.includes(action.index));
+        return update({ fixes: [...play.fixes, action.index] });
+      case 'edit': {
+        const verdict = judgeDesign(this.#specification, action.design, { shouldStop });
+        const result = verdict.verdict;
+        // One rejection is enough to record, which keeps the list short however often the player tries.
+        const edited = update(
+          result === 'not-judged' ? {} : { fixes: [...play.fixes.filter((one) => one !== result), result] },
+        );
+        return { ...edited, view: { ...edited.view, lastFix: { design: action.design, verdict } } };
+      }
+    }
+  }
+}

@@ -1,0 +1,146 @@
+/** The plain data of design review puzzles. */
+
+import type { Brief } from '../problem/brief.ts';
+import type { StoredRow } from '../races/stored-values.ts';
+import type { ReadbackSection } from '../readback/index.ts';
+import type { CounterexampleStep, DesignMistake, Verdict } from '../verdict.ts';
+
+export const PUZZLE_LEVELS = ['easy', 'medium', 'hard'] as const;
+export type PuzzleLevel = (typeof PUZZLE_LEVELS)[number];
+
+/** No attack needs this many moves, but a timer or a retry can go on forever. */
+export const MAX_ATTACK_MOVES = 40;
+
+export interface BugKind {
+  readonly id: string;
+  /** The standard name, such as "Write skew". */
+  readonly name: string;
+  /** The ID of the lesson that explains it. */
+  readonly lesson: string;
+  /** The broader kind under which the judge files this bug in a learner's own design. */
+  readonly mistake: DesignMistake;
+}
+
+export interface PuzzleAnswer {
+  /** The index of the requirement that `design` can break. */
+  readonly requirement: number;
+  /** The fewest moves that break it. */
+  readonly par: number;
+  /** The index of the one fix that the judge accepts. */
+  readonly fix: number;
+}
+
+/** A whole puzzle. Only its ID, title, level and story spoil nothing. */
+export interface Puzzle {
+  readonly id: string;
+  readonly title: string;
+  readonly level: PuzzleLevel;
+  readonly story: string;
+  readonly kind: BugKind;
+  /** The text of a problem with one `scenario`, in which the attack takes place. */
+  readonly problem: string;
+  /**
+   * A right design, which Call it shows instead of `design`. A teammate then makes `change`, which gives `design`. Every
+   * puzzle thus has all three parts, and a shared result can't tell that the design was right.
+   */
+  readonly original?: { readonly design: string; readonly change: string };
+  /** The design that has the bug. */
+  readonly design: string;
+  readonly fixes: readonly { readonly label: string; readonly design: string }[];
+  /** Two sentences that one could say in an interview. */
+  readonly takeaway: string;
+  /** What `solvePuzzle` returns. A test keeps it current. */
+  readonly answer: PuzzleAnswer;
+}
+
+/** A player's progress, which is all that has to be stored. */
+export interface PuzzlePlay {
+  /** The index of the requirement that was called. One past the last means that the design is right. */
+  readonly call?: number;
+  /** The index of each move among the choices at its turn. */
+  readonly moves: readonly number[];
+  readonly attack?: 'won' | 'given up';
+  /** The fixes that were tried, in order: the index of an offered one, or the verdict on the player's own. */
+  readonly fixes: readonly (number | 'accepted' | 'rejected')[];
+}
+
+export const NEW_PLAY: PuzzlePlay = { moves: [], fixes: [] };
+
+export type PuzzleAction =
+  | { readonly kind: 'call' | 'move' | 'fix'; readonly index: number }
+  | { readonly kind: 'undo' | 'restart' | 'give up' }
+  | { readonly kind: 'edit'; readonly design: string };
+
+/** An action or a move that was not on offer. Its message is for the player. */
+export class IllegalMoveError extends Error {}
+
+export interface AttackChoice {
+  readonly kind: 'step' | 'time' | 'fault';
+  /** Plain text for a button, such as `A: select seats`. No two choices have the same. */
+  readonly label: string;
+  /** The line of the design that is about to run. */
+  readonly line?: number;
+}
+
+export interface AttackView {
+  /** Who sends what. */
+  readonly scenario: string;
+  /** The requirement to break. Breaking any other counts too. */
+  readonly requirement: string;
+  /** An attack that has `held` has ended or run out of moves without breaking anything. */
+  readonly status: 'playing' | 'broken' | 'held';
+  readonly moveCount: number;
+  /** Everything that has happened. */
+  readonly steps: readonly CounterexampleStep[];
+  /** The index of the first step that the last move caused. */
+  readonly firstNewStep: number;
+  /** What the tables and caches hold now. */
+  readonly rows: readonly StoredRow[];
+  /** Steps come first, then time, then faults. There are none unless the status is `playing`. */
+  readonly choices: readonly AttackChoice[];
+  /** Once something is broken, the rejection that this very run earns. */
+  readonly verdict?: Verdict;
+}
+
+export interface PuzzleScore {
+  readonly isCalled: boolean;
+  /** It is null if the player gave up. */
+  readonly movesOverPar: number | null;
+  /** The first fix that was tried was right. */
+  readonly isFixed: boolean;
+}
+
+/** What a player may see. The answer to each part appears only once that part is over. */
+export interface PuzzleView extends Pick<Puzzle, 'id' | 'title' | 'level' | 'story'> {
+  readonly stage: 'call' | 'break' | 'fix' | 'done';
+  /** Each has a `condition`, such as "when nothing fails", unless it must always hold. */
+  readonly requirements: readonly { readonly text: string; readonly condition?: string }[];
+  /** What can fail, and what the design may assume about retries and calls, as Markdown sentences. */
+  readonly facts: readonly string[];
+  readonly brief: Brief;
+  readonly design: string;
+  readonly readback: readonly ReadbackSection[];
+  /** `change` is what a teammate then did to a design that was right. */
+  readonly call?: { readonly chosen: number; readonly answer: number; readonly change?: string };
+  /** The player's attack, or the shortest one if they gave up. */
+  readonly attack?: AttackView & { readonly par: number; readonly isGivenUp: boolean };
+  /** Each `diff` has the lines that change, starting with `-` or `+`. */
+  readonly fixes?: readonly {
+    readonly label: string;
+    readonly diff: readonly string[];
+    readonly isTried: boolean;
+  }[];
+  /** The last fix that was tried. One of the player's own has no label, and appears only in the reply to its `edit`. */
+  readonly lastFix?: { readonly label?: string; readonly design: string; readonly verdict: Verdict };
+  readonly result?: PuzzleScore & Pick<Puzzle, 'kind' | 'takeaway'>;
+}
+
+export const isPuzzleSolved = ({ isCalled, movesOverPar, isFixed }: PuzzleScore): boolean =>
+  isCalled && movesOverPar !== null && isFixed;
+
+/** Writes a result on one line that spoils nothing, not even par. */
+export function formatPuzzleScore({ isCalled, movesOverPar, isFixed }: PuzzleScore): string {
+  const mark = (isRight: boolean) => (isRight ? '✅' : '❌');
+  const moves = movesOverPar === null ? '' : movesOverPar > 0 ? ` (par +${movesOverPar})` : ' (par)';
+  return `${mark(isCalled)} Call it · ${mark(movesOverPar !== null)} Break it${moves} · ${mark(isFixed)} Fix it`;
+}

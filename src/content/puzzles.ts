@@ -1,0 +1,83 @@
+/** Loads the design review puzzles in `content/puzzles/`. `docs/contributing/puzzles.md` describes the files. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { type BugKind, PUZZLE_LEVELS, type Puzzle } from '@quorum/judge/puzzle-play';
+import { DESIGN_MISTAKES } from '@quorum/judge/verdict';
+import { requireDefined } from '@quorum/util';
+import { once, sortBy } from 'es-toolkit';
+import { z } from 'zod';
+import { projectRoot } from '../infra/content-loader.ts';
+import { parseYamlContent } from './yaml.ts';
+
+const FOLDER = 'content/puzzles';
+const KINDS_FILE = 'kinds';
+const MAX_DESIGN_LINES = 12;
+
+function readYaml<Schema extends z.ZodType>(name: string, schema: Schema): z.output<Schema> {
+  const file = `${FOLDER}/${name}.yaml`;
+  return parseYamlContent(readFileSync(join(projectRoot, file), 'utf8'), schema, file);
+}
+
+export const listBugKinds = once((): readonly BugKind[] =>
+  readYaml(
+    KINDS_FILE,
+    z.array(
+      z.strictObject({
+        id: z.string(),
+        name: z.string(),
+        lesson: z.string(),
+        mistake: z.enum(DESIGN_MISTAKES),
+      }),
+    ),
+  ),
+);
+
+const getPuzzleSchema = once(() => {
+  const text = z.string().trim().min(1);
+  const design = text.refine(
+    (one) => one.split('\n').length <= MAX_DESIGN_LINES,
+    `at most ${MAX_DESIGN_LINES} lines`,
+  );
+  const kinds = listBugKinds();
+  return z.strictObject({
+    title: text.max(40),
+    level: z.enum(PUZZLE_LEVELS),
+    kind: z.enum(kinds.map(({ id }) => id)).transform((id) =>
+      requireDefined(
+        kinds.find((kind) => kind.id === id),
+        'a kind of bug',
+      ),
+    ),
+    story: text.max(260),
+    problem: text,
+    original: z.strictObject({ design, change: text.max(200) }).optional(),
+    design,
+    fixes: z
+      .array(z.strictObject({ label: text.max(70), design: text }))
+      .min(3)
+      .max(4),
+    takeaway: text.max(400),
+    answer: z.strictObject({ requirement: z.int(), par: z.int(), fix: z.int() }),
+  });
+});
+
+/** @throws ContentFileError if the puzzle's file is malformed. */
+export const readPuzzle = (id: string): Puzzle => ({ id, ...readYaml(id, getPuzzleSchema()) });
+
+/**
+ * Lists the puzzles by level, and then by ID. The first call reads them.
+ *
+ * @throws ContentFileError if a file is malformed.
+ */
+export const listPuzzles = once((): readonly Puzzle[] =>
+  sortBy(
+    readdirSync(join(projectRoot, FOLDER))
+      .filter((file) => file.endsWith('.yaml'))
+      .map((file) => basename(file, '.yaml'))
+      .filter((id) => id !== KINDS_FILE)
+      .map(readPuzzle),
+    [({ level }) => PUZZLE_LEVELS.indexOf(level), 'id'],
+  ),
+);
+
+export const findPuzzle = (id: string): Puzzle | undefined => listPuzzles().find((one) => one.id === id);
