@@ -1,0 +1,156 @@
+import { existsSync } from 'node:fs';
+import { judgeDesign } from '@quorum/judge';
+import { parseProblem } from '@quorum/judge/problem-text';
+import { openAttack, PuzzleGame, solvePuzzle } from '@quorum/judge/puzzle';
+import {
+  formatPuzzleScore,
+  IllegalMoveError,
+  NEW_PLAY,
+  PUZZLE_LEVELS,
+  type PuzzleAction,
+} from '@quorum/judge/puzzle-play';
+import { describe, expect, it } from 'vitest';
+import { listBugKinds, listPuzzles, readPuzzle } from '../../../src/content/puzzles.ts';
+import { sampleSweep } from '../../support/sweep.ts';
+
+describe('the puzzles', () => {
+  const puzzles = listPuzzles();
+
+  it('cover every level and kind of bug, and one in five is right', () => {
+    expect(puzzles.length).toBeGreaterThanOrEqual(60);
+    expect(listBugKinds().length).toBeGreaterThanOrEqual(15);
+    for (const level of PUZZLE_LEVELS)
+      expect(puzzles.filter((one) => one.level === level).length).toBeGreaterThan(10);
+    for (const kind of listBugKinds()) {
+      expect(puzzles.filter((one) => one.kind === kind).length, kind.id).toBeGreaterThanOrEqual(2);
+      expect(
+        [`content/lessons/${kind.lesson}.md`, `scenarios/${kind.lesson}/lesson.md`].some(existsSync),
+        kind.id,
+      ).toBe(true);
+    }
+    expect(puzzles.filter(({ original }) => original).length / puzzles.length).toBeCloseTo(0.2, 1);
+  });
+
+  it.each(sampleSweep(puzzles, 8))('$id has the answer that the judge computes', (puzzle) => {
+    expect(solvePuzzle(puzzle)).toEqual(puzzle.answer);
+  });
+
+  it.each(sampleSweep(puzzles, 4))('$id has the same moves after a restart', (puzzle) => {
+    const { moves, view } = new PuzzleGame(puzzle).getShortestAttack();
+    expect(new PuzzleGame(puzzle).show({ ...NEW_PLAY, call: 0, moves }).attack).toMatchObject(view);
+  });
+});
+
+describe('a game', () => {
+  const puzzle = readPuzzle('shelter-adoption');
+  const { answer, fixes } = puzzle;
+  const game = new PuzzleGame(puzzle);
+  const call = { kind: 'call', index: answer.requirement } as const;
+  const wrongFix = { kind: 'fix', index: (answer.fix + 1) % fixes.length } as const;
+  const rightFix = { kind: 'fix', index: answer.fix } as const;
+  const giveUp = { kind: 'give up' } as const;
+
+  /** A string is the label of a move. */
+  const play = (...actions: (PuzzleAction | string)[]) =>
+    actions.reduce(
+      ({ play, view }, action) =>
+        game.act(
+          play,
+          typeof action === 'string'
+            ? { kind: 'move', index: view.attack!.choices.findIndex(({ label }) => label === action) }
+            : action,
+        ),
+      { play: NEW_PLAY, view: game.show(NEW_PLAY) },
+    ).view;
+
+  it('plays the rest of an attack once every order breaks the rule, and names the bug only at the end', () => {
+    const attack = [call, 'A: read dogs', 'B: read dogs'];
+    expect(play(...attack)).toMatchObject({
+      stage: 'fix',
+      attack: { status: 'broken', verdict: { verdict: 'rejected' } },
+    });
+    expect(JSON.stringify(play(...attack))).not.toMatch(/check-then-act|takeaway/i);
+    expect(formatPuzzleScore(play(...attack, rightFix).result!)).toBe(
+      '✅ Call it · ✅ Break it (par) · ✅ Fix it',
+    );
+  });
+
+  it('counts a roundabout attack', () => {
+    const view = play(
+      call,
+      'B: read dogs',
+      'B: crash, then retry',
+      'A: read dogs',
+      'B #2: read dogs',
+      rightFix,
+    );
+    expect(view.result?.movesOverPar).toBe(2);
+  });
+
+  it('shows the rows after a move, and takes it back', () => {
+    const moves = [call, 'A: read dogs', 'A: update dogs'];
+    expect(JSON.stringify(play(...moves).attack?.rows)).toContain('family-A');
+    expect(play(...moves, 'A: crash, no retry').attack).toMatchObject({ status: 'held', choices: [] });
+    expect(play(...moves, { kind: 'undo' })).toEqual(play(call, 'A: read dogs'));
+  });
+
+  it('gives nothing for a wrong call, giving up and a second fix', () => {
+    const actions = [
+      { kind: 'call', index: game.show(NEW_PLAY).requirements.length } as const,
+      giveUp,
+      wrongFix,
+    ];
+    expect(play(...actions)).toMatchObject({ stage: 'fix', lastFix: { verdict: { verdict: 'rejected' } } });
+    expect(play(...actions, rightFix).result).toMatchObject({
+      isCalled: false,
+      movesOverPar: null,
+      isFixed: false,
+    });
+  });
+
+  it('judges a fix of the player’s own, and doesn’t count a typo', () => {
+    const edit = (design: string) => ({ kind: 'edit', design }) as const;
+    const own = edit(
+      'table homes in dynamodb, key (dog)\non adopt:\n  insert into homes (:dog, :family) else return taken',
+    );
+    expect(play(call, giveUp, edit('nonsense'), own).result?.isFixed).toBe(true);
+    expect(play(call, giveUp, edit(puzzle.design), own).result?.isFixed).toBe(false);
+  });
+
+  it.each<PuzzleAction[]>([
+    [rightFix],
+    [{ kind: 'call', index: 9 }],
+    [call, call],
+    [call, { kind: 'undo' }],
+    [call, { kind: 'move', index: 0.5 }],
+    [call, giveUp, wrongFix, wrongFix],
+    [call, giveUp, rightFix, wrongFix],
+  ])('refuses what was not on offer (%#)', (...actions) => {
+    expect(() => play(...actions)).toThrow(IllegalMoveError);
+  });
+
+  it('offers no attack on a design that fails in every order', () => {
+    const { specification } = parseProblem(puzzle.problem).problem!;
+    const design = 'on adopt:\n  return ok';
+    expect(openAttack(specification, design, judgeDesign(specification, design).scenario!)).toBeUndefined();
+  });
+
+  it('finds a puzzle unfair if two fixes work', () => {
+    expect(() => solvePuzzle({ ...puzzle, fixes: [...fixes, fixes[answer.fix]!] })).toThrow(
+      'One fix must be accepted',
+    );
+  });
+});
+
+it.each(sampleSweep(listPuzzles(), 6))(
+  '$id can’t be fixed by doing nothing, or by refusing everyone',
+  ({ problem }) => {
+    const { specification } = parseProblem(problem, { isTrusted: true }).problem!;
+    for (const isRefusing of [false, true]) {
+      const flows = Object.entries(specification.operations).map(
+        ([name, { refusals = [] }]) => `on ${name}:\n  return ${(isRefusing && refusals[0]) || 'ok'}`,
+      );
+      expect(judgeDesign(specification, flows.join('\n')).verdict).toBe('rejected');
+    }
+  },
+);
