@@ -7,6 +7,7 @@ import { designJobHandlers } from '../features/design/worker.ts';
 import { examJobHandlers } from '../features/exam/worker.ts';
 import { exerciseJobHandlers } from '../features/exercises/worker.ts';
 import { interviewJobHandlers } from '../features/interview/worker.ts';
+import { puzzleJobHandlers } from '../features/puzzles/worker.ts';
 import { createRoundJobHandlers, roundPuzzleJob } from '../features/rounds/worker.ts';
 import { chooseRunsToCompareJob, createRunJobHandlers } from '../features/run-view/worker.ts';
 import { recordingJobHandlers } from '../history-files/worker.ts';
@@ -51,6 +52,7 @@ export default createWorkerJobDispatcher(
     ...examJobHandlers,
     ...exerciseJobHandlers,
     ...interviewJobHandlers,
+    ...puzzleJobHandlers,
     ...recordingJobHandlers,
   ],
   toTimeout,

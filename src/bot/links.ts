@@ -35,6 +35,10 @@ export const crossFeatureActions = {
     /** A select supplies the topic. */
     notation: noArgs,
   }),
+  puzzle: defineActions('design', {
+    /** Opens a design review puzzle in a new private message. Without an ID, it opens the learner's next one. */
+    review: z.object({ puzzleId: z.string().optional() }),
+  }),
   exercise: defineActions('exercise', {
     /** A select supplies the exercise as its value instead. */
     open: z.object({ exerciseId: z.string().optional() }),

@@ -30,6 +30,7 @@ import { createLeaderboardRepository } from '../../features/practice/store/leade
 import { createQuestionReportRepository } from '../../features/practice/store/question-reports.ts';
 import { recordAnswers } from '../../features/practice/store/recording.ts';
 import { createPracticeSessionRepository } from '../../features/practice/store/sessions.ts';
+import { createPuzzlePlayRepository } from '../../features/puzzles/store/plays.ts';
 import { createRoundRepository } from '../../features/rounds/store/rounds.ts';
 import { createRunConfigRepository } from '../../features/run-view/store/runs.ts';
 import { createWeekEntryRepository } from '../../features/week/store/entries.ts';
@@ -69,6 +70,7 @@ export function createStore(database: Database) {
     designs: createDesignRepository(database),
     ownProblems: createOwnProblemRepository(database),
     designSubmissions: createDesignSubmissionRepository(database),
+    puzzlePlays: createPuzzlePlayRepository(database),
     drafts: createDraftRepository(database),
     threads: createThreadBindingRepository(database),
     savedReplies: createSavedReplyRepository(database),

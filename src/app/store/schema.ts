@@ -23,6 +23,7 @@ import { questionReportTables } from '../../features/practice/store/question-rep
 import { reviewTables } from '../../features/practice/store/reviews.ts';
 import { sessionTables } from '../../features/practice/store/sessions.ts';
 import { leaderboardTables } from '../../features/practice/store/standings.ts';
+import { puzzlePlayTables } from '../../features/puzzles/store/plays.ts';
 import { roundTables } from '../../features/rounds/store/rounds.ts';
 import { runConfigTables } from '../../features/run-view/store/runs.ts';
 import { weekTables } from '../../features/week/store/tables.ts';
@@ -54,6 +55,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   designTables,
   designSubmissionTables,
   ownProblemTables,
+  puzzlePlayTables,
   draftTables,
   examTables,
   certificateTables,

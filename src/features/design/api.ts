@@ -2,10 +2,21 @@
 import type { Brief, BriefSection } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import type { ProblemMessage } from '@quorum/judge/problem-text';
+import type { AttackView } from '@quorum/judge/puzzle-play';
 import type { StressResult, StressSettings } from '@quorum/judge/stress-report';
 import type { DeepCheck, ProblemAudit, Verdict } from '@quorum/judge/verdict';
 
-export type DesignApi = SavedDesignsApi & JudgeApi & OwnProblemsApi;
+export type DesignApi = SavedDesignsApi & JudgeApi & OwnProblemsApi & AttackApi;
+
+/** Try to break it yourself: the user looks for the run that got their own submission rejected by Races. */
+export type AttackApi = {
+  /**
+   * Plays `moves` from the start, and keeps nothing. Each is an index into the `choices` of its turn. Call it with none to
+   * learn whether to offer the game: there is no `attack` if there is nothing to find, the search is too large, or the user
+   * is in an interview or an exam. A move that was not on offer is refused.
+   */
+  'design/attack': { input: { id: number; moves: readonly number[] }; output: { attack?: AttackView } };
+};
 
 /** Reads what learners saved in the free-form workspace of earlier versions. Nothing runs or changes it. */
 export type SavedDesignsApi = {

@@ -4,6 +4,7 @@ import type { MessageBlock } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { DeliveryRepository, DraftRepository, LearnerRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
+import type { PuzzleServices } from '../puzzles/index.ts';
 import type { DesignSubmission } from './api.ts';
 import type { DesignRepository } from './store/designs.ts';
 import type { OwnProblemRepository } from './store/own-problems.ts';
@@ -39,8 +40,8 @@ export type SubmissionListener = (
 ) => Promise<readonly MessageBlock[]>;
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface DesignServices {
-  readonly store: DesignStore;
+export interface DesignServices extends PuzzleServices {
+  readonly store: DesignStore & PuzzleServices['store'];
   readonly workers: WorkerPool;
   readonly learning: { readonly bank: QuestionBank };
   readonly onDesignSubmitted?: SubmissionListener;

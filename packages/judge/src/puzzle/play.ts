@@ -1,5 +1,6 @@
 /** The plain data of design review puzzles. */
 
+import { InvalidInputError } from '@quorum/util';
 import type { Brief } from '../problem/brief.ts';
 import type { StoredRow } from '../races/stored-values.ts';
 import type { ReadbackSection } from '../readback/index.ts';
@@ -72,7 +73,7 @@ export type PuzzleAction =
   | { readonly kind: 'edit'; readonly design: string };
 
 /** An action or a move that was not on offer. Its message is for the player. */
-export class IllegalMoveError extends Error {}
+export class IllegalMoveError extends InvalidInputError {}
 
 export interface AttackChoice {
   readonly kind: 'step' | 'time' | 'fault';

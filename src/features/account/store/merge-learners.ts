@@ -39,6 +39,7 @@ import type { ReplayedCardHistory, Review } from '../../practice/store/reviews.t
 import { reviewTables, rowToReview } from '../../practice/store/reviews.ts';
 import { sessionTables } from '../../practice/store/sessions.ts';
 import { removeFromLeaderboards, restoreToLeaderboards } from '../../practice/store/standings.ts';
+import { preparePuzzlePlayMerge, puzzlePlayTables } from '../../puzzles/store/plays.ts';
 import { markRoundResultsForRerender, roundTables } from '../../rounds/store/rounds.ts';
 import { prepareWeekEntryMerge, weekTables } from '../../week/store/tables.ts';
 import { guestSessionTables } from './guest-sessions.ts';
@@ -91,6 +92,7 @@ export async function mergeLearners(
     where other.slot = replies.slot and other.learner in ${ids} and other.learner <> replies.learner
       and (other.session is null, other.at, other.learner) < (replies.session is null, replies.at, replies.learner))`);
   await prepareWeekEntryMerge(tx, targetId, sourceId);
+  await preparePuzzlePlayMerge(tx, targetId, sourceId);
   for (const table of listReassignedTables(tx)) await reassignRows(tx, table, pair);
   await mergeBugHuntSolutions(tx, targetId, sourceId);
   await mergeDesignAnswerViews(tx, targetId, sourceId);
@@ -134,6 +136,7 @@ function listReassignedTables(tx: Transaction): PgTable[] {
     exerciseAttemptTables(tx).exerciseAttempts,
     designSubmissionTables(tx).designSubmissions,
     ownProblemTables(tx).ownProblems,
+    puzzlePlayTables(tx).puzzlePlays,
     draftTables(tx).drafts,
     examAttempts,
     examDesignSubmissions,

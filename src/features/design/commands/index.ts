@@ -4,6 +4,7 @@ import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../bot/command.ts';
 import { buildQuestionDesignRunConfig } from '../../../load-simulator/question-runs.ts';
+import { puzzleEndpoints } from '../../puzzles/index.ts';
 import {
   designActions,
   judgeActions,
@@ -66,7 +67,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     saved: savedSubcommand,
   },
   removed: removedDesignInputs,
-  endpoints: { ...designEndpoints, ...judgeEndpoints, ...ownProblemEndpoints },
+  endpoints: { ...designEndpoints, ...judgeEndpoints, ...ownProblemEndpoints, ...puzzleEndpoints },
   onFreeText: offerToUsePastedDesign,
   complete: (option, query) =>
     option === 'topic'

@@ -1,0 +1,15 @@
+/**
+ * Design review puzzles: the player calls a design's bug, breaks the design one move at a time, and fixes it. The rules
+ * are in `packages/judge/src/puzzle`. This feature has no command of its own: `/design` includes it as `review`.
+ *
+ * Reading order:
+ * 1. `plays.ts` opens a puzzle and saves each action in `store/plays.ts`. `next-puzzle.ts` chooses what to play.
+ * 2. `jobs.ts` declares the work that leaves the main thread, and `worker.ts` runs the game.
+ * 3. `chat/` has the subcommand, its buttons and its message.
+ * 4. `api.ts` describes the web app's views, which `endpoints.ts` serves.
+ */
+
+export { puzzleEndpoints } from './endpoints.ts';
+export { shortestAttackJob } from './jobs.ts';
+export type { PuzzleListener, PuzzleServices } from './services.ts';
+export type { PuzzlePlayRepository, StoredPuzzlePlay } from './store/plays.ts';

@@ -1,0 +1,16 @@
+import type { Puzzle, PuzzleLevel } from '@quorum/judge/puzzle-play';
+import { listPuzzles } from '../../content/puzzles.ts';
+import type { PuzzleContext } from './services.ts';
+
+/** Chooses an unfinished puzzle, or else the easiest unplayed one. It returns undefined if all are finished. */
+export async function chooseNextPuzzle(
+  { store, learner }: PuzzleContext,
+  level?: PuzzleLevel,
+): Promise<Puzzle | undefined> {
+  const plays = await store.puzzlePlays.list(learner.id);
+  const puzzles = listPuzzles().filter((puzzle) => level === undefined || puzzle.level === level);
+  const [unfinished] = plays.flatMap(({ puzzle, score }) =>
+    score ? [] : puzzles.filter(({ id }) => id === puzzle),
+  );
+  return unfinished ?? puzzles.find(({ id }) => !plays.some(({ puzzle }) => puzzle === id));
+}

@@ -1,0 +1,154 @@
+/** Opens puzzles and saves each action. Chat and the web app's endpoints both call these functions. */
+import { hash } from 'node:crypto';
+import { NEW_PLAY, type Puzzle, type PuzzleView } from '@quorum/judge/puzzle-play';
+import { JUDGE_VERSION } from '@quorum/judge/verdict';
+import { memoize } from 'es-toolkit';
+import { UserError } from '../../bot/command.ts';
+import { findPuzzle, listPuzzles } from '../../content/puzzles.ts';
+import type { PuzzleRequest, PuzzleState, PuzzleSummary } from './api.ts';
+import { editPuzzleJob, playPuzzleJob } from './jobs.ts';
+import type { PuzzleContext } from './services.ts';
+import type { StoredPuzzlePlay } from './store/plays.ts';
+
+const OLD_REVISION_NOTICE =
+  'That choice was for an earlier turn, so nothing changed. Here is where you are now.';
+const CHANGED_PUZZLE_NOTICE = 'This puzzle has been updated since you last played, so your moves were reset.';
+
+/** A new title, story or label leaves the moves valid, so it keeps the fingerprint. */
+const getFingerprint = memoize(({ problem, design, fixes, answer }: Puzzle): string =>
+  hash(
+    'sha256',
+    JSON.stringify([JUDGE_VERSION, problem, design, fixes.map((fix) => fix.design), answer]),
+  ).slice(0, 16),
+);
+
+function requirePuzzle(id: string): Puzzle {
+  const puzzle = findPuzzle(id.toLowerCase());
+  if (!puzzle)
+    throw new UserError(
+      'There is no puzzle with that ID. Run `/design review` without one to get your next puzzle.',
+    );
+  return puzzle;
+}
+
+/** Drops what can't be carried over to another version of the puzzle. Mistakes that were already made still count. */
+function resetMoves({ play, score }: StoredPuzzlePlay): Pick<StoredPuzzlePlay, 'play' | 'isReplay'> {
+  if (score) return { play: NEW_PLAY, isReplay: true };
+  const attack = play.attack === 'won' ? undefined : play.attack;
+  return {
+    play: { call: play.call, moves: [], attack, fixes: play.fixes.length > 0 ? ['rejected'] : [] },
+    isReplay: false,
+  };
+}
+
+async function loadPlay(
+  puzzle: Puzzle,
+  context: PuzzleContext,
+): Promise<{ row: StoredPuzzlePlay; notice?: string }> {
+  const { store, learner, now } = context;
+  const fingerprint = getFingerprint(puzzle);
+  const row = (await store.puzzlePlays.get(learner.id, puzzle.id)) ?? {
+    learner: learner.id,
+    puzzle: puzzle.id,
+    fingerprint,
+    revision: 0,
+    eventKey: '',
+    updatedAt: now(),
+    play: NEW_PLAY,
+    isReplay: false,
+    score: null,
+    finishedAt: null,
+  };
+  if (row.fingerprint === fingerprint) return { row };
+  const reset = { ...row, ...resetMoves(row), fingerprint, revision: row.revision + 1 };
+  return (await store.puzzlePlays.save(reset))
+    ? { row: reset, notice: CHANGED_PUZZLE_NOTICE }
+    : loadPlay(puzzle, context);
+}
+
+const toState = (
+  { revision, score, isReplay }: StoredPuzzlePlay,
+  view: PuzzleView,
+  notice?: string,
+): PuzzleState => ({
+  view,
+  revision,
+  score: score ?? undefined,
+  isReplay,
+  notice,
+});
+
+async function announceIfFinished(
+  puzzle: Puzzle,
+  { score, finishedAt, isReplay }: StoredPuzzlePlay,
+  context: PuzzleContext,
+): Promise<void> {
+  if (score && finishedAt !== null && !isReplay)
+    await context.onPuzzleFinished?.({ puzzle, score, finishedAt }, context);
+}
+
+/**
+ * Shows a puzzle where the learner left it.
+ *
+ * @throws UserError if there is no such puzzle.
+ */
+export async function openPuzzle(id: string, context: PuzzleContext): Promise<PuzzleState> {
+  const puzzle = requirePuzzle(id);
+  const { row, notice } = await loadPlay(puzzle, context);
+  const { view } = await context.workers.run(playPuzzleJob, { puzzle, play: row.play });
+  return toState(row, view, notice);
+}
+
+/**
+ * Takes one action and saves it. With an old revision, it changes nothing and returns the current state with a notice.
+ *
+ * @throws UserError or InvalidInputError if there is no such puzzle, or the action was not on offer.
+ */
+export async function actOnPuzzle(
+  { id, revision, action }: PuzzleRequest,
+  context: PuzzleContext,
+): Promise<PuzzleState> {
+  const { store, workers, eventKey, now } = context;
+  const puzzle = requirePuzzle(id);
+  const { row, notice } = await loadPlay(puzzle, context);
+  const refuse = async () => ({ ...(await openPuzzle(id, context)), notice: notice ?? OLD_REVISION_NOTICE });
+  if (row.eventKey === eventKey) {
+    // This request was saved, and then interrupted before it could reply.
+    await announceIfFinished(puzzle, row, context);
+    return openPuzzle(id, context);
+  }
+  if (row.revision !== revision) return refuse();
+  if (action.kind === 'replay' && !row.score)
+    throw new UserError('Finish your first attempt before you play this puzzle again.');
+
+  const { play, view } = await workers.run(
+    action.kind === 'edit' ? editPuzzleJob : playPuzzleJob,
+    action.kind === 'replay' ? { puzzle, play: NEW_PLAY } : { puzzle, play: row.play, action },
+  );
+  const next = {
+    ...row,
+    play,
+    eventKey,
+    revision: revision + 1,
+    updatedAt: now(),
+    isReplay: row.score !== null,
+  };
+  if (view.result && !row.score) {
+    const { isCalled, movesOverPar, isFixed } = view.result;
+    next.score = { isCalled, movesOverPar, isFixed };
+    next.finishedAt = next.updatedAt;
+  }
+  // An action that lost the race must not show its outcome, or a player could try every answer at once.
+  if (!(await store.puzzlePlays.save(next))) return refuse();
+  await announceIfFinished(puzzle, next, context);
+  return toState(next, view);
+}
+
+export async function listPuzzleSummaries({ store, learner }: PuzzleContext): Promise<PuzzleSummary[]> {
+  const plays = await store.puzzlePlays.list(learner.id);
+  return listPuzzles().map(({ id, title, level, story }) => {
+    const row = plays.find(({ puzzle }) => puzzle === id);
+    const status = row?.score ? 'finished' : row ? 'started' : 'not-started';
+    return { id, title, level, story, status, score: row?.score ?? undefined };
+  });
+}
