@@ -55,8 +55,8 @@ export async function preparePuzzlePlayMerge(
 ): Promise<void> {
   await tx.execute(sql`delete from puzzle_plays where learner = ${targetId} and exists (
     select 1 from puzzle_plays other
-    where other.learner = ${sourceId} and other.puzzle = puzzle_plays.puzzle and other.finished_at is not null
-      and (puzzle_plays.finished_at is null or other.finished_at < puzzle_plays.finished_at))`);
+    where other.learner = ${sourceId} and other.puzzle = puzzle_plays.puzzle and other."finishedAt" is not null
+      and (puzzle_plays."finishedAt" is null or other."finishedAt" < puzzle_plays."finishedAt"))`);
 }
 
 export type PuzzlePlayRepository = ReturnType<typeof createPuzzlePlayRepository>;
