@@ -11,7 +11,7 @@ problem: |
   always "Before a move, the desk never says the ward."
     for each find: reply != 'ward' or exists (attempted admit with the same id)
   always "The desk finds every patient."
-    for each find: reply = 'er' or reply = 'ward'
+    for each find: reply != 'unknown'
   scenario "A moves a patient while B looks him up."
     A sends admit while B sends find
 original:
