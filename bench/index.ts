@@ -43,6 +43,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   },
   ...LOAD_BENCHMARKS,
   par: async () => (await import('./par.ts')).benchmarkChallengePars(),
+  puzzles: async () => (await import('./puzzles.ts')).benchmarkPuzzles(),
   speech: async () => (await import('./speech.ts')).benchmarkSpeechModel(),
   stalls: async () => (await import('./stalls/index.ts')).benchmarkMainThreadBlocks(),
   'stalls-discord': async () => (await import('./stalls/index.ts')).benchmarkAcksBesideAttack(),

@@ -37,7 +37,10 @@ export const crossFeatureActions = {
   }),
   puzzle: defineActions('design', {
     /** Opens a design review puzzle in a new private message. Without an ID, it opens the learner's next one. */
-    review: z.object({ puzzleId: z.string().optional() }),
+    review: z.object({
+      puzzleId: z.string().optional(),
+      wording: z.enum(['notation', 'english']).optional(),
+    }),
   }),
   exercise: defineActions('exercise', {
     /** A select supplies the exercise as its value instead. */

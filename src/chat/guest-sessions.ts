@@ -29,6 +29,8 @@ export const toGuestUser = ({ id, name }: NamedUser): ChatUser => ({
 
 /** Each method resolves to undefined for a token that is forged, expired, used or revoked, without saying which. */
 export interface GuestSessions {
+  /** Returns the address of a page, given its path from the web app's root. It signs nobody in, so it can be shared. */
+  getPageUrl(path: string): string;
   /**
    * Returns the URL of a new link, which replaces any that the learner has not used.
    *

@@ -18,6 +18,8 @@ interface PlatformTraits {
   readonly hasClickableCommands?: true;
   /** The most characters that a form's text field can hold. */
   readonly maxFieldLength: number;
+  /** The most characters in one message, where that is few enough to affect a layout. */
+  readonly maxMessageLength?: number;
   /** True if the platform drops whatever exceeds `maxFieldLength`, instead of rejecting the input. */
   readonly truncatesLongFields?: true;
   /** Describes who may change channel-wide settings. */
@@ -43,6 +45,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
   discord: {
     name: 'Discord',
     maxFieldLength: 4000,
+    maxMessageLength: 2000,
     truncatesLongFields: true,
     formatCommand: (command) => command,
     managerDescription: 'a member with the Manage Channels or Manage Server permission',

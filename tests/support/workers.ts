@@ -16,6 +16,7 @@ import { examTextJobHandlers } from '../../src/features/exam/text-handlers.ts';
 import { probeDesignJob } from '../../src/features/interview/design/jobs.ts';
 import { scorecardRenderJob } from '../../src/features/interview/jobs.ts';
 import { interviewTextJobHandlers } from '../../src/features/interview/text-handlers.ts';
+import { puzzleJobHandlers } from '../../src/features/puzzles/worker.ts';
 import { roundImageJob, roundPuzzleJob } from '../../src/features/rounds/jobs.ts';
 import { generateRoundPuzzle } from '../../src/features/rounds/make-puzzle.ts';
 import { buildRoundImageView } from '../../src/features/rounds/scene.ts';
@@ -45,7 +46,12 @@ export const PIXEL_PICTURE: RenderedImage = {
 };
 
 /** Reading text draws nothing, so these jobs need no stubs. */
-const TEXT_JOB_HANDLERS = [...designTextJobHandlers, ...examTextJobHandlers, ...interviewTextJobHandlers];
+const TEXT_JOB_HANDLERS = [
+  ...designTextJobHandlers,
+  ...examTextJobHandlers,
+  ...interviewTextJobHandlers,
+  ...puzzleJobHandlers,
+];
 const SEARCH_JOB_NAMES = [judgeJob.name, probeDesignJob.name];
 const ACKNOWLEDGMENT_MS = 10;
 const UNLIMITED_BUDGET: JobBudget = {

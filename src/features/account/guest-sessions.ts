@@ -46,7 +46,10 @@ export function createGuestSessions(
     return access === 'departed';
   }
 
+  const getPageUrl = (path: string) => `${webApp.publicUrl.replace(/\/+$/, '')}/${path}`;
+
   return {
+    getPageUrl,
     async createLink(learner, user, channelRef, path) {
       const token = createToken();
       await store.guestSessions.saveLink(
@@ -62,7 +65,7 @@ export function createGuestSessions(
         now(),
       );
       // A browser sends the fragment to no server, so the token stays out of access logs and link previews.
-      return `${webApp.publicUrl.replace(/\/+$/, '')}/${SIGN_IN_PAGE}#${token}`;
+      return getPageUrl(`${SIGN_IN_PAGE}#${token}`);
     },
     async previewLink(linkToken) {
       const link = await findRow('link', linkToken);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
+import { defineActions, integerArg, noArgs, uniquenessTagArg } from '../../bot/action-id.ts';
 import { crossFeatureActions, judgedProblemArgs } from '../../bot/links.ts';
 import { TRAFFIC_FACTORS } from '../../load-simulator/model/run-config.ts';
 
@@ -42,6 +42,19 @@ export const judgeActions = {
 
 /** `explain` shows a submission in plain English. */
 export const readbackActions = defineActions('design', { explain: z.object({ submissionId: integerArg }) });
+
+/** `attack` opens Try to break it yourself, `move` continues it, and `steps` shows the judge's own counterexample. */
+export const attackActions = defineActions('design', {
+  attack: z.object({ submissionId: integerArg }),
+  /** The moves are one byte each, in base64url. A select supplies one more as its value. */
+  move: z.object({
+    submissionId: integerArg,
+    encodedMoves: z.string().optional(),
+    page: integerArg.optional(),
+    tag: uniquenessTagArg,
+  }),
+  steps: z.object({ submissionId: integerArg }),
+});
 
 /** Without a submission, the stress test uses the learner's draft. */
 const stressArgs = judgedProblemArgs.extend({

@@ -1,4 +1,5 @@
 import type { ProblemMessage } from '@quorum/judge/problem-text';
+import type { AttackView } from '@quorum/judge/puzzle-play';
 import type { ReadbackSection } from '@quorum/judge/readback';
 import type { StressResult, StressSettings } from '@quorum/judge/stress-report';
 import type { DeepCheck, ProblemAudit, Verdict } from '@quorum/judge/verdict';
@@ -81,6 +82,17 @@ export const judgeJob: WorkerJobDescriptor<DesignJobInput, Verdict> = {
   comesInBursts: true,
   metrics: [recordSimulationJobMetric],
   getWorkloadKey: (request) => JSON.stringify(request),
+};
+
+/** Plays moves against a design in one scenario. It returns undefined if there is nothing to find, or too much to search. */
+export const attackJob: WorkerJobDescriptor<
+  DesignJobInput & { readonly scenario: string; readonly moves: readonly number[] },
+  AttackView | undefined
+> = {
+  name: 'design-attack',
+  skipsCache: true,
+  // The moves then go to the thread that has opened the attack.
+  getWorkloadKey: ({ moves: _moves, ...request }) => JSON.stringify(request),
 };
 
 /** Runs `stressDesign`, and rejects with its errors. */

@@ -4,10 +4,12 @@ import { auditProblem, deepCheckDesign, judgeDesign, stressDesign } from '@quoru
 import { buildArchitectureGraph, createBrief, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
 import { getFollowUp, type Specification } from '@quorum/judge/problem';
 import { parseProblem } from '@quorum/judge/problem-text';
+import { type Attack, openAttack, SearchLimitError } from '@quorum/judge/puzzle';
 import { createReadback } from '@quorum/judge/readback';
 import type { StressSettings } from '@quorum/judge/stress-report';
 import { JUDGE_VERSION } from '@quorum/judge/verdict';
 import { InvalidInputError } from '@quorum/util';
+import { LRUCache } from 'lru-cache';
 import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
 import { addComponents, formatImportedBox } from '../../drawings/components.ts';
 import { importDrawing } from '../../drawings/drawing.ts';
@@ -19,6 +21,7 @@ import {
   type JobHandler,
 } from '../../infra/workers/job.ts';
 import {
+  attackJob,
   auditJob,
   type DesignJobInput,
   deepCheckJob,
@@ -33,6 +36,9 @@ import {
 } from './jobs.ts';
 import { summarizeSpecification } from './judge/rules.ts';
 import { recognizeDesign } from './recognize.ts';
+
+/** Opening an attack takes a search, which its later moves need not repeat. */
+const attacks = new LRUCache<string, Attack>({ max: 8 });
 
 export const designTextJobHandlers: readonly JobHandler[] = [
   defineJobHandler(recognizeDesignJob, recognizeDesign),
@@ -49,6 +55,21 @@ export const designTextJobHandlers: readonly JobHandler[] = [
     // An interrupted search must not be cached as a verdict. The pool retries it with a longer budget.
     if (verdict.verdict === 'not-judged' && isExhausted()) throw new BudgetExhaustedError();
     return verdict;
+  }),
+  defineJobHandler(attackJob, async ({ moves, ...request }, { readText, isExhausted }) => {
+    const key = JSON.stringify(request);
+    try {
+      const attack =
+        attacks.get(key) ??
+        openAttack(await loadSpecification(request, readText), request.text, request.scenario, isExhausted);
+      attacks.set(key, attack);
+      return attack?.play(moves, isExhausted);
+    } catch (error) {
+      if (!(error instanceof SearchLimitError)) throw error;
+      attacks.delete(key);
+      if (isExhausted()) throw new BudgetExhaustedError();
+      return undefined;
+    }
   }),
   defineJobHandler(stressJob, async (request, budget) => (await runStressTest(request, budget)).result),
   defineJobHandler(outlineJob, async ({ text, ...target }, { readText }) => {

@@ -9,6 +9,10 @@
  * 4. `api.ts` describes the web app's views, which `endpoints.ts` serves.
  */
 
+export { puzzleActions } from './actions.ts';
+export { buildNotationSection, formatSteps, presentAttack } from './chat/attack.ts';
+export { layOutTurn, type Section } from './chat/layout.ts';
+export { completePuzzle, puzzleActionHandlers, reviewSubcommand } from './chat/review.ts';
 export { puzzleEndpoints } from './endpoints.ts';
 export { shortestAttackJob } from './jobs.ts';
 export type { PuzzleListener, PuzzleServices } from './services.ts';

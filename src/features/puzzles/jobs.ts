@@ -7,7 +7,7 @@ type PlayJob = WorkerJobDescriptor<
 >;
 
 /** Shows a puzzle, after the action if there is one. It rejects with an InvalidInputError if that was not on offer. */
-export const playPuzzleJob: PlayJob = { name: 'puzzle-play' };
+export const playPuzzleJob: PlayJob = { name: 'puzzle-play', isInteractive: true, skipsCache: true };
 
 /** The same for an `edit`, which is judged like any other design that a user wrote. */
 export const editPuzzleJob: PlayJob = { name: 'puzzle-edit', comesInBursts: true };

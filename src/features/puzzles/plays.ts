@@ -22,7 +22,8 @@ const getFingerprint = memoize(({ problem, design, fixes, answer }: Puzzle): str
   ).slice(0, 16),
 );
 
-function requirePuzzle(id: string): Puzzle {
+/** @throws UserError if there is no such puzzle. */
+export function requirePuzzle(id: string): Puzzle {
   const puzzle = findPuzzle(id.toLowerCase());
   if (!puzzle)
     throw new UserError(

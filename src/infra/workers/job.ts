@@ -46,6 +46,11 @@ export interface WorkerJobDescriptor<Input, Output> {
    * should return what it has when time runs out.
    */
   readonly yieldsToOthers?: boolean;
+  /**
+   * True for a move in a game, which should not wait for verdicts and images. Such jobs have a thread of their own, so
+   * they must be short, and must run nothing that a user wrote.
+   */
+  readonly isInteractive?: boolean;
   /** Returns the size of the output's binary data, which counts against the cache limit. */
   getOutputBytes?(output: Output): number;
 }

@@ -48,7 +48,8 @@ const MAX_YIELDS = 5;
  *
  * A job starts in the fast lane, a thread that holds three jobs so that one can compute while the others wait
  * for native code. A second fast thread gains nothing on two cores. A job that outlasts its budget there restarts in
- * the slow lane, where it cannot delay short jobs unless memory is scarce (see `memory.ts`). Threads start on demand and exit when they are idle.
+ * the slow lane, where it cannot delay short jobs unless memory is scarce (see `memory.ts`).
+ * Interactive jobs have a third lane, again unless memory is scarce. Threads start on demand and exit when they are idle.
  *
  * @example
  * const workers = createWorkerPool({ workerFile });
@@ -73,6 +74,14 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
     runsLongJobs: true,
     // The lower limit holds a race search, and stops a larger job before the kernel would kill the whole process.
     maxHeapMb: hasLittleMemory ? 330 : 512,
+  });
+  const interactiveLane = new QueuedWorkerThread({
+    workerFile,
+    // A busy main thread hands out jobs only now and then, so the thread holds many.
+    concurrency: 32,
+    maxQueued: MAX_WAITING_IN_BURST,
+    runsLongJobs: false,
+    maxHeapMb: 256,
   });
   // Outputs are wrapped because the cache cannot store `undefined`.
   const cache = new LRUCache<string, { readonly output: unknown }>({
@@ -100,6 +109,8 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
     requester: Requester,
     execution: SharedJobExecution<unknown>,
   ): Promise<JobResponse> {
+    if (job.isInteractive && !hasLittleMemory)
+      return interactiveLane.run(createRequest(job, input, FAST_BUDGET_MS), requester, execution.signal);
     const workloadKey = job.getWorkloadKey?.(input);
     if (workloadKey === undefined || !slowWorkloads.get(workloadKey)) {
       const request = createRequest(job, input, FAST_BUDGET_MS);
@@ -185,7 +196,7 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
   }
 
   async function close(): Promise<void> {
-    await Promise.all([fastLane.close(), slowLane.close()]);
+    await Promise.all([fastLane.close(), slowLane.close(), interactiveLane.close()]);
   }
 
   return {

@@ -63,16 +63,25 @@ export class Attack {
   readonly #tolerated: number;
   readonly #before: readonly Move[];
   readonly #start: Position;
+  /** The time limit of the current call. */
+  #shouldStop: (() => boolean) | undefined;
   readonly #endings = new Map<string, RunFailure | undefined>();
   readonly #getReferee = memoize(
     (disturbances: number) => new Referee(this.#machine, listApplicableRules(this.#scenario, disturbances)),
   );
 
-  constructor(program: Program, scenario: Scenario, { requirement, holds }: Rule) {
+  constructor(
+    program: Program,
+    scenario: Scenario,
+    { requirement, holds }: Rule,
+    shouldStop?: () => boolean,
+  ) {
+    this.#shouldStop = shouldStop;
     this.requirement = requirement;
     this.#scenario = scenario;
     this.#tolerated = TOLERATED[holds];
-    this.#machine = new Machine(program, scenario, createSearchBudget(), (this.#tolerated & FAULT) !== 0);
+    const budget = createSearchBudget(() => this.#shouldStop?.() ?? false);
+    this.#machine = new Machine(program, scenario, budget, (this.#tolerated & FAULT) !== 0);
     const { before, state } = setUpScenario(this.#machine);
     this.#before = before;
     this.#start = this.#advance([], { move: { state, events: [] }, disturbances: 0 });
@@ -190,8 +199,10 @@ export class Attack {
    *
    * @param indexes The index of each move among the choices at its turn.
    * @throws IllegalMoveError if one was not on offer.
+   * @throws SearchLimitError if there are too many states, or `shouldStop` returns true. Discard the attack then.
    */
-  play(indexes: readonly number[]): AttackView {
+  play(indexes: readonly number[], shouldStop?: () => boolean): AttackView {
+    this.#shouldStop = shouldStop;
     const machine = this.#machine;
     const scenario = this.#scenario;
     const before = this.#before;
@@ -266,6 +277,7 @@ export function openAttack(
   if (!program) return undefined;
   const scenarios = specification.scenarios.filter(({ title }) => title === scenarioTitle);
   const { violation } = searchForViolation(program, scenarios, createSearchBudget(shouldStop));
-  const attack = violation?.broken && new Attack(program, violation.scenario, violation.broken.rule);
+  const attack =
+    violation?.broken && new Attack(program, violation.scenario, violation.broken.rule, shouldStop);
   return attack?.isTrivial ? undefined : attack;
 }

@@ -4,8 +4,15 @@ import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../bot/command.ts';
 import { buildQuestionDesignRunConfig } from '../../../load-simulator/question-runs.ts';
-import { puzzleEndpoints } from '../../puzzles/index.ts';
 import {
+  completePuzzle,
+  puzzleActionHandlers,
+  puzzleActions,
+  puzzleEndpoints,
+  reviewSubcommand,
+} from '../../puzzles/index.ts';
+import {
+  attackActions,
   designActions,
   judgeActions,
   ownProblemActions,
@@ -14,6 +21,7 @@ import {
 } from '../actions.ts';
 import { saveDesign } from '../design-cache.ts';
 import type { DesignServices } from '../services.ts';
+import { attackActionHandlers, attackEndpoints } from './attack.ts';
 import { designEndpoints } from './endpoints.ts';
 import { judgeEndpoints } from './judge-endpoints.ts';
 import { buildNotationReply } from './judge-replies.ts';
@@ -38,9 +46,16 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
   readOnly: true,
   summary: 'Submit a system design to the judge, which accepts it or shows how it fails.',
   defaultSubcommand: 'submit',
-  examples: ['/design submit payments', '/design stress payments 10x', '/design problem', '/design help'],
+  examples: [
+    '/design submit payments',
+    '/design review',
+    '/design stress payments 10x',
+    '/design problem',
+    '/design help',
+  ],
   subcommands: {
     submit: submitSubcommand,
+    review: reviewSubcommand,
     stress: stressSubcommand,
     problem: problemSubcommand,
     help: defineSubcommand({
@@ -67,19 +82,37 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     saved: savedSubcommand,
   },
   removed: removedDesignInputs,
-  endpoints: { ...designEndpoints, ...judgeEndpoints, ...ownProblemEndpoints, ...puzzleEndpoints },
+  endpoints: {
+    ...designEndpoints,
+    ...judgeEndpoints,
+    ...ownProblemEndpoints,
+    ...puzzleEndpoints,
+    ...attackEndpoints,
+  },
   onFreeText: offerToUsePastedDesign,
   complete: (option, query) =>
     option === 'topic'
       ? listHelpTitles(query).map((title) => ({ value: title, label: title }))
-      : completeJudgedProblem(query),
+      : option === 'puzzle'
+        ? completePuzzle(query)
+        : completeJudgedProblem(query),
   actions: bindActionHandlers(
-    { ...designActions, ...judgeActions, ...ownProblemActions, ...readbackActions, ...stressActions },
+    {
+      ...designActions,
+      ...judgeActions,
+      ...ownProblemActions,
+      ...readbackActions,
+      ...stressActions,
+      ...attackActions,
+      ...puzzleActions,
+    },
     {
       ...judgeActionHandlers,
       ...ownProblemActionHandlers,
       ...readbackActionHandlers,
       ...stressActionHandlers,
+      ...attackActionHandlers,
+      ...puzzleActionHandlers,
       open: {
         policy: allowAll,
         ackMode: 'reply',

@@ -28,7 +28,13 @@ import {
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { formatFollowUpSlug, getProblemDraftName } from '../../../lib/drafts.ts';
-import { judgeActions, ownProblemActions, readbackActions, stressActions } from '../actions.ts';
+import {
+  attackActions,
+  judgeActions,
+  ownProblemActions,
+  readbackActions,
+  stressActions,
+} from '../actions.ts';
 import type { DesignSubmission, JudgedProblemSummary, JudgeTarget, RecheckState } from '../api.ts';
 import {
   FROM_MEMORY_EXPLANATION,
@@ -325,11 +331,38 @@ function buildSizingOnlyBlocks({ summary: { sizingOnly } }: ResolvedTarget): Mes
   ];
 }
 
-/** With `showsText`, the reply includes the design, for a submission that the learner has not just written. */
+export const createStepsButton = (submissionId: number): Button => ({
+  action: attackActions.steps.id({ submissionId }),
+  label: 'Show the steps',
+});
+
+const buildAttackOfferBlocks = ({ id, verdict }: DesignSubmission): MessageBlock[] => [
+  heading(formatVerdictTitle(verdict)),
+  buildJudgeText(verdict.headline),
+  buildJudgeText(`**Requirement:** ${verdict.requirement}`),
+  text('Can you find the order of events that breaks it? Trying isn’t scored.'),
+  buttons(
+    {
+      action: attackActions.attack.id({ submissionId: id }),
+      label: 'Try to break it yourself',
+      style: 'primary',
+    },
+    createStepsButton(id),
+  ),
+];
+
+/**
+ * With `showsText`, the reply includes the design, for a submission that the learner has not just written. With
+ * `offersAttack`, it holds back the counterexample.
+ */
 export async function buildSubmissionReply(
   submission: DesignSubmission,
   context: DesignContext,
-  { showsText = false, notice = [] }: { showsText?: boolean; notice?: readonly MessageBlock[] } = {},
+  {
+    showsText = false,
+    offersAttack = false,
+    notice = [],
+  }: { showsText?: boolean; offersAttack?: boolean; notice?: readonly MessageBlock[] } = {},
 ): Promise<Reply> {
   const { id } = submission;
   const verdict = getShownVerdict(submission);
@@ -362,7 +395,9 @@ export async function buildSubmissionReply(
         createBriefButton(target),
       ];
   return privateReply(
-    ...(await buildShownVerdictBlocks(submission, context)),
+    ...(offersAttack
+      ? buildAttackOfferBlocks(submission)
+      : await buildShownVerdictBlocks(submission, context)),
     ...(verdict.verdict === 'not-judged' && !hasMistakes ? buildSizingOnlyBlocks(target) : []),
     ...(isAccepted && status === 'solved-with-help' ? [text(SOLVED_WITH_HELP_EXPLANATION)] : []),
     ...(isProof

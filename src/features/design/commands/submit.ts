@@ -31,6 +31,7 @@ import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';
 import { formatFollowUp, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
 import { loadDesign } from '../design-cache.ts';
+import { attackSubmission } from '../judge/attack.ts';
 import { presentListedDesign, requireListedDesign } from '../judge/listed-designs.ts';
 import {
   disputeSubmission,
@@ -158,7 +159,10 @@ async function judgeAndReply(
   if (looksLikeDrawing(source)) return buildImportReply(target, source, context);
   const designText = await saveAsDraft(target, source, context, openedHash);
   const { submission, notice } = await submitDesign(target, designText, context);
-  return buildSubmissionReply(submission, context, { notice });
+  // An assistant needs the steps to explain the verdict.
+  const offersAttack =
+    context.channelRef.platform !== 'mcp' && (await attackSubmission(submission, [], context)) !== undefined;
+  return buildSubmissionReply(submission, context, { notice, offersAttack });
 }
 
 export async function completeJudgedProblem(query: string): Promise<SelectOption[]> {

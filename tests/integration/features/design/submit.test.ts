@@ -38,7 +38,8 @@ it('goes from the starter to Accepted, which unlocks the follow-up and the other
   expect(await ana.runCommand('/design submit payments follow-up')).toContain('Solve `payments` first');
   expect(await ana.runCommand('/design submit stripe')).toMatch(/Operations.*`buy\(/s);
   expect(await ana.fill('Write design', {})).toContain('Rejected by the Paths test');
-  expect(await ana.fill('Edit design', { design: LOST_CHARGE_DESIGN })).toMatch(
+  expect(await ana.fill('Edit design', { design: LOST_CHARGE_DESIGN })).toContain('Try to break it yourself');
+  expect(await ana.press('Show the steps')).toMatch(
     /Rejected by the Races test.*Requirement:.*\n1\. .*Sequence diagram/s,
   );
   expect(await getStatus()).toBe('Attempted');

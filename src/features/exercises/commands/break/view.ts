@@ -2,6 +2,7 @@ import { formatVirtualTime, TraceNarrator } from '@quorum/sim';
 import type { RunMoment } from '@quorum/sim/exploration';
 import { formatCountWithNoun, getElementOrThrow, requireDefined, truncateAtWord } from '@quorum/util';
 import { crossFeatureActions } from '../../../../bot/links.ts';
+import { createRewindButtons } from '../../../../bot/stepper.ts';
 import { disambiguateNames, escapeDisplayName } from '../../../../chat/display-names.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../../chat/index.ts';
 import { type BreakItTask, getScoreOffsetUs, listBreakItTasks } from '../../../../grader/break-tasks.ts';
@@ -121,14 +122,10 @@ function renderControls(
 ): MessageBlock {
   const index = moments.indexOf(current);
   // The tag keeps the action ids of two disabled buttons distinct.
-  const createStepButton = (
-    label: string,
-    targetMoves: string,
-    moment: Pick<RunMoment, 'atUs'> | undefined,
-  ): Button => ({
+  const createStepButton = (label: string, moment: Pick<RunMoment, 'atUs'> | undefined): Button => ({
     action: exerciseActions.moment.id({
       taskId: task.id,
-      encodedMoves: targetMoves,
+      encodedMoves,
       atUs: moment?.atUs ?? 0,
       tag: label.charAt(0),
     }),
@@ -136,9 +133,17 @@ function renderControls(
     disabled: moment === undefined,
   });
   return buttons(
-    createStepButton('◀ Step', encodedMoves, moments[index - 1]),
-    createStepButton('Step ▶', encodedMoves, moments[index + 1]),
-    createStepButton('Undo', beforeLastMove?.encodedMoves ?? encodedMoves, moves.at(-1)),
+    createStepButton('◀ Step', moments[index - 1]),
+    createStepButton('Step ▶', moments[index + 1]),
+    ...createRewindButtons(moves.length, (kind) =>
+      exerciseActions.moment.id({
+        taskId: task.id,
+        ...(kind === 'undo'
+          ? { encodedMoves: beforeLastMove?.encodedMoves, atUs: moves.at(-1)?.atUs ?? 0 }
+          : { atUs: 0 }),
+        tag: kind.charAt(0),
+      }),
+    ),
     { action: exerciseActions.clue.id({ taskId: task.id }), label: 'Hint' },
     { action: exerciseActions.breakers.id({ taskId: task.id }), label: 'Leaderboard' },
   );

@@ -1,0 +1,115 @@
+/** `/design review` and its buttons. */
+import { PUZZLE_LEVELS, type PuzzleLevel } from '@quorum/judge/puzzle-play';
+import { z } from 'zod';
+import type { ActionHandlers } from '../../../bot/action-handlers.ts';
+import { integerArg } from '../../../bot/action-id.ts';
+import {
+  type ActionInteraction,
+  type AuthorizationPolicy,
+  allowAll,
+  defineSubcommand,
+  UserError,
+} from '../../../bot/command.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
+import { buttons, privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
+import { listPuzzles } from '../../../content/puzzles.ts';
+import { puzzleActions, type Wording } from '../actions.ts';
+import { chooseNextPuzzle } from '../next-puzzle.ts';
+import { actOnPuzzle, openPuzzle, requirePuzzle } from '../plays.ts';
+import type { PuzzleContext, PuzzleServices } from '../services.ts';
+import { buildPuzzleMessage, formatSharedResult } from './message.ts';
+
+async function buildOpeningReply(
+  { puzzleId, level, wording }: { puzzleId?: string; level?: PuzzleLevel; wording?: Wording },
+  context: PuzzleContext,
+): Promise<Reply> {
+  const id = puzzleId ?? (await chooseNextPuzzle(context, level))?.id;
+  if (id === undefined)
+    return privateReply(
+      text(
+        `You’ve finished every ${level ? `${level} ` : ''}puzzle. Name one to play it again, or write a design of your own with \`/design submit\`.`,
+      ),
+    );
+  return privateReply(...buildPuzzleMessage(await openPuzzle(id, context), { wording }, context));
+}
+
+const reviewInput = z.object({
+  puzzle: z
+    .string()
+    .max(200)
+    .optional()
+    .describe('A puzzle’s ID (default: your next puzzle)')
+    .meta({ hasAutocomplete: true }),
+  level: z.enum(PUZZLE_LEVELS).optional().describe('The level of your next puzzle'),
+});
+
+export const reviewSubcommand = defineSubcommand<PuzzleServices, typeof reviewInput>({
+  summary: 'Play a three-minute puzzle: spot a design’s bug, trigger it and fix it',
+  private: true,
+  policy: allowAll,
+  input: reviewInput,
+  run({ puzzle, level }, context) {
+    // In `/design review hard`, the level is in the puzzle's position.
+    const typedLevel = PUZZLE_LEVELS.find((one) => one === puzzle?.toLowerCase());
+    return buildOpeningReply(typedLevel ? { level: typedLevel } : { puzzleId: puzzle, level }, context);
+  },
+});
+
+export const completePuzzle = (query: string): SelectOption[] =>
+  listPuzzles()
+    .map(({ id, title, level }) => ({ value: id, label: `${title} (${level})` }))
+    .filter(({ value, label }) => `${value} ${label}`.toLowerCase().includes(query.toLowerCase()));
+
+/** Handlers touch only the requester's own row, so this keeps a stray press from making a move in their puzzle. */
+const playerOnly: AuthorizationPolicy<unknown, ActionInteraction<{ playerId: number }>> = {
+  audienceDescription: 'the player',
+  check({ args }, { learner }) {
+    if (args.playerId !== learner.id)
+      throw new UserError('That is someone else’s puzzle. Run `/design review` to play your own.');
+  },
+};
+
+export const puzzleActionHandlers: ActionHandlers<typeof puzzleActions, PuzzleServices> = {
+  review: {
+    policy: allowAll,
+    ackMode: 'private',
+    run: ({ args }, context) => buildOpeningReply(args, context),
+  },
+  play: {
+    policy: playerOnly,
+    ackMode: 'update',
+    async run({ args, selectedValues }, context) {
+      const { puzzleId: id, revision, kind } = args;
+      // The game refuses an index of -1 like any other that is not on offer.
+      const index = args.index ?? integerArg.catch(-1).parse(selectedValues[0]);
+      const state = await actOnPuzzle({ id, revision, action: { kind, index } }, context);
+      return reply(...buildPuzzleMessage(state, args, context));
+    },
+  },
+  turn: {
+    policy: playerOnly,
+    ackMode: 'update',
+    run: async ({ args }, context) =>
+      reply(...buildPuzzleMessage(await openPuzzle(args.puzzleId, context), args, context)),
+  },
+  result: {
+    policy: playerOnly,
+    ackMode: 'reply',
+    isAlwaysPublic: true,
+    async run({ args }, context) {
+      const puzzle = requirePuzzle(args.puzzleId);
+      const score = (await context.store.puzzlePlays.get(context.learner.id, puzzle.id))?.score;
+      if (!score) throw new UserError('Finish the puzzle before you share your result.');
+      return reply(
+        text(
+          `**${escapeDisplayName(context.user.name)}** · ${formatSharedResult(puzzle, score, context).join('\n')}`,
+        ),
+        buttons({
+          action: puzzleActions.review.id({ puzzleId: puzzle.id }),
+          label: 'Play',
+          style: 'primary',
+        }),
+      );
+    },
+  },
+};

@@ -1,0 +1,107 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { toPlainText } from '../../../../src/chat/index.ts';
+import { readPuzzle } from '../../../../src/content/puzzles.ts';
+import { attackJob } from '../../../../src/features/design/jobs.ts';
+import type { PuzzleRequest, PuzzleState } from '../../../../src/features/puzzles/api.ts';
+import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
+import { waitForIdleStores } from '../../../support/engine.ts';
+import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
+import { LOST_CHARGE_DESIGN } from '../../../support/judged-designs.ts';
+import { findOwnProblemId, LOCKER_PROBLEM, WRONG_LOCKER_DESIGN } from '../../../support/own-problems.ts';
+
+const puzzle = readPuzzle('shelter-adoption');
+const { id, answer } = puzzle;
+const ana = createGroupMember('Ana');
+
+let group: TestStudyGroup;
+beforeEach(async () => {
+  group = await TestStudyGroup.open();
+});
+afterEach(async () => {
+  await waitForIdleStores();
+  expect(group.site.errors).toEqual([]);
+});
+
+async function call<Output = PuzzleState>(endpoint: string, input: object, member = ana): Promise<Output> {
+  const result = await group.site.bot.callEndpoint({ endpoint, id: crypto.randomUUID(), input, ...member });
+  if ('failure' in result) throw new Error(result.message);
+  return result.output as Output;
+}
+
+const open = (member = ana) => call('design/puzzle', { id }, member);
+const act = async (action: PuzzleRequest['action'], member = ana) =>
+  call('design/puzzle-act', { id, revision: (await open(member)).revision, action }, member);
+const getRow = async () => (await group.site.store.puzzlePlays.get(await group.getLearnerId(ana), id))!;
+
+const AT_PAR = [
+  { kind: 'call', index: answer.requirement },
+  { kind: 'move', index: 0 },
+  { kind: 'move', index: 1 },
+  { kind: 'fix', index: answer.fix },
+] as const;
+
+it('scores only the first attempt, which can’t be reset, and reveals the bug only at its end', async () => {
+  const sent = [
+    await call('design/puzzles', {}),
+    await open(),
+    await act(AT_PAR[0]),
+    await act({ kind: 'give up' }),
+  ];
+  for (const secret of [puzzle.kind.id, puzzle.takeaway, '"fix":'])
+    expect(JSON.stringify(sent)).not.toContain(secret);
+  await expect(act({ kind: 'replay' })).rejects.toThrow('Finish your first attempt');
+  const { score } = await act({ kind: 'edit', design: puzzle.fixes[answer.fix]!.design });
+  expect(score).toEqual({ isCalled: true, movesOverPar: null, isFixed: true });
+  await act({ kind: 'replay' });
+  for (const action of AT_PAR) await act(action);
+  expect(await open()).toMatchObject({ score, isReplay: true, view: { result: { movesOverPar: 0 } } });
+});
+
+it('takes only one of several answers that are sent at once', async () => {
+  const states = await Promise.all(
+    [0, 1, 2].map((index) => call('design/puzzle-act', { id, revision: 0, action: { kind: 'call', index } })),
+  );
+  expect(states.filter(({ notice }) => !notice)).toHaveLength(1);
+  expect(new Set(states.map(({ view }) => view.call?.chosen))).toEqual(new Set([(await getRow()).play.call]));
+});
+
+it('resumes an unfinished puzzle, and resets only the moves if it has changed', async () => {
+  for (const action of AT_PAR.slice(0, 2)) await act(action);
+  expect(await group.perform(ana, '/design review easy')).toMatch(/Adopt a dog.*Move 2/s);
+  await group.site.store.puzzlePlays.save({ ...(await getRow()), revision: 3, fingerprint: 'older' });
+  expect(await group.perform(ana, '/design review')).toMatch(/has been updated.*Good call.*Move 1/s);
+});
+
+it('exports and erases a player’s progress', async () => {
+  await act(AT_PAR[0]);
+  const { learners, puzzlePlays } = group.site.store;
+  const learner = await group.getLearnerId(ana);
+  expect((await learners.exportData(learner)).puzzlePlays).toMatchObject([{ puzzle: id }]);
+  await learners.erase(learner);
+  expect(await puzzlePlays.list(learner)).toEqual([]);
+});
+
+it('lets a learner break their own rejected design before it shows the steps', async () => {
+  const problem = findOwnProblemId(await group.perform(ana, `/design problem\n${LOCKER_PROBLEM}`));
+  const rejection = await group.perform(ana, `/design submit ${problem}\n${WRONG_LOCKER_DESIGN}`);
+  expect(rejection).toContain('[Try to break it yourself] [Show the steps]');
+  expect(rejection).not.toContain('\n1. ');
+  expect(await group.perform(ana, 'design:attack')).toContain('Move 1');
+  expect(await group.perform(ana, 'design:move:1:AA')).toContain('Move 2');
+  expect(await group.perform(ana, 'design:move:1:AAE')).toContain('You broke it in 2 moves');
+  expect(await group.perform(ana, 'design:steps')).toContain('\n1. ');
+  expect(await call('design/attack', { id: 1, moves: [0, 1] })).toMatchObject({
+    attack: { status: 'broken' },
+  });
+  await expect(call('design/attack', { id: 1, moves: [99] })).rejects.toThrow('isn’t possible');
+});
+
+it('shows the steps at once to an assistant, during an interview, and if the attack is too large', async () => {
+  const submit = async (member = ana) =>
+    toPlainText((await group.attempt(member, `/design submit payments\n${LOST_CHARGE_DESIGN}`))!.blocks);
+  expect(await submit(createGroupMember('Max', {}, { platform: 'mcp' }))).toContain('\n1. ');
+  await group.perform(ana, '/mock start solo ticket-sales');
+  expect(await submit()).toContain('\n1. ');
+  group.site.workers.stub(attackJob, () => Promise.reject(new JobTimeoutError(10_000)));
+  expect(await submit(createGroupMember('Ben'))).toContain('\n1. ');
+});

@@ -1,0 +1,92 @@
+import { PuzzleGame } from '@quorum/judge/puzzle';
+import { NEW_PLAY, type Puzzle, type PuzzlePlay, type PuzzleView } from '@quorum/judge/puzzle-play';
+import { expect, it } from 'vitest';
+import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
+import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../../../adapters/slack/encode.ts';
+import { buildMovePicker, MAX_BUTTON_LABEL_LENGTH } from '../../../../src/bot/stepper.ts';
+import { type MessageBlock, type Platform, toPlainText } from '../../../../src/chat/index.ts';
+import { listPuzzles } from '../../../../src/content/puzzles.ts';
+import type { Wording } from '../../../../src/features/puzzles/actions.ts';
+import { CODE_COLUMNS, wrapCode } from '../../../../src/features/puzzles/chat/layout.ts';
+import { buildPuzzleMessage } from '../../../../src/features/puzzles/chat/message.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
+
+/** Lists every turn of a game at par, every move that leaves it, a given-up attack and every fix. */
+function listViews(puzzle: Puzzle): PuzzleView[] {
+  const game = new PuzzleGame(puzzle);
+  const called = { ...NEW_PLAY, call: 0 };
+  const givenUp: PuzzlePlay = { ...called, attack: 'given up' };
+  const { moves } = game.getShortestAttack();
+  return [
+    ...[NEW_PLAY, called, givenUp].map((play) => game.show(play)),
+    ...moves.flatMap((_, turn) => {
+      const play = { ...called, moves: moves.slice(0, turn) };
+      return game.show(play).attack!.choices.map((_, index) => game.act(play, { kind: 'move', index }).view);
+    }),
+    ...puzzle.fixes.map((_, index) => game.act(givenUp, { kind: 'fix', index }).view),
+  ];
+}
+
+function listPages(view: PuzzleView, wording: Wording, platform: Platform, page = 0): MessageBlock[][] {
+  const blocks = buildPuzzleMessage(
+    { view, revision: 99_999, isReplay: false },
+    { wording, page },
+    {
+      learner: { id: 999_999_999 },
+      channelRef: { platform, workspaceId: '1', channel: '2' },
+      user: { platform, workspaceId: '1', id: '3', name: 'Ana' },
+    },
+  );
+  return [
+    blocks,
+    ...(toPlainText(blocks).includes('[More (') ? listPages(view, wording, platform, page + 1) : []),
+  ];
+}
+
+const ENCODERS = {
+  discord: (blocks: MessageBlock[]) => encodeDiscordReply(blocks, { extras: 'first' }).parts,
+  slack: (blocks: MessageBlock[]) => packBlocksIntoSlackMessages(encodeSlackBlocks(blocks, () => undefined)),
+};
+
+function listTooWide(block: MessageBlock): string[] {
+  if (block.kind === 'code') return block.source.split('\n').filter((line) => line.length > CODE_COLUMNS);
+  if (block.kind === 'buttons')
+    return block.buttons.map(({ label }) => label).filter((label) => label.length > MAX_BUTTON_LABEL_LENGTH);
+  return toPlainText([block])
+    .split(/\s/)
+    .filter((word) => word.length > CODE_COLUMNS);
+}
+
+it.each(sampleSweep(listPuzzles(), 4))('fits every turn of $id in one message on a phone', (puzzle) => {
+  for (const view of listViews(puzzle))
+    for (const platform of ['discord', 'slack'] as const)
+      for (const wording of ['notation', 'english'] as const) {
+        const pages = listPages(view, wording, platform);
+        for (const blocks of pages) {
+          expect(ENCODERS[platform](blocks), toPlainText(blocks)).toHaveLength(1);
+          expect(blocks.flatMap(listTooWide)).toEqual([]);
+        }
+        const shown = toPlainText(pages.flat());
+        expect(shown.includes(puzzle.takeaway)).toBe(view.stage === 'done');
+        for (const { label } of view.attack?.choices ?? []) expect(toPlainText(pages[0]!)).toContain(label);
+        for (const { text } of view.lastFix?.verdict.counterexample ?? []) expect(shown).toContain(text);
+      }
+});
+
+it('wraps code without losing any, even without spaces or with a deep indent', () => {
+  for (const line of ['x'.repeat(100), `${' '.repeat(60)}return ok`, '  select a from b '.repeat(9)]) {
+    const lines = wrapCode(line);
+    expect(lines.join('').replaceAll(' ', '')).toBe(line.replaceAll(' ', ''));
+    expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(CODE_COLUMNS);
+  }
+});
+
+it('uses a menu only for more moves than buttons can hold', () => {
+  const listKinds = (length: number) =>
+    buildMovePicker(
+      Array.from({ length }, () => ({ label: 'Wait' })),
+      String,
+    ).blocks.map(({ kind }) => kind);
+  expect(listKinds(20)).toEqual(Array(4).fill('buttons'));
+  expect(listKinds(21)).toEqual(['select']);
+});
