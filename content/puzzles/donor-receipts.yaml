@@ -63,4 +63,4 @@ fixes:
       on message in jobs:
         call email idempotency key :gift
 takeaway: If I mark an event as handled and then crash, the retry skips work that never happened. I'd do the work first, with an idempotency key, and mark it afterward.
-answer: { requirement: 1, par: 3, fix: 1 }
+answer: { requirement: 1, par: 2, fix: 1 }

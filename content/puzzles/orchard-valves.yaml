@@ -79,4 +79,4 @@ fixes:
       on message in stops:
         call shut
 takeaway: A plain queue can deliver a later command first, even to a single worker. I'd give related commands the same ordering key, so that they are handled in turn.
-answer: { requirement: 2, par: 4, fix: 0 }
+answer: { requirement: 2, par: 2, fix: 0 }

@@ -345,3 +345,18 @@ on total:
     expect(describeLater(REPORTS.replace('is a period of time', '7 values'))).toContain('report');
   });
 });
+
+it('checks the values that a call was given, even if its other fields determine the right ones', () => {
+  const problem = `field amount: tested with 10
+operation buy (purchase, amount): identified by purchase
+call charge (purchase, amount): to bank, idempotent
+always "The right amount is charged."
+  for each charge: exists (attempted buy with the same purchase and amount)`;
+  const createDesign = (amount: string) => `table orders in db, key (purchase)
+on buy:
+  insert into orders (:purchase, amount = ${amount}) else return ok
+on change in orders:
+  call charge`;
+  expect(judge(problem, createDesign(':amount'))).toBe('accepted');
+  expect(judge(problem, createDesign(':amount + 1'))).toContain('`amount` 11');
+});

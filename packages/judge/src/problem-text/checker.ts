@@ -130,13 +130,17 @@ export class RunChecker {
     return Array.isArray(note?.calls) && note.calls.includes(row.id);
   }
 
-  /** Gives a call its time, and the fields that its own determine. */
+  /** Gives a call its time, and the fields that its own determine. Those that the design passed stay as they are, right or wrong. */
   #placeCall(row: CallRow): CallRow {
     const next = this.#requests.findIndex(
       ({ key, phase }) => phase !== 'clients' && this.#wasCalledBefore(row, this.#getNote('sent', key)),
     );
     const { seconds = 0 } = this.#requests.at(Math.max(next, 0) - 1) ?? {};
-    return { ...row, seconds, values: this.#model.addKnownValues(row.values, this.#plan.actors) };
+    return {
+      ...row,
+      seconds,
+      values: { ...this.#model.addKnownValues(row.values, this.#plan.actors), ...row.values },
+    };
   }
 
   /** A reply may have more than was asked for, such as the ID beside each post. */

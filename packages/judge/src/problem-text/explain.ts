@@ -74,7 +74,8 @@ class Explainer {
     return [
       describeKey(sameFields, (name) => this.#evaluation.readColumn({ name }, this.#scope)),
       windowSeconds ? ` in the last ${formatSpokenDuration(windowSeconds).replace(/^1 (?=\w+$)/, '')}` : '',
-      whereText ? ` where \`${whereText}\`` : '',
+      // That two clients have different values goes without saying.
+      whereText && !/^(\w+) != this \1$/.test(whereText) ? ` where \`${whereText}\`` : '',
     ].join('');
   }
 
@@ -134,7 +135,11 @@ class Explainer {
     const own = this.#scope.row;
     const fact = describeRow(model, row);
     if (fact === describeRow(model, own)) return REPEATED;
-    const filters = row.request ? this.#describeFilters(query) : '';
+    const filters = row.request
+      ? this.#describeFilters(query)
+      : query.relation === 'earlier'
+        ? ' before that'
+        : '';
     const isAlike =
       row.table === own.table && [row, own].every((one) => one.status === 'ok' && !(REPLY in one.values));
     const clause = isAlike && row.request ? `so did ${row.request.client}'s` : fact;
@@ -195,7 +200,12 @@ export function explainFailure(evaluation: Evaluation, { condition }: Check, sco
   const facts = uniq(new Explainer(evaluation, scope).listFacts(condition, true));
   // A refusal is an excuse, which a reader assumes to be absent unless the scenario mentions it.
   const telling = facts.filter((fact) => !fact.includes(' was not refused'));
-  return joinWithAnd(telling.length > 0 ? telling : facts);
+  const [replies, others] = partition(telling.length > 0 ? telling : facts, (fact) =>
+    fact.startsWith(EXPECTED_REPLY),
+  );
+  // Several facts come from the alternatives of an `or`, so any of the replies would do.
+  const options = joinWithOr(replies.map((fact) => fact.slice(EXPECTED_REPLY.length)));
+  return [joinWithAnd(others), options && EXPECTED_REPLY + options].filter(Boolean).join(', so ');
 }
 
 /**

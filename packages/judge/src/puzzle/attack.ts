@@ -7,6 +7,7 @@
  */
 import { isEqual, memoize, once, sortBy, uniqBy } from 'es-toolkit';
 import { compileDesign, createRaceVerdict } from '../judge.ts';
+import { listExpressions, listTerms } from '../notation/syntax.ts';
 import type { Rule, Scenario, Specification } from '../problem/specification.ts';
 import { describeRun } from '../races/counterexample.ts';
 import {
@@ -26,9 +27,10 @@ import { Referee, type RunFailure } from '../races/referee.ts';
 import { searchForViolation } from '../races/search.ts';
 import { EndlessWorkError, getLastState } from '../races/sequential.ts';
 import { createSearchBudget, type InternedRun } from '../races/state.ts';
+import type { Event } from '../races/step.ts';
 import { listStoredRows } from '../races/stored-values.ts';
 import { createTrace } from '../races/trace.ts';
-import { getChoiceOrder, labelChoices } from './choices.ts';
+import { getChoiceOrder, isPreliminary, labelChoices } from './choices.ts';
 import { type AttackView, IllegalMoveError, MAX_ATTACK_MOVES } from './play.ts';
 
 /** If the rest of a run has more states than this, the player goes on until it has fewer. */
@@ -53,6 +55,12 @@ interface Position {
 
 const identify = ({ world, runs }: State, disturbances: number): string =>
   `${disturbances} ${world.id} ${runs.map(({ id }) => id).sort()}`;
+
+const isTimeDependent = (event: Event): boolean =>
+  event.kind === 'statement' &&
+  listTerms(listExpressions(event.statement)).some(
+    ({ kind }) => kind !== 'name' && kind !== 'literal' && kind !== 'uuid',
+  );
 
 /** One design in one scenario. It keeps nothing about a player, so any number of them can share it. */
 export class Attack {
@@ -124,18 +132,20 @@ export class Attack {
     return isReturn && this.#machine.isIndependent(state, run);
   }
 
-  /** A move in which a run only arrives goes on to that run's first statement. */
+  /** A move in which a run only arrives and works in memory goes on to that run's next statement. */
   #skipArrival(move: Move): Move[] {
-    const [first, second] = move.events;
+    const [first] = move.events;
     const run = move.state.runs.at(-1);
-    if (first?.kind !== 'start' || second || !run || !isEqual(run.value.start, first.run.start))
+    // Reading the clock or drawing an ID is a step of its own, because it matters when that happens.
+    const isArrival = move.events.every((event) => isPreliminary(event) && !isTimeDependent(event));
+    if (first?.kind !== 'start' || !isArrival || !run || !isEqual(run.value.start, first.run.start))
       return [move];
     const next =
       this.#machine.listReadyRuns(move.state).includes(run) && run.value.flow === first.run.flow
         ? this.#machine.listSteps(move.state, [run])
         : [];
     return next.length > 0
-      ? next.map(({ state, events }) => ({ state, events: [first, ...events] }))
+      ? next.map(({ state, events }) => ({ state, events: [...move.events, ...events] }))
       : [move];
   }
 

@@ -1,15 +1,16 @@
 /** Names the moves of an attack in a few words, which fit on a phone's button. */
+import { difference, without } from 'es-toolkit';
 import { isTableStatement, type Statement } from '../notation/syntax.ts';
 import type { Machine } from '../races/machine.ts';
 import type { Move } from '../races/move.ts';
 import { getInstruction } from '../races/program.ts';
 import { type Event, findClient } from '../races/step.ts';
+import { formatValue } from '../races/stored-values.ts';
 import { createTrace, type TraceEvent } from '../races/trace.ts';
 import { formatSpokenDuration } from '../spoken-duration.ts';
 import type { AttackChoice } from './play.ts';
 
 const FAULT_LABELS: Partial<Record<Event['kind'], string>> = {
-  duplicate: 'arrives twice',
   'crash and retry': 'crash, then retry',
   crash: 'crash, no retry',
   'time out and retry': 'call times out, retry',
@@ -21,7 +22,6 @@ const FAULT_LABELS: Partial<Record<Event['kind'], string>> = {
 
 /** Nothing retries a tick, but the next one comes anyway. */
 const TIMER_FAULT_LABELS: typeof FAULT_LABELS = {
-  duplicate: 'runs twice',
   crash: 'crash',
   'time out': 'call times out',
 };
@@ -45,7 +45,9 @@ const READ_NOTES: Partial<Record<string, string>> = {
 
 function getKind({ events: [first] }: Move): AttackChoice['kind'] {
   if (first?.kind === 'time') return 'time';
-  return first && (!('run' in first) || first.kind in FAULT_LABELS) ? 'fault' : 'step';
+  return first && (!('run' in first) || first.kind === 'duplicate' || first.kind in FAULT_LABELS)
+    ? 'fault'
+    : 'step';
 }
 
 /** Returns a key that keeps each client's button in its place from one move to the next. */
@@ -56,10 +58,12 @@ export function getChoiceOrder(move: Move): string {
 }
 
 function labelStatement(statement: Statement): string {
+  if (statement.verb === 'select' && statement.isForUpdate) return `read ${statement.table} for update`;
   if (isTableStatement(statement))
     return `${statement.verb === 'select' ? 'read' : statement.verb} ${statement.table}`;
   if (statement.verb === 'call') return `call ${statement.name}`;
   if (statement.verb === 'send') return `${statement.command ?? 'send to'} ${statement.queue}`;
+  if (statement.verb === 'compute') return `take ${statement.results.map(({ name }) => name).join(', ')}`;
   return statement.verb === 'wait' ? 'wait' : 'next step';
 }
 
@@ -79,7 +83,7 @@ function labelEvent(event: Event, isTimer: boolean): string {
     case 'time': {
       const { delay, seconds } = event;
       const isWait = !delay || delay.cause === 'late call';
-      return `${isWait ? 'Wait' : delay.holdsWork ? 'Pause all work' : 'Stall replication'} for ${formatSpokenDuration(seconds)}`;
+      return `${isWait ? 'Wait' : delay.holdsWork ? 'Stall what is running' : 'Stall replication'} for ${formatSpokenDuration(seconds)}`;
     }
     case 'lose last write':
       return `${event.store.name} fails over, loses last write`;
@@ -93,6 +97,8 @@ function labelEvent(event: Event, isTimer: boolean): string {
       const key = Object.values(event.run.names).find((value) => typeof value === 'string');
       return key ? `pick up ${key}` : 'timer fires';
     }
+    case 'duplicate':
+      return isTimer ? 'run twice' : event.run.request ? 'send it twice' : 'get the message twice';
     case 'reply':
       return `reply ${event.reply.status}`;
     case 'statement':
@@ -106,7 +112,7 @@ function labelEvent(event: Event, isTimer: boolean): string {
 }
 
 /** A move can begin with the arrival of a request and with work in memory, which is not what a player chooses it for. */
-const isPreliminary = ({ event }: TraceEvent): boolean =>
+export const isPreliminary = (event: Event): boolean =>
   event.kind === 'start' ||
   (event.kind === 'statement' && ['if', 'compute', 'loop'].includes(event.statement.verb));
 
@@ -117,7 +123,7 @@ function labelChoice(
   previous?: Move,
 ): AttackChoice {
   const own = trace.filter((one) => one.move === move);
-  const main = own.find((one) => !isPreliminary(one)) ?? own[0];
+  const main = own.find((one) => !isPreliminary(one.event)) ?? own.at(-1);
   const kind = getKind(move);
   if (!main) {
     // Only the end of a run that has no reply to send makes no event.
@@ -137,6 +143,14 @@ function labelChoice(
   };
 }
 
+/** Lists what the message or request of a move's run carried, by which two that look alike can be told apart. */
+function listStartValues(move: Move | undefined): string[] {
+  const names = move?.events.find((event) => 'run' in event)?.run.start.names ?? {};
+  return Object.entries(names).map(([name, value]) =>
+    typeof value === 'string' ? value : `${name} ${formatValue(value)}`,
+  );
+}
+
 /** Labels the moves that can follow those that have been played. */
 export function labelChoices(
   machine: Machine,
@@ -147,13 +161,11 @@ export function labelChoices(
   const choices = offered.map((move) =>
     labelChoice(machine, createTrace(machine, { before, clients: [...played, move] }), move, played.at(-1)),
   );
-  return choices.map((choice) => {
-    const twins = choices.filter(({ label }) => label === choice.label);
+  return choices.map((choice, index) => {
+    const twins = choices.flatMap(({ label }, other) => (label === choice.label ? other : []));
     if (twins.length === 1) return choice;
-    const isOnOwnLine = choice.line && twins.filter(({ line }) => line === choice.line).length === 1;
-    return {
-      ...choice,
-      label: `${choice.label} (${isOnOwnLine ? `line ${choice.line}` : twins.indexOf(choice) + 1})`,
-    };
+    const listDetails = (one: number) => [...listStartValues(offered[one]), `line ${choices[one]?.line}`];
+    const [detail] = difference(listDetails(index), without(twins, index).flatMap(listDetails));
+    return { ...choice, label: `${choice.label} (${detail ?? twins.indexOf(index) + 1})` };
   });
 }
