@@ -4,12 +4,14 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import { listJudgedTitles } from '../../../src/content/problems/judged-targets.ts';
+import { readPuzzle } from '../../../src/content/puzzles.ts';
 import {
   createUpload,
   type TestChat,
   type TestChatUser,
   type VisibleMessage,
 } from '../../contracts/adapter.ts';
+import { getMessageComponents } from '../../support/discord/client.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
 import {
   BAD_DESIGNS,
@@ -119,6 +121,10 @@ describe.each(['Discord', 'Slack'])('the judge on %s', (platform) => {
       expect((await user.getOpenForm())?.title).toBe('Submit a design');
       await user.submit(...form);
       last = await readReply('Edit design');
+      if (last.buttons.includes('Show the steps')) {
+        await user.press(last, 'Show the steps');
+        last = await readReply('Edit design');
+      }
       return last;
     };
   }
@@ -306,5 +312,76 @@ describe.each(sampleSweep(['Discord', 'Slack', 'the web app'], 2))(
         expect(last.text).toMatch(message);
       }
     });
+  },
+);
+
+it.each(['Discord', 'Slack'])(
+  'plays a puzzle in one private message on %s, whatever else is pressed',
+  async (platform) => {
+    const { id, title, answer, kind, fixes } = readPuzzle('shelter-adoption');
+    const chat = platform === 'Discord' ? discord : slack;
+    const [player, other] = [chat.person('Rosa'), chat.person('Sam')];
+    const waitFor = async (pattern: RegExp, user = player) =>
+      (await user.waitForMessages((all) => all.some(({ text }) => pattern.test(text)))).findLast(({ text }) =>
+        pattern.test(text),
+      )!;
+    /** Swaps the ID of a message's first button on the server, as a modified client could, and returns the old one. */
+    const swapFirstAction = (shown: VisibleMessage, change: (action: string) => string): string => {
+      const [button, field] =
+        platform === 'Discord'
+          ? [getMessageComponents(discord.world.messages.get(shown.id)!.message)[0], 'custom_id']
+          : [
+              slack.server.world.messages
+                .findLast(({ ts }) => ts === shown.id)!
+                .blocks.flatMap(({ type, elements }) => (type === 'actions' ? elements : []))[0],
+              'action_id',
+            ];
+      const fields = button as Record<string, string>;
+      const action = fields[field]!;
+      fields[field] = change(action);
+      return action;
+    };
+
+    await player.command(`/design review ${id}`);
+    const message = await waitFor(/Which requirement can break/);
+    const press = async (label: string, pattern: RegExp) => {
+      await player.press(message, label);
+      return waitFor(pattern);
+    };
+    const oldAction = swapFirstAction(message, (action) => action);
+    await press('In English', /without locking it/);
+    await press(`${answer.requirement + 1} can break`, /Good call.*without locking it/s);
+    await press('In notation', /on adopt:/);
+
+    await Promise.all([player.press(message, 'A: read dogs'), player.press(message, 'A: read dogs')]);
+    await waitFor(/nothing changed.*owner = null.*Tables now.*Move 2/s);
+    await press('Undo', /Move 1/);
+    swapFirstAction(message, () => oldAction);
+    await press('A: read dogs', /nothing changed.*Good call.*Move 1/s);
+
+    const action = swapFirstAction(message, (real) => real.replace(/move:0/, 'move:99'));
+    expect((await press('A: read dogs', /That move isn’t possible/)).private).toBe(true);
+    swapFirstAction(message, () => action);
+    await other.command(`/design review ${id}`);
+    const othersMessage = await waitFor(/Which requirement can break/, other);
+    swapFirstAction(othersMessage, () => action);
+    await other.press(othersMessage, '1 can break');
+    await waitFor(/someone else’s puzzle/, other);
+
+    expect((await press('A: read dogs', /Move 2/)).text).not.toContain('nothing changed');
+    await press('B: read dogs', /You broke it in 2 moves/);
+    await press(`Fix ${((answer.fix + 1) % fixes.length) + 1}`, /still breaks.*A sends/s);
+    const end = await press(`Fix ${answer.fix + 1}`, /The bug:/);
+    expect(end).toMatchObject({ id: message.id, private: true, text: expect.stringContaining(kind.name) });
+    expect(
+      (await player.waitForMessages(() => true)).filter(({ text }) => text.includes(title)),
+    ).toHaveLength(1);
+
+    await player.press(end, 'Share in channel');
+    const shared = await waitFor(/Rosa.*Break it \(par\).*design review shelter-adoption/s, other);
+    expect(shared.buttons).toEqual(['Play']);
+    expect(shared.text).not.toContain(kind.name);
+    await player.press(end, 'Next puzzle');
+    expect((await waitFor(/Which requirement can break/)).text).not.toContain(title);
   },
 );
