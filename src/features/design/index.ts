@@ -11,6 +11,7 @@
  * 4. `design-cache.ts` keeps the designs that buttons and forms refer to by a short id, through `store/designs.ts`.
  * 5. `api.ts` describes the web app's views, which `commands/judge-endpoints.ts` serves.
  * 6. `own-problems/library.ts` keeps the problems that users write, and `judge/targets.ts` lets all of the above use them.
+ * 7. `judge/attack.ts` lets a learner break their own rejected design. `/design review` is in the `puzzles` feature.
  */
 
 export type { DesignSubmission } from './api.ts';

@@ -44,7 +44,7 @@ const listHelpTitles = (query: string): string[] =>
 const designCommand: Command<DesignServices> = defineCommandGroup({
   name: 'design',
   readOnly: true,
-  summary: 'Submit a system design to the judge, which accepts it or shows how it fails.',
+  summary: 'Have a system design judged, or find the bug in a three-minute design review puzzle.',
   defaultSubcommand: 'submit',
   examples: [
     '/design submit payments',

@@ -191,6 +191,19 @@ describe('fairness between users', () => {
     await expect(eve).rejects.toBe(stop.signal.reason);
   });
 
+  it('runs an interactive job while the same user’s other jobs are still waiting', async () => {
+    const send = (runConfig: RunConfig, isInteractive: boolean) =>
+      runAsRequester({ fairnessKey: ['ana', 'ana'] }, () =>
+        workers.run({ ...simulationSummaryJob, isInteractive }, { runConfig }),
+      );
+    await send({ ...shortRun, seed: 301 }, true);
+    const long = send(createHourLongRun(31), false).catch(() => {});
+    const queued = send({ ...shortRun, seed: 302 }, false).then(() => 'queued');
+    const move = send({ ...shortRun, seed: 303 }, true).then(() => 'move');
+    expect(await Promise.race([queued, move])).toBe('move');
+    await Promise.all([long, queued]);
+  });
+
   it('stops a job that yields when another needs the slow lane, and then starts it again', async () => {
     const finished: string[] = [];
     const send = (user: string, seed: number, yieldsToOthers: boolean) =>
