@@ -8,7 +8,7 @@ import { evaluateGraders } from './graders.ts';
 import { evaluateHistories } from './histories.ts';
 import { evaluateJudge, evaluateReaders, evaluateSyntax } from './judge.ts';
 import { printPlans } from './plans.ts';
-import { evaluatePuzzles } from './puzzles.ts';
+import { evaluatePuzzles, evaluatePuzzleTrials } from './puzzles.ts';
 import { evaluateQuestions, QUESTION_MATCHERS } from './questions.ts';
 import { evaluateRubric, RUBRIC_MATCHERS } from './rubric.ts';
 
@@ -44,6 +44,11 @@ program
   .description('Solve design review puzzles, and measure how far random play and guessing get')
   .argument('[ids...]', 'the puzzles (default: all)')
   .action(evaluatePuzzles);
+program
+  .command('puzzle-trials')
+  .description('Report how first-time players did at puzzles, and whether a blind reviewer named the same bugs')
+  .argument('<file>', 'a TSV file with the columns id, solved (yes or no), presses and kind')
+  .action((file) => evaluatePuzzleTrials(resolve(process.env.INIT_CWD ?? '.', file)));
 program
   .command('ask')
   .description('Measure how often /ask finds the right lesson and declines off-topic questions')

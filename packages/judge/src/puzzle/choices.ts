@@ -83,7 +83,7 @@ function labelEvent(event: Event, isTimer: boolean): string {
     case 'time': {
       const { delay, seconds } = event;
       const isWait = !delay || delay.cause === 'late call';
-      return `${isWait ? 'Wait' : delay.holdsWork ? 'Stall what is running' : 'Stall replication'} for ${formatSpokenDuration(seconds)}`;
+      return `${isWait ? 'Wait' : delay.holdsWork ? 'Stall all work' : 'Stall replication'} for ${formatSpokenDuration(seconds)}`;
     }
     case 'lose last write':
       return `${event.store.name} fails over, loses last write`;

@@ -1,6 +1,6 @@
 /** The rules of a design review puzzle: Call it, Break it and Fix it. */
 import { getElementOrThrow, requireDefined } from '@quorum/util';
-import { diffLines } from 'diff';
+import { structuredPatch } from 'diff';
 import { memoize, once, pick } from 'es-toolkit';
 import { judgeDesign } from '../judge.ts';
 import { readFlowDesign } from '../notation/read.ts';
@@ -18,8 +18,8 @@ import {
 import { listStatedRequirements, openPuzzleAttack, readPuzzleProblem } from './solve.ts';
 
 const CONDITIONS: Partial<Record<Requirement['holds'], string>> = {
-  normally: 'when nothing fails',
-  'without faults': 'when nothing fails, even after a pause',
+  normally: 'if nothing fails or stalls',
+  'without faults': 'if nothing fails',
 };
 
 const ACTION_STAGES: Record<PuzzleAction['kind'], PuzzleView['stage']> = {
@@ -32,25 +32,30 @@ const ACTION_STAGES: Record<PuzzleAction['kind'], PuzzleView['stage']> = {
   edit: 'fix',
 };
 
-function listFacts({ operations, calls }: Brief): string[] {
+/** What a reader can't guess about the notation, with the text that calls for it. */
+const NOTATION_FACTS = [
+  [/postgres.*transaction/s, 'A PostgreSQL `transaction` is read committed by default. A `return` inside rolls it back.'],
+  [/replica/, 'A `replica` is asynchronous, and a `standby` is synchronous.'],
+  [/^cache /m, 'A `select` that misses a cache reads its source, and then fills the cache.'],
+] as const;
+
+function listFacts({ operations, calls }: Brief, design: string): string[] {
   return [
     ...Object.entries(operations).map(([name, { description }]) => `\`${name}\`: ${description}`),
     ...Object.entries(calls).map(
       ([name, call]) => `\`${name}\`: ${call.description} ${DEDUPLICATION[call.deduplicates]}`,
     ),
-    'Steps can run in any order, with one long pause and one fault: a crash, a duplicate, a timeout or a failover.',
+    ...NOTATION_FACTS.flatMap(([pattern, fact]) => (pattern.test(design) ? fact : [])),
+    'Steps can run in any order, with one long stall and one fault: a crash, a duplicate, a timeout or a failover.',
   ];
 }
 
+/** Without a line of context, a statement that only moves would seem not to change. */
 const listChangedLines = (before: string, after: string): string[] =>
-  diffLines(`${before}\n`, `${after}\n`).flatMap(({ added, removed, value }) =>
-    added || removed
-      ? value
-          .split('\n')
-          .filter(Boolean)
-          .map((line) => `${added ? '+' : '-'} ${line}`)
-      : [],
-  );
+  structuredPatch('', '', `${before}\n`, `${after}\n`, '', '', { context: 1 }).hunks.flatMap(({ lines }, index) => [
+    ...(index > 0 ? ['  …'] : []),
+    ...lines.map((line) => `${line[0]} ${line.slice(1)}`),
+  ]);
 
 /** One puzzle, with what has been computed about it. It keeps nothing about a player, so any number of them can share it. */
 export class PuzzleGame {
@@ -105,7 +110,7 @@ export class PuzzleGame {
       ...pick(puzzle, ['id', 'title', 'level', 'story']),
       stage,
       requirements: this.#requirements,
-      facts: listFacts(this.#brief),
+      facts: listFacts(this.#brief, design),
       brief: this.#brief,
       design,
       readback: this.#readBack(design),

@@ -114,7 +114,7 @@ export interface PuzzleScore {
 /** What a player may see. The answer to each part appears only once that part is over. */
 export interface PuzzleView extends Pick<Puzzle, 'id' | 'title' | 'level' | 'story'> {
   readonly stage: 'call' | 'break' | 'fix' | 'done';
-  /** Each has a `condition`, such as "when nothing fails", unless it must always hold. */
+  /** Each has a `condition`, such as "if nothing fails", unless it must always hold. */
   readonly requirements: readonly { readonly text: string; readonly condition?: string }[];
   /** What can fail, and what the design may assume about retries and calls, as Markdown sentences. */
   readonly facts: readonly string[];
@@ -125,7 +125,7 @@ export interface PuzzleView extends Pick<Puzzle, 'id' | 'title' | 'level' | 'sto
   readonly call?: { readonly chosen: number; readonly answer: number; readonly change?: string };
   /** The player's attack, or the shortest one if they gave up. */
   readonly attack?: AttackView & { readonly par: number; readonly isGivenUp: boolean };
-  /** Each `diff` has the lines that change, starting with `-` or `+`. */
+  /** Each `diff` has the lines that change, starting with `-` or `+`, and their neighbors, starting with a space. */
   readonly fixes?: readonly {
     readonly label: string;
     readonly diff: readonly string[];
