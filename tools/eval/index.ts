@@ -46,7 +46,9 @@ program
   .action(evaluatePuzzles);
 program
   .command('puzzle-trials')
-  .description('Report how first-time players did at puzzles, and whether a blind reviewer named the same bugs')
+  .description(
+    'Report how first-time players did at puzzles, and whether a blind reviewer named the same bugs',
+  )
   .argument('<file>', 'a TSV file with the columns id, solved (yes or no), presses and kind')
   .action((file) => evaluatePuzzleTrials(resolve(process.env.INIT_CWD ?? '.', file)));
 program

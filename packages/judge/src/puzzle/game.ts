@@ -34,7 +34,10 @@ const ACTION_STAGES: Record<PuzzleAction['kind'], PuzzleView['stage']> = {
 
 /** What a reader can't guess about the notation, with the text that calls for it. */
 const NOTATION_FACTS = [
-  [/postgres.*transaction/s, 'A PostgreSQL `transaction` is read committed by default. A `return` inside rolls it back.'],
+  [
+    /postgres.*transaction/s,
+    'A PostgreSQL `transaction` is read committed by default. A `return` inside rolls it back.',
+  ],
   [/replica/, 'A `replica` is asynchronous, and a `standby` is synchronous.'],
   [/^cache /m, 'A `select` that misses a cache reads its source, and then fills the cache.'],
 ] as const;
@@ -52,10 +55,12 @@ function listFacts({ operations, calls }: Brief, design: string): string[] {
 
 /** Without a line of context, a statement that only moves would seem not to change. */
 const listChangedLines = (before: string, after: string): string[] =>
-  structuredPatch('', '', `${before}\n`, `${after}\n`, '', '', { context: 1 }).hunks.flatMap(({ lines }, index) => [
-    ...(index > 0 ? ['  …'] : []),
-    ...lines.map((line) => `${line[0]} ${line.slice(1)}`),
-  ]);
+  structuredPatch('', '', `${before}\n`, `${after}\n`, '', '', { context: 1 }).hunks.flatMap(
+    ({ lines }, index) => [
+      ...(index > 0 ? ['  …'] : []),
+      ...lines.map((line) => `${line[0]} ${line.slice(1)}`),
+    ],
+  );
 
 /** One puzzle, with what has been computed about it. It keeps nothing about a player, so any number of them can share it. */
 export class PuzzleGame {
