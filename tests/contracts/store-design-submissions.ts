@@ -44,6 +44,44 @@ export function describeDesignSubmissionsContract(getFixture: () => StoreFixture
     });
   });
 
+  describe('puzzle plays', () => {
+    const save = (learner: number, revision: number, finishedAt: number | null = null) =>
+      getFixture().store.puzzlePlays.save({
+        learner,
+        revision,
+        finishedAt,
+        puzzle: 'dogs',
+        fingerprint: 'v1',
+        eventKey: 'e1',
+        updatedAt: TEST_NOON_MS,
+        play: { moves: [], fixes: [] },
+        isReplay: false,
+        score: null,
+      });
+
+    it('saves each revision once', async () => {
+      const ana = await createLearner('Ana');
+      for (const revision of [1, 2])
+        expect((await Promise.all([save(ana, revision), save(ana, revision)])).sort()).toEqual([false, true]);
+    });
+
+    it.each([
+      [null, 5],
+      [5, null],
+      [6, 5],
+      [5, 6],
+    ])('keeps the attempt that ended first when accounts are linked: %s and %s', async (anasEnd, bensEnd) => {
+      const { puzzlePlays, accountLinks } = getFixture().store;
+      const [ana, ben] = [await createLearner('Ana'), await createLearner('Ben')];
+      await save(ana, 1, anasEnd);
+      await save(ben, 1, bensEnd);
+      await accountLinks.issueCode(ben, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS);
+      const replay = () => ({ card: createCardState({}), reviews: [] });
+      await accountLinks.redeemCode(ana, 'AAAA', TEST_NOON_MS, replay, getLocalDate);
+      expect(await puzzlePlays.list(ana)).toMatchObject([{ finishedAt: 5 }]);
+    });
+  });
+
   describe('design submissions', () => {
     it('counts a request once, and derives a separate status for a problem and its follow-up', async () => {
       const { designSubmissions } = getFixture().store;

@@ -314,6 +314,7 @@ describe('deterministic simulation', () => {
   const PURE_PACKAGES = [
     '@noble/hashes/legacy.js',
     '@noble/hashes/utils.js',
+    'diff',
     'es-toolkit',
     'es-toolkit/math',
     'es-toolkit/object',

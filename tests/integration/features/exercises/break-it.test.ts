@@ -139,11 +139,11 @@ describe('/exercise break', () => {
     for (let i = 0; i < 5; i++) await chooseOption(eve, 'reboot.storage');
     expect(eve.replyText).toMatch(/5\. At .*still passes.*No moves are available/s);
     expect(await eve.press('Undo')).not.toContain('5. At');
-    expect(await eve.press('Start over')).not.toContain('1. At');
     expect(await eve.press('◀ Step')).toContain('undo your later moves');
     expect(await chooseOption(eve, 'crash.storage')).toMatch(
       /1\. At \d+ ms: Crash storage.*\nThe \*\*monotonic fencing tokens\*\* check/,
     );
+    expect(await eve.press('Start over')).not.toContain('1. At');
     expect(await eve.choose(getSelects(eve)[0]!.placeholder, 'wipe.storage')).toContain("isn't available");
     expect(await eve.sendEvent({ kind: 'press', action: 'exercise:moment:same-token:m-7.1:0' })).toContain(
       'Start over',
