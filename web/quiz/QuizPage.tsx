@@ -107,7 +107,12 @@ function QuizStarter({ request }: { readonly request: string }) {
     <div className="card stack">
       <p role="status">{refusal.message}</p>
       <div className="toolbar">
-        <Link className="button primary" href="/quiz?mode=quiz">
+        {refusal.duePuzzleId && (
+          <Link className="button primary" href={`/puzzles/${refusal.duePuzzleId}`}>
+            Play the puzzle
+          </Link>
+        )}
+        <Link className={refusal.duePuzzleId ? 'button' : 'button primary'} href="/quiz?mode=quiz">
           Try new questions
         </Link>
         {refusal.hasBacklog && (

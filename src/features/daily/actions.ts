@@ -17,6 +17,7 @@ export const dailyActions = {
     order: dailyPostArgs.extend({ listKey: z.string().optional(), letters: z.string().optional() }),
     show: dailyPostArgs,
     mine: dailyPostArgs,
+    play: dailyPostArgs,
     stop: z.object({ scheduleId: integerArg }),
     stopped: z.object({ scheduleId: integerArg }),
     later: noArgs,

@@ -8,13 +8,12 @@ import { requireDefined } from '@quorum/util';
 import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { type Button, buttons, formatTimeTag, type MessageBlock, text } from '../../chat/index.ts';
-import type { Question } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { dailyActions } from './actions.ts';
-import { type DailyPostingServices, getPostedQuestion, isQuietHoursInTimezone } from './post.ts';
-import { buildGroupMention, buildResultDmToggleButton, scoreDailyAnswers } from './present.ts';
-import { buildDailyResultAnnouncement, buildDiscussionThread, buildPersonalDailyResult } from './result.ts';
+import { type DailyPostingServices, isQuietHoursInTimezone, isWithdrawn } from './post.ts';
+import { buildGroupMention, buildResultDmToggleButton } from './present.ts';
+import type { DailyResult } from './result.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 import type { DailySchedule } from './store/schedules.ts';
 
@@ -39,46 +38,34 @@ interface AnnouncementAttempt {
  */
 export async function announceDailyResult(
   attempt: AnnouncementAttempt,
-  question: Question,
+  result: DailyResult,
   services: DailyPostingServices,
 ): Promise<void> {
   const { post, schedule, outbox } = attempt;
   const { store, now } = services;
   const { channelRef } = schedule;
-  const answers = scoreDailyAnswers(question, await store.dailyPosts.listAnswers(post.id));
-  const shouldAnnounce = answers.length > 0 && now() < (post.closesAt ?? 0) + MAX_RESULT_AGE_MS;
+  const shouldAnnounce = result.participants.length > 0 && now() < (post.closesAt ?? 0) + MAX_RESULT_AGE_MS;
   const dedupeKey = `r${post.day}-${post.id}`;
   let resultMessageId =
     post.resultMessageId ??
     (post.attemptCount > 0 ? (await outbox.findByDedupeKey(channelRef, dedupeKey))?.messageId : undefined);
   if (resultMessageId === undefined && !shouldAnnounce) return;
-  const blocks = [
-    ...buildGroupMention(schedule),
-    ...(await buildDailyResultAnnouncement(post, question, answers, services)),
-  ];
+  const blocks = [...buildGroupMention(schedule), ...(await result.buildAnnouncement())];
   if (resultMessageId === undefined)
-    resultMessageId = (
-      await outbox.post(channelRef, { blocks, dedupeKey, thread: buildDiscussionThread(post) })
-    ).messageId;
+    resultMessageId = (await outbox.post(channelRef, { blocks, dedupeKey, thread: result.thread })).messageId;
   else {
     // An interrupted attempt may already have posted in the thread, so open the thread without repeating its
     // first message.
-    const thread =
-      post.resultMessageId === undefined ? { ...buildDiscussionThread(post), firstMessage: [] } : undefined;
+    const thread = post.resultMessageId === undefined ? { ...result.thread, firstMessage: [] } : undefined;
     await outbox.edit({ channelRef, messageId: resultMessageId }, { blocks, dedupeKey, thread });
   }
   if (post.resultMessageId === undefined) await store.dailyPosts.markAnnounced(post.id, { resultMessageId });
   if (post.resultsSentAt !== undefined || !shouldAnnounce) return;
   await runAllDespiteErrors(
-    answers.map(
-      (answer) => () =>
-        notifyLearner(
-          attempt,
-          answer.learner,
-          dedupeKey,
-          () => buildPersonalDailyResult(post, question, answer),
-          services,
-        ),
+    result.participants.map(
+      ({ learner, buildBlocks }) =>
+        () =>
+          notifyLearner(attempt, learner, dedupeKey, buildBlocks, services),
     ),
   );
   await store.dailyPosts.markAnnounced(post.id, { resultsSentAt: now() });
@@ -95,14 +82,14 @@ export async function sendClosingReminder(post: DailyPost, services: DailyPostin
   if (!schedule || !outbox || !(await store.dailyPosts.claimReminder(post.id))) return;
   if (schedule.nextDueAt === undefined || isQuietHoursInTimezone(schedule.timezone, now())) return;
   const absentLearners = await listRegularsYetToAnswer(post, services);
-  if (absentLearners.length === 0 || !(await getPostedQuestion(post, services.learning))) return;
+  if (absentLearners.length === 0 || (await isWithdrawn(post, services.learning))) return;
   const count = await store.dailyPosts.countAnswers(post.id);
   const reminderText = text(
-    `**Reminder:** The question of the day closes ${formatTimeTag(requireDefined(post.closesAt, 'the closing time'))}. ${count === 0 ? 'No one has' : count === 1 ? '1 person has' : `${count} people have`} answered so far.`,
+    `**Reminder:** The ${post.puzzle ? 'puzzle' : 'question'} of the day closes ${formatTimeTag(requireDefined(post.closesAt, 'the closing time'))}. ${count === 0 ? 'No one has' : count === 1 ? '1 person has' : `${count} people have`} ${post.puzzle ? 'played' : 'answered'} so far.`,
   );
   const showButton: Button = {
-    action: dailyActions.show.id({ slotRef: post.id }),
-    label: 'Show question',
+    action: dailyActions[post.puzzle ? 'play' : 'show'].id({ slotRef: post.id }),
+    label: post.puzzle ? 'Play' : 'Show question',
     style: 'primary',
   };
   const dedupeKey = `c${post.day}-${post.id}`;

@@ -1,5 +1,5 @@
 /**
- * Closes a channel's question. Every answer becomes a review, the post reveals the solution, and a new post
+ * Closes a channel's question or puzzle. Every answer becomes a review, the post reveals the solution, and a new post
  * announces the result.
  */
 
@@ -18,9 +18,18 @@ import { DAILY_POST_LEASE_MS, type DailyPostingServices, getPostedQuestion } fro
 import {
   buildClosedPostBlocks,
   buildWithdrawnPostBlocks,
+  buildWithdrawnPuzzleBlocks,
   getPostDedupeKey,
   getPostShuffleSeed,
+  scoreDailyAnswers,
 } from './present.ts';
+import { getPostedPuzzle, loadPuzzleResult } from './puzzle.ts';
+import {
+  buildDailyResultAnnouncement,
+  buildDiscussionThread,
+  buildPersonalDailyResult,
+  type DailyResult,
+} from './result.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 import type { DailySchedule } from './store/schedules.ts';
 
@@ -47,29 +56,25 @@ export async function gradeAndCloseDailyPost(post: DailyPost, services: DailyClo
   if (schedule.suspendedAt !== undefined) return store.dailyPosts.markRevealed(post.id, now());
   const platformOutbox = outbox(schedule.channelRef.platform);
   if (platformOutbox === undefined) return;
-  const answers = await store.dailyPosts.listAnswers(post.id);
+  const hasAnswers = (await store.dailyPosts.countAnswers(post.id)) > 0;
   // Without answers nothing new is posted, so the attempt does not need to be recorded.
-  const leaseExpiresAt = answers.length > 0 ? now() + DAILY_POST_LEASE_MS : post.leaseExpiresAt;
-  if (answers.length > 0 && !(await store.dailyPosts.renewLease(post, leaseExpiresAt))) return;
+  const leaseExpiresAt = hasAnswers ? now() + DAILY_POST_LEASE_MS : post.leaseExpiresAt;
+  if (hasAnswers && !(await store.dailyPosts.renewLease(post, leaseExpiresAt))) return;
   const posted = { channelRef: schedule.channelRef, messageId: post.messageId };
-  const revealSolution = async () => {
-    const blocks =
-      question === undefined
-        ? buildWithdrawnPostBlocks()
-        : await buildClosedPostBlocks(
-            post,
-            question,
-            answers,
-            await getQuestionRunActionId(question, services),
-            services,
-          );
-    await platformOutbox.edit(posted, { blocks, dedupeKey: getPostDedupeKey(post) });
-  };
   try {
+    const puzzle = getPostedPuzzle(post);
+    const result = await (puzzle
+      ? loadPuzzleResult(post, puzzle, services)
+      : question && loadQuestionResult(post, question, services));
+    const revealSolution = async () => {
+      const blocks =
+        (await result?.buildClosedPost()) ??
+        (post.puzzle ? buildWithdrawnPuzzleBlocks() : buildWithdrawnPostBlocks());
+      await platformOutbox.edit(posted, { blocks, dedupeKey: getPostDedupeKey(post) });
+    };
     await runAllDespiteErrors([
       revealSolution,
-      async () =>
-        question && announceDailyResult({ post, schedule, outbox: platformOutbox }, question, services),
+      async () => result && announceDailyResult({ post, schedule, outbox: platformOutbox }, result, services),
     ]);
     await store.dailyPosts.markRevealed(post.id, now());
   } catch (error) {
@@ -81,6 +86,31 @@ export async function gradeAndCloseDailyPost(post: DailyPost, services: DailyClo
         now() + MINUTE_MS * 2 ** post.attemptCount,
       );
   }
+}
+
+async function loadQuestionResult(
+  post: DailyPost,
+  question: Question,
+  services: DailyClosingServices,
+): Promise<DailyResult> {
+  const answers = await services.store.dailyPosts.listAnswers(post.id);
+  const scored = scoreDailyAnswers(question, answers);
+  return {
+    buildClosedPost: async () =>
+      buildClosedPostBlocks(
+        post,
+        question,
+        answers,
+        await getQuestionRunActionId(question, services),
+        services,
+      ),
+    buildAnnouncement: () => buildDailyResultAnnouncement(post, question, scored, services),
+    thread: buildDiscussionThread(post),
+    participants: scored.map((answer) => ({
+      learner: answer.learner,
+      buildBlocks: () => buildPersonalDailyResult(post, question, answer),
+    })),
+  };
 }
 
 /**

@@ -1,11 +1,11 @@
 /**
- * Scheduled posts: a channel's question of the day (`/daily`), personal daily questions and reminders.
+ * Scheduled posts: a channel's question or puzzle of the day (`/daily`), personal daily questions and reminders.
  *
  * Reading order:
  * 1. `scheduler.ts` asks the database once a minute what is due, so a restart loses nothing.
  * 2. `timing.ts` decides when a post is due, and `pick.ts` chooses its question.
  * 3. `post.ts` posts it, `close.ts` grades the answers, and `announce.ts` sends the reminder and the results.
- *   `present.ts` and `result.ts` build the messages.
+ *   `present.ts` and `result.ts` build the messages. `puzzle.ts` has what differs for a puzzle.
  * 4. `personal.ts` schedules private questions and reminders, and `reminder.ts` decides what a reminder says.
  * 5. `leadership.ts` decides which process posts, `dispatcher.ts` in which order, and `pacing.ts` how fast.
  * 6. `suspension.ts` suspends the schedules of a server that has removed the bot.

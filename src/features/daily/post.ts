@@ -20,6 +20,7 @@ import { addDays, getLocalMinuteOfDay } from '../../lib/time/index.ts';
 import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import { type QuestionCandidate, rankQuestionsLeastUsedFirst, shouldUseGeneratedQuestion } from './pick.ts';
 import { buildDailyPostBlocks, buildGroupMention, getPostDedupeKey, tallyDailyAnswers } from './present.ts';
+import { buildPuzzlePostBlocks, getPostedPuzzle, pickPuzzle } from './puzzle.ts';
 import { buildOptOutButtons, buildReminder, recordReminder } from './reminder.ts';
 import type { DailyStore, ReminderPlanSource } from './services.ts';
 import type { DailyPost, NewDailyPost } from './store/daily-posts.ts';
@@ -109,19 +110,19 @@ export async function prepareDailyPost(
   const nextDueAt = findNextUnclaimedOccurrence(schedule, now, new Set([...claimedDays, due.day]))?.at;
   const common = { schedule: schedule.id, ...due, leaseExpiresAt: now + DAILY_POST_LEASE_MS };
   if (schedule.kind === 'reminder') return { post: common, nextDueAt };
+  const closesAt = Math.round(computePostClosingTime(now, schedule.closeAfterMinutes, nextDueAt));
+  const closing = { closesAt, reminderAt: computeClosingReminderTime(now, closesAt, schedule.timezone) };
+  const puzzle = await pickPuzzle(schedule, due.day, services.store);
+  if (puzzle !== undefined) return { post: { ...common, ...closing, puzzle }, nextDueAt };
   const picked = await pickQuestion(schedule, due.day, services);
   if (picked === undefined) return { post: common, nextDueAt };
   const { instanceId, question } = picked;
-  const closesAt = Math.round(computePostClosingTime(now, schedule.closeAfterMinutes, nextDueAt));
   const post: NewDailyPost = {
     ...common,
     question: instanceId,
     usageId: toReviewCardId(instanceId),
     ...(isGeneratedQuestionId(instanceId) && { generatedQuestion: question }),
-    ...(schedule.kind === 'channel' && {
-      closesAt,
-      reminderAt: computeClosingReminderTime(now, closesAt, schedule.timezone),
-    }),
+    ...(schedule.kind === 'channel' && closing),
   };
   if (schedule.kind === 'channel' || schedule.owner === undefined) return { post, nextDueAt };
   const owner = await services.store.learners.get(schedule.owner);
@@ -200,6 +201,11 @@ export async function getPostedQuestion(
   return post.question === undefined ? undefined : learning.getQuestion(post.question);
 }
 
+/** Returns whether the post's question or puzzle no longer exists. */
+export const isWithdrawn = async (post: DailyPost, learning: LearningService): Promise<boolean> =>
+  (post.puzzle ?? post.question) !== undefined &&
+  !(getPostedPuzzle(post) ?? (await getPostedQuestion(post, learning)));
+
 type DeliveryOutcome = 'posted' | 'dropped' | 'retry-later';
 
 /**
@@ -235,7 +241,7 @@ export async function deliverDailyPost(
     }
     if (schedule.nextDueAt === undefined) return await drop('the schedule was stopped');
     if (isTooLateToPostOccurrence(schedule, post, now())) return await drop('it was too late to post');
-    if (post.question !== undefined && (await getPostedQuestion(post, services.learning)) === undefined) {
+    if (await isWithdrawn(post, services.learning)) {
       // The question was withdrawn after it was claimed, so release the date to get another one.
       await store.dailyPosts.release(post.id);
       await store.schedules.updateDueTimes([
@@ -317,6 +323,8 @@ async function buildPostContent(
   const { store, learning, now } = services;
   const { kind, owner } = schedule;
   if (kind === 'channel') {
+    const puzzle = getPostedPuzzle(post);
+    if (puzzle) return [...buildGroupMention(schedule), ...buildPuzzlePostBlocks(post, puzzle)];
     const question = await getPostedQuestion(post, learning);
     if (question === undefined)
       return `no${schedule.topic ? ` ${schedule.topic}` : ''} questions exist at levels ${schedule.minLevel} to ${schedule.maxLevel}`;

@@ -288,7 +288,17 @@ export function formatDailyResult(question: Question, answers: readonly ScoredDa
   if (getQuestionKindHandler(question).manualGrading)
     return `**${answers.length} ${answers.length === 1 ? 'person' : 'people'} answered.** Select *My answer* to compare your answer with the rubric.`;
   const right = answers.filter((a) => a.isCorrect);
-  const tally = `**${capitalize(formatAnswerTally({ answerCount: answers.length, correctCount: right.length }))}**`;
+  const tally = formatAnswerTally({ answerCount: answers.length, correctCount: right.length });
+  return formatTallyWithNames(capitalize(tally), right, answers);
+}
+
+/** Follows a summary with the names of those who were `right`. Hidden members are only counted. */
+export function formatTallyWithNames(
+  summary: string,
+  right: readonly DailyAnswerWithLearnerName[],
+  answers: readonly DailyAnswerWithLearnerName[],
+): string {
+  const tally = `**${summary}**`;
   const visibleWinners = right.filter((a) => !a.hidden);
   const names = disambiguateNames(
     visibleWinners.slice(0, MAX_LISTED_NAMES),
@@ -298,3 +308,8 @@ export function formatDailyResult(question: Question, answers: readonly ScoredDa
   if (names.length === 0) return `${tally}.`;
   return `${tally}: ${names.join(', ')}${unlistedCount > 0 ? ` and ${unlistedCount} more` : ''}.`;
 }
+
+export const buildWithdrawnPuzzleBlocks = (): MessageBlock[] => [
+  footnote('Puzzle of the day · closed'),
+  text('This puzzle was withdrawn. Use `/design review` to play another.'),
+];

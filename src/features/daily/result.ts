@@ -30,6 +30,16 @@ import type { DailyPost } from './store/daily-posts.ts';
  */
 const MAX_RECAP_LENGTH = 500;
 
+/** The messages that close a question or a puzzle. */
+export interface DailyResult {
+  /** Builds what replaces the original post. */
+  buildClosedPost(): Promise<MessageBlock[]>;
+  buildAnnouncement(): Promise<MessageBlock[]>;
+  readonly thread: ReplyThread;
+  /** Those whose answers counted, each with their personal result. */
+  readonly participants: readonly { readonly learner: number; buildBlocks(): MessageBlock[] }[];
+}
+
 const buildQuestionRecap = (post: DailyPost, question: Question): MessageBlock[] => [
   ...splitMarkdownIntoBlocks(truncateAtWord(question.prompt, MAX_RECAP_LENGTH)),
   text(

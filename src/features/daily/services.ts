@@ -5,7 +5,13 @@ import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { DeliveryRepository, Learner, LearnerRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { CardRepository, LearningService, QuestionReportRepository } from '../practice/index.ts';
+import type {
+  AnswerRepository,
+  CardRepository,
+  LearningService,
+  QuestionReportRepository,
+} from '../practice/index.ts';
+import type { PuzzlePlayRepository } from '../puzzles/index.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
 import type { DailyAnswerRepository } from './store/daily-answers.ts';
 import type { DailyPostRepository } from './store/daily-posts.ts';
@@ -17,6 +23,8 @@ export interface DailyStore {
   readonly schedules: ScheduleRepository;
   readonly dailyPosts: DailyPostRepository & DailyAnswerRepository;
   readonly learners: LearnerRepository;
+  readonly answers: AnswerRepository;
+  readonly puzzlePlays: PuzzlePlayRepository;
   readonly cards: CardRepository;
   readonly questionReports: QuestionReportRepository;
   readonly runs: RunConfigRepository;

@@ -4,11 +4,11 @@
  */
 
 import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
-import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import type { ChannelRef } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { CodingExercise } from '../../grader/index.ts';
-import { getWorkspaceScope, type Learner } from '../../infra/db/index.ts';
+import type { Learner } from '../../infra/db/index.ts';
+import { recordAchievement } from '../practice/index.ts';
 import type { ExerciseStore } from './services.ts';
 import type { ExerciseAttempt, SubmissionReproCase } from './store/exercise-attempts.ts';
 
@@ -130,36 +130,28 @@ export function describeKeptPass(
   return `You already ${achievement}, and you keep that pass and everything it earned. Results can differ because any edit to your code changes some of the runs that test it, and because the checks improve over time.`;
 }
 
-/**
- * Adds a row to the answer log, from which leaderboards and streaks are computed. The row has no card,
- * because stages are never reviewed.
- */
-async function awardPoints(
+function awardPoints(
   { id, topic, level }: CodingExercise,
   stage: string,
   points: number,
   { store, learner, channelRef, eventKey, now }: ScoringContext,
 ): Promise<number> {
-  const at = now();
-  const { review } = await store.answers.record(
+  return recordAchievement(
     {
-      learner: learner.id,
-      question: `exercise:${id}:${stage}`,
+      id: `exercise:${id}:${stage}`,
+      detail: stage,
+      learner,
+      channelRef,
       topic,
       level,
       eventKey: `${eventKey}:${stage}`,
       mode: 'exercise',
-      scope: getWorkspaceScope(channelRef),
-      ...(!channelRef.isDirect && { channel: channelRef.channel }),
-      day: getLearnerStudyDate(learner, at),
-      at,
-      hinted: false,
-      response: stage,
+      at: now(),
       score: 1,
     },
-    ({ isFirstAttempt }) => ({ grade: 3, points: isFirstAttempt ? points : 0 }),
+    points,
+    store,
   );
-  return review.points;
 }
 
 const extractKeywords = (text: string) => new Set(text.toLowerCase().match(/\b[a-z]{4,6}/g));

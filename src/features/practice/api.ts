@@ -123,7 +123,7 @@ export type QuizApi = {
   /** If there is nothing to ask, `message` says why. */
   'quiz/start': {
     input: QuizRequest;
-    output: { item: QuizItemRef } | { message: string; hasBacklog?: boolean };
+    output: { item: QuizItemRef } | { message: string; hasBacklog?: boolean; duePuzzleId?: string };
   };
   'quiz/question': { input: QuizItemRef; output: QuestionView };
   /** Returns a Base64 PNG of the run. Until the question is answered, it stops at the moment in question. */

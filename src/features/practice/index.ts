@@ -5,16 +5,18 @@
  * Reading order:
  * 1. `learning.ts` is the service that the commands and other features call.
  * 2. `select.ts` chooses questions, `asking.ts` asks them, `answering.ts` records answers, and `scoring.ts`
- *   scores them.
- * 3. `fsrs/` schedules reviews, and `load.ts` limits how many are due in a day.
+ *   scores them. `achievements.ts` credits other work, such as exercises and puzzles.
+ * 3. `fsrs/` schedules reviews, and `load.ts` limits how many are due in a day. `bug-cards.ts` brings back missed kinds of bug.
  * 4. `present.ts`, `forms.ts` and `show.ts` display a question. `ordering.ts` and `draft.ts` handle
  *   multi-step answers. `question-view.ts` describes a question for the web app, whose API is in `api.ts`.
  * 5. `progress.ts`, `streak.ts` and `group.ts` summarize the log, and `session-summary.ts` closes a session.
  * 6. `commands/` has the four commands. In `store/`, start with `answers.ts`.
  */
 
+export { recordAchievement } from './achievements.ts';
 export { formatAnkiExport } from './anki.ts';
 export type { ReadinessArea } from './api.ts';
+export { findDuePuzzle, isBugCardId, scheduleBugCard, toBugCardId } from './bug-cards.ts';
 export { dropFormerMembers, MAX_FORMER_MEMBERS, takeCurrentMembers } from './current-members.ts';
 export { buildDraftAnswerBlocks } from './draft.ts';
 export { buildAnswerFormById, buildAnswerSelectOptions, parseAnswerForm } from './forms.ts';
@@ -39,6 +41,7 @@ export {
 export { isCardLearningOrRelearning } from './progress.ts';
 export { describeQuestionInput } from './question-view.ts';
 export { quizResponseSchema } from './response-schema.ts';
+export { isCollusionSuspected } from './scoring.ts';
 export type { PracticeServices, ReadinessSource } from './services.ts';
 export type { SessionSummaryStore } from './session-summary.ts';
 export {

@@ -9,6 +9,7 @@ import type { Learner } from '../../infra/db/index.ts';
 import { type AnswerService, createAnswerService } from './answering.ts';
 import { createPracticeSessionService, type PracticeSessionService } from './asking.ts';
 import { loadForecastAccuracy, type RecallForecastAccuracy } from './fsrs/accuracy.ts';
+import type { FsrsMemoryModel } from './fsrs/index.ts';
 import { createLearnerMemoryModels } from './fsrs/learner-models.ts';
 import { createFsrsTrainer } from './fsrs/training.ts';
 import { computeGroupProgress, type GroupProgress } from './group.ts';
@@ -30,6 +31,8 @@ export interface LearningService extends PracticeSessionService, AnswerService {
   getGroupProgress(members: readonly { readonly learner: number }[], now: number): Promise<GroupProgress>;
   /** Returns how accurate the recall forecasts were, or `undefined` if there are too few. */
   getForecastAccuracy(learner: Learner): Promise<RecallForecastAccuracy | undefined>;
+  /** Returns the model that schedules the learner's cards. */
+  loadMemoryModel(learner: number, now: number): Promise<FsrsMemoryModel>;
   /** Returns a function that merges two histories of one question when accounts are linked. */
   createReplayer(learner: Learner): (log: readonly Review[]) => ReplayedCardHistory;
   /** Trains the learner's FSRS parameters if their log has grown enough, and returns whether it did. */
@@ -74,6 +77,7 @@ export function createLearningService({
     getGroupProgress: (members, now) =>
       computeGroupProgress(members, now, { store, bank, loadModel: models.load }),
     getForecastAccuracy: (learner) => loadForecastAccuracy(learner, store),
+    loadMemoryModel: models.load,
     createReplayer: models.createReplayer,
     train: (learner, now) => trainer.train(learner.id, now),
   };

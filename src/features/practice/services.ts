@@ -7,12 +7,13 @@ import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
 import type { Readiness } from './api.ts';
+import type { BugCardRepositories } from './bug-cards.ts';
 import type { LearningService } from './learning.ts';
 import type { LearningStore } from './learning-store.ts';
 import type { SessionSummaryStore } from './session-summary.ts';
 
 /** The repositories that this feature uses. */
-interface PracticeStore extends LearningStore, SessionSummaryStore {
+interface PracticeStore extends LearningStore, SessionSummaryStore, BugCardRepositories {
   readonly ratings: RatingRepository;
   readonly runs: RunConfigRepository;
 }

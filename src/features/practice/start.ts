@@ -9,6 +9,9 @@ import type { PracticeContext } from './services.ts';
 /** The number of questions in a review, and in one that goes beyond the daily limit. */
 export const REVIEW_LENGTHS = { standard: 20, extra: 10 };
 
+/** Naming the kind of bug would give the puzzle away. */
+export const DUE_PUZZLE_MESSAGE = 'A design review puzzle is due.';
+
 export const quizOptionsSchema = z.object({
   topic: z
     .string()

@@ -3,7 +3,8 @@
  * are in `packages/judge/src/puzzle`. This feature has no command of its own: `/design` includes it as `review`.
  *
  * Reading order:
- * 1. `plays.ts` opens a puzzle and saves each action in `store/plays.ts`. `next-puzzle.ts` chooses what to play.
+ * 1. `plays.ts` opens a puzzle and saves each action in `store/plays.ts`. `next-puzzle.ts` chooses what to play,
+ *   and `scoring.ts` decides what an attempt earns.
  * 2. `jobs.ts` declares the work that leaves the main thread, and `worker.ts` runs the game.
  * 3. `chat/` has the subcommand, its buttons and its message.
  * 4. `api.ts` describes the web app's views, which `endpoints.ts` serves.
@@ -15,5 +16,6 @@ export { layOutTurn, type Section } from './chat/layout.ts';
 export { completePuzzle, puzzleActionHandlers, reviewSubcommand } from './chat/review.ts';
 export { puzzleEndpoints } from './endpoints.ts';
 export { shortestAttackJob } from './jobs.ts';
-export type { PuzzleListener, PuzzleServices } from './services.ts';
+export { PUZZLE_DIFFICULTIES } from './scoring.ts';
+export type { PuzzleServices } from './services.ts';
 export type { PuzzlePlayRepository, StoredPuzzlePlay } from './store/plays.ts';

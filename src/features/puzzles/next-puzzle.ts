@@ -1,10 +1,14 @@
 import type { Puzzle, PuzzleLevel } from '@quorum/judge/puzzle-play';
 import { listPuzzles } from '../../content/puzzles.ts';
+import { findDuePuzzle } from '../practice/index.ts';
 import type { PuzzleContext } from './services.ts';
 
-/** Chooses an unfinished puzzle, or else the easiest unplayed one. It returns undefined if all are finished. */
+/**
+ * Chooses an unfinished puzzle, or else one whose kind of bug is due, or else the easiest unplayed one. It returns
+ * undefined if all are finished.
+ */
 export async function chooseNextPuzzle(
-  { store, learner }: PuzzleContext,
+  { store, learner, now }: PuzzleContext,
   level?: PuzzleLevel,
 ): Promise<Puzzle | undefined> {
   const plays = await store.puzzlePlays.list(learner.id);
@@ -12,5 +16,9 @@ export async function chooseNextPuzzle(
   const [unfinished] = plays.flatMap(({ puzzle, score }) =>
     score ? [] : puzzles.filter(({ id }) => id === puzzle),
   );
-  return unfinished ?? puzzles.find(({ id }) => !plays.some(({ puzzle }) => puzzle === id));
+  return (
+    unfinished ??
+    (await findDuePuzzle(learner.id, now(), store, (puzzle) => puzzles.includes(puzzle))) ??
+    puzzles.find(({ id }) => !plays.some(({ puzzle }) => puzzle === id))
+  );
 }

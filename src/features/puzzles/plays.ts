@@ -7,6 +7,7 @@ import { UserError } from '../../bot/command.ts';
 import { findPuzzle, listPuzzles } from '../../content/puzzles.ts';
 import type { PuzzleRequest, PuzzleState, PuzzleSummary } from './api.ts';
 import { editPuzzleJob, playPuzzleJob } from './jobs.ts';
+import { creditAttempt } from './scoring.ts';
 import type { PuzzleContext } from './services.ts';
 import type { StoredPuzzlePlay } from './store/plays.ts';
 
@@ -79,15 +80,6 @@ const toState = (
   notice,
 });
 
-async function announceIfFinished(
-  puzzle: Puzzle,
-  { score, finishedAt, isReplay }: StoredPuzzlePlay,
-  context: PuzzleContext,
-): Promise<void> {
-  if (score && finishedAt !== null && !isReplay)
-    await context.onPuzzleFinished?.({ puzzle, score, finishedAt }, context);
-}
-
 /**
  * Shows a puzzle where the learner left it.
  *
@@ -115,8 +107,8 @@ export async function actOnPuzzle(
   const refuse = async () => ({ ...(await openPuzzle(id, context)), notice: notice ?? OLD_REVISION_NOTICE });
   if (row.eventKey === eventKey) {
     // This request was saved, and then interrupted before it could reply.
-    await announceIfFinished(puzzle, row, context);
-    return openPuzzle(id, context);
+    const state = await openPuzzle(id, context);
+    return { ...state, credit: state.view.result && (await creditAttempt(puzzle, row, context)) };
   }
   if (row.revision !== revision) return refuse();
   if (action.kind === 'replay' && !row.score)
@@ -141,8 +133,7 @@ export async function actOnPuzzle(
   }
   // An action that lost the race must not show its outcome, or a player could try every answer at once.
   if (!(await store.puzzlePlays.save(next))) return refuse();
-  await announceIfFinished(puzzle, next, context);
-  return toState(next, view);
+  return { ...toState(next, view), credit: view.result && (await creditAttempt(puzzle, next, context)) };
 }
 
 export async function listPuzzleSummaries({ store, learner }: PuzzleContext): Promise<PuzzleSummary[]> {

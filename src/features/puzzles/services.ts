@@ -1,19 +1,32 @@
-import type { Puzzle, PuzzleScore } from '@quorum/judge/puzzle-play';
 import type { RequestContext } from '../../bot/command.ts';
+import type { ChannelRef } from '../../chat/index.ts';
+import type { WorkspaceIdentity } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
+import type { AnswerRepository, CardRepository, LearningService } from '../practice/index.ts';
 import type { PuzzlePlayRepository } from './store/plays.ts';
 
-/** Lets a feature that builds on this one hear of a first attempt once its end is saved. A repeated request calls it again. */
-export type PuzzleListener = (
-  attempt: { readonly puzzle: Puzzle; readonly score: PuzzleScore; readonly finishedAt: number },
-  request: Pick<RequestContext, 'learner' | 'user' | 'channelRef' | 'eventKey'>,
-) => Promise<void>;
+/** The daily feature builds on this one, so what is read from its repository is described here. */
+interface PuzzlePostSource {
+  /** Returns the posts of a puzzle that the learner entered or that are in the workspace. Times are epoch milliseconds. */
+  listPuzzlePosts(
+    puzzle: string,
+    learner: number,
+    workspace: WorkspaceIdentity,
+  ): Promise<
+    readonly { id: number; at: number; closesAt: number; channelRef: ChannelRef; isEntered: boolean }[]
+  >;
+}
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface PuzzleServices {
-  readonly store: { readonly puzzlePlays: PuzzlePlayRepository };
+  readonly store: {
+    readonly puzzlePlays: PuzzlePlayRepository;
+    readonly answers: AnswerRepository;
+    readonly cards: CardRepository;
+    readonly dailyPosts: PuzzlePostSource;
+  };
   readonly workers: WorkerPool;
-  readonly onPuzzleFinished?: PuzzleListener;
+  readonly learning: Pick<LearningService, 'loadMemoryModel'>;
   /** Returns the current time in epoch milliseconds. */
   now(): number;
 }

@@ -183,7 +183,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['week', 'design', '1=<victim>'],
   ],
   channel: [
-    ['daily', 'answer choose write written order show mine', '1'],
+    ['daily', 'answer choose write written order show mine play', '1'],
     ['mock', 'brief reference design star-join', '1'],
     ['mock', 'comes', '1:yes'],
     ['mock', 'join', '1:observer'],

@@ -35,7 +35,7 @@ import {
 import { computeNextDueTime } from '../post.ts';
 import { buildResultDmToggleButton } from '../present.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
-import type { DailySchedule } from '../store/schedules.ts';
+import { DAILY_CONTENTS, type DailySchedule } from '../store/schedules.ts';
 import { resumeWorkspaceSchedules, syncSchedulesWithWorkspaces } from '../suspension.ts';
 import { dailyAnswerHandlers } from './answers.ts';
 import { buildAdvancedScheduleForm, buildScheduleForm, parseScheduleForm } from './forms.ts';
@@ -52,6 +52,7 @@ import {
   type DailySetupCommandInput,
   describeNextPostTime,
   describeSchedule,
+  getPostNoun,
   parsePauseEndDate,
   parseScheduleSettings,
   saveSchedule,
@@ -68,7 +69,7 @@ const channelOption = z
 /** The `/daily` command, which manages a channel's question of the day. The scheduler does the posting. */
 const dailyCommand: Command<DailyServices> = defineCommandGroup({
   name: 'daily',
-  summary: 'Answer the question of the day, or manage when it is posted.',
+  summary: 'Get the question or puzzle of the day, or manage when it is posted.',
   defaultSubcommand: 'list',
   schedules: {
     resume: resumeWorkspaceSchedules,
@@ -77,7 +78,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
   },
   subcommands: {
     post: defineSubcommand({
-      summary: 'Schedule a daily question in this channel, or change the schedule',
+      summary: 'Schedule a daily question or puzzle in this channel, or change the schedule',
       private: true,
       policy: {
         audienceDescription: channelManagerPolicy.audienceDescription,
@@ -132,11 +133,15 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
           .max(120)
           .optional()
           .describe('A mentionable role or user group to notify, or “none”'),
+        content: z
+          .enum(DAILY_CONTENTS)
+          .optional()
+          .describe('Post questions (the default) or design review puzzles, or alternate them'),
       }),
       run: (input, context) => handlePostCommand(shiftPositionalArgs(input), context),
     }),
     now: defineSubcommand({
-      summary: 'Show today’s question, or get a personal one if none is scheduled',
+      summary: 'Show today’s question or puzzle, or get a question if none is scheduled',
       private: true,
       policy: allowAll,
       input: z.object({}),
@@ -177,6 +182,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
   examples: [
     '/daily post at=09:00 timezone=Europe/Lisbon',
     '/daily post at=17:30 days=mon-fri topic=consensus level=2-4',
+    '/daily post at=09:00 content=alternate',
   ],
   complete(option, prefix, { learning }) {
     if (option === 'timezone') return listTimeZoneCompletions(prefix);
@@ -313,7 +319,7 @@ async function saveChannelSchedule(
     text(
       `${existing?.nextDueAt === undefined ? 'Schedule created' : 'Schedule updated'}: ${describeSchedule(schedule, now())}.`,
     ),
-    text(`The next question will be posted ${formatTimeTag(schedule.nextDueAt ?? now())}.`),
+    text(`The next ${getPostNoun(schedule)} will be posted ${formatTimeTag(schedule.nextDueAt ?? now())}.`),
     ...(postingProblem === undefined
       ? []
       : [
@@ -377,7 +383,7 @@ async function setPause(
   const status = date === undefined ? 'Daily questions resumed' : `Daily questions are paused until ${date}`;
   return privateReply(
     text(
-      `${status}. ${nextDueAt === undefined ? 'No questions are scheduled' : `The next question will be posted ${formatTimeTag(nextDueAt)}`}.`,
+      `${status}. ${nextDueAt === undefined ? 'No questions are scheduled' : `The next ${getPostNoun(schedule)} will be posted ${formatTimeTag(nextDueAt)}`}.`,
     ),
   );
 }

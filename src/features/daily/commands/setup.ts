@@ -18,13 +18,14 @@ import {
 } from '../../../lib/time/parse-and-format.ts';
 import { computeNextDueTime } from '../post.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
-import type { DailySchedule, ScheduleSettings } from '../store/schedules.ts';
+import type { DailyContent, DailySchedule, ScheduleSettings } from '../store/schedules.ts';
 import { parseAnswerWindow, parseLevelRange } from '../timing.ts';
 
 /** The settings as the user typed them. An omitted setting keeps its current or default value. */
 export interface DailySetupCommandInput {
   readonly at?: string;
   readonly timezone?: string;
+  readonly content?: DailyContent;
   readonly topic?: string;
   readonly level?: string;
   readonly days?: string;
@@ -105,11 +106,20 @@ export function parseScheduleSettings(
       : input.until === ''
         ? undefined
         : parsePauseEndDate(input.until, getLocalDate(timezone, now()));
+  const content = input.content ?? existing?.content;
+  if (channelRef.isDirect && content !== undefined && content !== 'questions')
+    throw new UserError(
+      'Daily puzzles are for channels. Use `/design review` to play your next puzzle here.',
+    );
+  if (content === 'puzzles' && input.topic !== undefined && topic !== undefined && topic !== existing?.topic)
+    throw new UserError(
+      'Puzzles have no topics. Leave out `topic`, or use `content=alternate` to get questions too.',
+    );
   const candidates = [
     ...learning.bank.filter({ topic }),
     ...(generatedPercent > 0 ? learning.generators.filter({ topic }) : []),
   ].filter((q) => q.level >= minLevel && q.level <= maxLevel);
-  if (candidates.length === 0)
+  if (candidates.length === 0 && content !== 'puzzles')
     throw new UserError(
       `There are no${topic ? ` ${topic}` : ''} questions at ${minLevel === maxLevel ? `level ${minLevel}` : `levels ${minLevel} to ${maxLevel}`}.`,
     );
@@ -122,6 +132,7 @@ export function parseScheduleSettings(
     weekdays,
     holidays,
     ...(pausedUntil !== undefined && { pausedUntil }),
+    ...(content !== undefined && { content }),
     ...(topic !== undefined && { topic }),
     minLevel,
     maxLevel,
@@ -168,17 +179,22 @@ export function describeSchedule(schedule: DailySchedule, now: number): string {
   const today = getLocalDate(timezone, now);
   const levels = minLevel === maxLevel ? `level ${minLevel}` : `levels ${minLevel} to ${maxLevel}`;
   const daysOff = formatDateRanges(holidays.filter((day) => day.length === 5 || day >= today));
-  const questionDetails = [
-    `${topic ?? 'all topics'}, ${minLevel === 1 && maxLevel === 5 ? 'all levels' : levels}${isDifficultyRising ? ', harder through the week' : ''}`,
+  const difficulty = `${minLevel === 1 && maxLevel === 5 ? 'all levels' : levels}${isDifficultyRising ? ', harder through the week' : ''}`;
+  const generatedShare =
     generatedPercent === 0
       ? 'no generated questions'
       : generatedPercent === 100
         ? 'all generated from simulations'
-        : `${generatedPercent}% generated from simulations`,
+        : `${generatedPercent}% generated from simulations`;
+  const questionDetails = [
+    ...(schedule.content === 'alternate' ? ['alternating puzzles and questions'] : []),
+    ...(schedule.content === 'puzzles'
+      ? [`design review puzzles, ${difficulty}`]
+      : [`${topic ?? 'all topics'}, ${difficulty}`, generatedShare]),
     ...(kind === 'channel'
       ? [
           closeAfterMinutes === undefined
-            ? 'open until the next question'
+            ? `open until the next ${getPostNoun(schedule)}`
             : `open for ${formatAnswerWindow(closeAfterMinutes)}`,
         ]
       : []),
@@ -198,6 +214,9 @@ export function describeSchedule(schedule: DailySchedule, now: number): string {
   ];
   return parts.join(' · ');
 }
+
+export const getPostNoun = ({ content = 'questions' }: DailySchedule): string =>
+  ({ questions: 'question', puzzles: 'puzzle', alternate: 'puzzle or question' })[content];
 
 export const describeNextPostTime = ({ nextDueAt }: DailySchedule): string =>
   nextDueAt === undefined ? 'stopped' : `next post: ${formatTimeTag(nextDueAt)}`;

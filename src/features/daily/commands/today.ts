@@ -6,9 +6,9 @@ import { renderQuizItem } from '../../practice/index.ts';
 import { withManualPostLease } from '../leadership.ts';
 import { deliverDailyPost, prepareDailyPost } from '../post.ts';
 import type { DailyContext } from '../services.ts';
-import { buildOwnAnswerBlocks } from './answers.ts';
+import { buildOwnAnswerBlocks, playPostedPuzzle } from './answers.ts';
 import { resolveNamedOrCurrentChannel } from './resolve-schedule.ts';
-import { describeNextPostTime } from './setup.ts';
+import { describeNextPostTime, getPostNoun } from './setup.ts';
 
 /**
  * Shows the channel's question for today, or posts it early if a manager asks. Without a schedule, it asks
@@ -27,7 +27,9 @@ export async function showOrPostTodaysQuestion(context: DailyContext): Promise<R
   const day = getLocalDate(schedule.timezone, now());
   const existing = await store.dailyPosts.findByDay(schedule.id, day);
   if (existing?.messageId !== undefined)
-    return privateReply(...(await buildOwnAnswerBlocks(existing, context)));
+    return existing.puzzle
+      ? playPostedPuzzle(existing, context)
+      : privateReply(...(await buildOwnAnswerBlocks(existing, context)));
   if (existing !== undefined)
     throw new UserError(
       existing.dropReason
@@ -36,7 +38,7 @@ export async function showOrPostTodaysQuestion(context: DailyContext): Promise<R
     );
   if (!user.isManager)
     throw new PermissionError(
-      `Today’s question hasn’t been posted yet (${describeNextPostTime(schedule)}). Use \`/quiz\` to practice now.`,
+      `Today’s ${getPostNoun(schedule)} hasn’t been posted yet (${describeNextPostTime(schedule)}). Use \`/quiz\` to practice now.`,
     );
   const { post, nextDueAt } = await prepareDailyPost(schedule, context, true);
   const outcome = await withManualPostLease(schedule.id, context.cluster, async () => {
@@ -46,7 +48,9 @@ export async function showOrPostTodaysQuestion(context: DailyContext): Promise<R
   });
   if (outcome === 'posted')
     return privateReply(
-      text('Today’s question has been posted. The next one will follow the regular schedule.'),
+      text(
+        `Today’s ${post?.puzzle ? 'puzzle' : 'question'} has been posted. The next one will follow the regular schedule.`,
+      ),
     );
   const reason = (await store.schedules.get(schedule.id))?.lastError;
   return privateReply(

@@ -1,7 +1,8 @@
 /** Answers to a channel's daily question, from the time they are given until they are graded. */
 
-import { and, count, eq, gte, inArray, isNotNull, isNull, notInArray } from 'drizzle-orm';
+import { and, count, eq, gte, inArray, isNotNull, isNull, notInArray, or } from 'drizzle-orm';
 import { upgradeStoredResponse } from '../../../content/questions/legacy-responses.ts';
+import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
@@ -18,6 +19,7 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { type DailyPost, dailyPostTables } from './daily-posts.ts';
+import { scheduleTables } from './schedules.ts';
 
 interface DailyAnswer {
   readonly postId: number;
@@ -40,7 +42,10 @@ export const dailyAnswerTables = defineTables((schema) => {
   const { table, integer, text, json, primaryKey, index } = schema;
   const { dailyPosts } = dailyPostTables(schema);
 
-  /** Answers to a channel's question. Each can be changed until the question closes, and then becomes a review. */
+  /**
+   * Answers to a channel's question. Each can be changed until the question closes, and then becomes a review. For a
+   * puzzle, a row says only that the member pressed Play.
+   */
   const dailyAnswers = table(
     'replies',
     {
@@ -82,6 +87,7 @@ export function createDailyAnswerRepository(database: Database) {
   const { dailyPosts } = dailyPostTables(database);
   const { dailyAnswers } = dailyAnswerTables(database);
   const { learners } = learnerTables(database);
+  const { schedules } = scheduleTables(database);
   const isAnswer = and(equalsPlaceholder(dailyAnswers.postId), equalsPlaceholder(dailyAnswers.learner));
 
   const selectUnsealedPost = prepareQuery((db) =>
@@ -188,6 +194,41 @@ export function createDailyAnswerRepository(database: Database) {
           .orderBy(dailyAnswers.learner);
         return rows.map(({ learner }) => learner);
       }),
+    /** Returns the posts of a puzzle that the learner entered or that are in the workspace, oldest first. */
+    async listPuzzlePosts(puzzle: string, learner: number, { platform, workspaceId }: WorkspaceIdentity) {
+      const rows = await database.read((db) =>
+        db
+          .select({
+            id: dailyPosts.id,
+            at: dailyPosts.at,
+            closesAt: dailyPosts.closesAt,
+            channelRef: schedules.channelRef,
+            entrant: dailyAnswers.learner,
+          })
+          .from(dailyPosts)
+          .innerJoin(schedules, eq(schedules.id, dailyPosts.schedule))
+          .leftJoin(
+            dailyAnswers,
+            and(eq(dailyAnswers.postId, dailyPosts.id), eq(dailyAnswers.learner, learner)),
+          )
+          .where(
+            and(
+              eq(dailyPosts.puzzle, puzzle),
+              isNotNull(dailyPosts.messageId),
+              or(
+                isNotNull(dailyAnswers.learner),
+                and(eq(schedules.platform, platform), eq(schedules.workspaceId, workspaceId)),
+              ),
+            ),
+          )
+          .orderBy(dailyPosts.id),
+      );
+      return rows.map(({ entrant, closesAt, ...post }) => ({
+        ...post,
+        closesAt: closesAt ?? 0,
+        isEntered: entrant !== null,
+      }));
+    },
     countAnswers: (postId: number): Promise<number> =>
       database.read(async (db) => (await fetchFirstRowOrThrow(selectCount(db, { postId }))).total),
     /** Records the session in which a learner's answer was graded. */
@@ -204,10 +245,14 @@ function toDailyAnswer({ session, ...row }: RowOf<typeof dailyAnswerTables, 'dai
 /** Selects the date and time of a `learner`'s answers that are not in the review log yet, but count toward a streak. */
 export const selectUngradedDailyAnswers = prepareQuery((db) => {
   const { dailyAnswers } = dailyAnswerTables(db);
+  const { dailyPosts } = dailyPostTables(db);
   return db
     .select({ day: dailyAnswers.day, at: dailyAnswers.at })
     .from(dailyAnswers)
-    .where(and(equalsPlaceholder(dailyAnswers.learner), isNull(dailyAnswers.session)))
+    .innerJoin(dailyPosts, eq(dailyPosts.id, dailyAnswers.postId))
+    .where(
+      and(equalsPlaceholder(dailyAnswers.learner), isNull(dailyAnswers.session), isNull(dailyPosts.puzzle)),
+    )
     .orderBy(dailyAnswers.at);
 });
 

@@ -1,8 +1,9 @@
 /** The posts that schedules make. A `day` is a local date such as `2026-11-22`, and times are epoch milliseconds. */
 
-import { and, desc, eq, gt, gte, isNotNull, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
+import { and, count, desc, eq, gt, gte, isNotNull, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
 import type { PgColumn } from 'drizzle-orm/pg-core';
 import type { Platform } from '../../../chat/index.ts';
+import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import {
   type Database,
   type DatabaseConnection,
@@ -19,7 +20,7 @@ import {
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
 import { upgradeGeneratedQuestion } from './legacy-daily-posts.ts';
-import { scheduleTables, setScheduleDueTimes } from './schedules.ts';
+import { type QuestionUsage, scheduleTables, setScheduleDueTimes } from './schedules.ts';
 
 export interface NewDailyPost {
   readonly schedule: number;
@@ -29,6 +30,8 @@ export interface NewDailyPost {
   /** When the closing reminder is due. It is absent if there is none or it has been sent. */
   readonly reminderAt?: number;
   readonly question?: string;
+  /** The ID of a design review puzzle, which takes the place of a question. */
+  readonly puzzle?: string;
   /** The id of the question or generator whose usage count this post increments. */
   readonly usageId?: string;
   readonly generatedQuestion?: unknown;
@@ -75,8 +78,9 @@ export const dailyPostTables = defineTables((schema) => {
       closesAt: integer('closes'),
       /** When the reminder to answer is due. It becomes null once the reminder is sent. */
       reminderAt: integer('calls'),
-      /** The ID of a written or generated question, or null for a daily reminder. */
+      /** The ID of a written or generated question, or null for a puzzle or a daily reminder. */
       question: text(),
+      puzzle: text(),
       /** A copy of a generated question, so that it stays the same when the simulator changes. */
       generatedQuestion: json<unknown>({ name: 'made', upgrade: upgradeGeneratedQuestion }),
       /** The practice session of a personal question. */
@@ -102,6 +106,7 @@ export const dailyPostTables = defineTables((schema) => {
       uniqueIndex('slots_day').on(t.schedule, t.day),
       index('slots_claimed').on(t.leaseExpiresAt).where(sql`message is null and dropped is null`),
       index('slots_calling').on(t.reminderAt).where(sql`calls is not null and message is not null`),
+      index('slots_puzzle').on(t.puzzle).where(sql`puzzle is not null`),
       index('slots_open').on(t.closesAt).where(sql`shown is null and message is not null`),
     ],
   );
@@ -115,6 +120,7 @@ const EMPTY_POST = {
   closesAt: null,
   reminderAt: null,
   question: null,
+  puzzle: null,
   generatedQuestion: null,
   session: null,
 };
@@ -163,6 +169,7 @@ export function createDailyPostRepository(database: Database) {
           'closesAt',
           'reminderAt',
           'question',
+          'puzzle',
           'generatedQuestion',
           'session',
           'leaseExpiresAt',
@@ -288,6 +295,27 @@ export function createDailyPostRepository(database: Database) {
     /** Returns the last post that was sent before the given date. */
     findPrevious: (schedule: number, day: string): Promise<DailyPost | undefined> =>
       fetchFirstRow(readPosts((db) => selectPrevious(db, { schedule, day }))),
+    /** Returns how often the channels of a workspace have had each puzzle. */
+    listPuzzleUsage: ({ platform, workspaceId }: WorkspaceIdentity): Promise<readonly QuestionUsage[]> =>
+      database.read((db) =>
+        db
+          .select({
+            question: sql`${dailyPosts.puzzle}`.mapWith(String),
+            count: count(),
+            lastUsedOn: sql`max(${dailyPosts.day})`.mapWith(String),
+          })
+          .from(dailyPosts)
+          .innerJoin(schedules, eq(schedules.id, dailyPosts.schedule))
+          .where(
+            and(
+              eq(schedules.platform, platform),
+              eq(schedules.workspaceId, workspaceId),
+              isNotNull(dailyPosts.puzzle),
+              isNull(dailyPosts.dropReason),
+            ),
+          )
+          .groupBy(dailyPosts.puzzle),
+      ),
     /**
      * Takes over or extends a claim and counts an attempt. Returns false if another process got there first.
      */

@@ -31,6 +31,9 @@ import {
  */
 type DailyQuestionOrReminderKind = 'channel' | 'personal' | 'reminder';
 
+export const DAILY_CONTENTS = ['questions', 'puzzles', 'alternate'] as const;
+export type DailyContent = (typeof DAILY_CONTENTS)[number];
+
 export interface ScheduleSettings {
   readonly kind: DailyQuestionOrReminderKind;
   readonly channelRef: ChannelRef;
@@ -52,6 +55,8 @@ export interface ScheduleSettings {
   readonly holidays: readonly string[];
   /** The first date after a pause on which posting resumes. */
   readonly pausedUntil?: string;
+  /** What a channel gets. The default is questions. */
+  readonly content?: DailyContent;
   readonly topic?: string;
   readonly minLevel: number;
   readonly maxLevel: number;
@@ -114,6 +119,8 @@ export const scheduleTables = defineTables((schema) => {
       holidays: json<readonly string[]>().notNull(),
       /** The local date on which the schedule resumes. */
       pausedUntil: text(),
+      /** Null stands for questions. */
+      content: text().$type<DailyContent>(),
       topic: text(),
       minLevel: integer('lowest').notNull(),
       maxLevel: integer('highest').notNull(),
@@ -255,6 +262,7 @@ export function createScheduleRepository(database: Database) {
         user: settings.user ?? null,
         creator: settings.creator ?? null,
         pausedUntil: settings.pausedUntil ?? null,
+        content: settings.content ?? null,
         topic: settings.topic ?? null,
         closeAfterMinutes: settings.closeAfterMinutes ?? null,
         mention: settings.mention ?? null,

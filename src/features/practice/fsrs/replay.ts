@@ -1,4 +1,7 @@
 /** Merges two histories of the same question when accounts are linked. */
+
+import { isAchievementId } from '../achievements.ts';
+import { isBugCardId, scheduleBugCard } from '../bug-cards.ts';
 import type { FsrsCardState } from '../store/cards.ts';
 import type { ReplayedCardHistory, Review } from '../store/reviews.ts';
 import { applyGradeToCard, type FsrsMemoryModel, isSupersededAnswer } from './index.ts';
@@ -21,7 +24,10 @@ export const createReviewReplayer =
       }
       const wasDue = !wasUndone && card?.state === 2 && card.due <= review.at;
       const multiplier = review.hinted || review.score < 1 ? 0.5 : 1;
-      const earnedPoints = i === 0 ? review.points : wasDue ? Math.round(5 * review.level * multiplier) : 0;
+      const isAchievement = isAchievementId(review.question);
+      const firstIndex = isAchievement ? log.findIndex(({ response }) => response === review.response) : 0;
+      const repeatPoints = wasDue && !isAchievement ? Math.round(5 * review.level * multiplier) : 0;
+      const earnedPoints = i === firstIndex ? review.points : repeatPoints;
       reviews.push({
         id: review.id,
         points: Math.min(review.points, earnedPoints),
@@ -29,7 +35,8 @@ export const createReviewReplayer =
         ...(card !== undefined &&
           !isSupersededAnswer(card, review) && { predictedRecall: model.predictRecall(card, review.at) }),
       });
-      if (review.mode !== 'exercise') card = applyGradeToCard(model, card, review, review.grade);
+      if (isBugCardId(review.question)) card = scheduleBugCard(model, card, review);
+      else if (!isAchievement) card = applyGradeToCard(model, card, review, review.grade);
       wasUndone = false;
     }
     return { ...(card !== undefined && { card }), reviews };

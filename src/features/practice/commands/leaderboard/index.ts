@@ -30,7 +30,7 @@ const PERIOD_TITLES: Record<LeaderboardPeriod, string> = {
 const leaderboardCommand: Command<PracticeServices> = defineCommand({
   name: 'leaderboard',
   readOnly: true,
-  summary: 'See who has earned the most points from quizzes and reviews.',
+  summary: 'See who has earned the most points from quizzes, reviews and puzzles.',
   policy: allowAll,
   input: z.object({
     period: z
@@ -161,7 +161,7 @@ async function showLeaderboard(
       title,
     },
     footnote(
-      'A correct first attempt earns 10 points per difficulty level, and a due review earns 5 per level. Answers that appear to be copied from another account earn no points.',
+      'A correct first attempt earns 10 points per difficulty level, and a due review earns 5 per level. A puzzle earns up to 60. Answers that appear to be copied from another account earn no points.',
     ),
     buttons({ action: quizActions.start.id(), label: 'Start a quiz', style: 'primary' }),
   );

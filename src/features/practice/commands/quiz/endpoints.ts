@@ -12,6 +12,7 @@ import {
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import type { QuizApi, QuizItemRef, QuizRequest, QuizResponse } from '../../api.ts';
 import { MAX_REPORT_NOTE_LENGTH } from '../../browser.ts';
+import { findDuePuzzle } from '../../bug-cards.ts';
 import { parseAnswerGradingForm } from '../../forms.ts';
 import type { QuizItem } from '../../learning.ts';
 import { formatReviewBacklog } from '../../load.ts';
@@ -22,7 +23,13 @@ import { gradeSchema, quizResponseSchema } from '../../response-schema.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import { describeSession } from '../../session-summary.ts';
 import { renderFullQuestionRun, renderRunUpToQuestionMoment } from '../../show.ts';
-import { describeNextReview, quizOptionsSchema, REVIEW_LENGTHS, startQuizOrThrow } from '../../start.ts';
+import {
+  DUE_PUZZLE_MESSAGE,
+  describeNextReview,
+  quizOptionsSchema,
+  REVIEW_LENGTHS,
+  startQuizOrThrow,
+} from '../../start.ts';
 import {
   ALREADY_ANSWERED_MESSAGE,
   presentNextItem,
@@ -185,8 +192,10 @@ async function startSession(
   const item = await learning.startReview(learner, count, now(), isExtra);
   if (item) return { item: toQuizItemArgs(item) };
   const load = await learning.getReviewLoad(learner, now());
-  if (load.backlogCount > 0 && !isExtra)
-    return { message: `You’re done for today. ${formatReviewBacklog(load)}`, hasBacklog: true };
+  const hasBacklog = load.backlogCount > 0 && !isExtra;
+  const puzzle = await findDuePuzzle(learner.id, now(), context.store);
+  if (puzzle) return { message: DUE_PUZZLE_MESSAGE, duePuzzleId: puzzle.id, hasBacklog };
+  if (hasBacklog) return { message: `You’re done for today. ${formatReviewBacklog(load)}`, hasBacklog };
   return {
     message:
       (await describeNextReview(context)) ??

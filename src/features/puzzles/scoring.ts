@@ -1,0 +1,80 @@
+/** Decides what a finished puzzle earns: points, a day of the streak, and a review of its kind of bug. */
+import type { Puzzle, PuzzleLevel } from '@quorum/judge/puzzle-play';
+import { isCollusionSuspected, recordAchievement, scheduleBugCard, toBugCardId } from '../practice/index.ts';
+import type { PuzzleContext } from './services.ts';
+import type { StoredPuzzlePlay } from './store/plays.ts';
+
+/** Each level on the questions' scale of 1 to 5. */
+export const PUZZLE_DIFFICULTIES: Readonly<Record<PuzzleLevel, number>> = { easy: 2, medium: 3, hard: 4 };
+
+const POINTS_PER_PART_AND_LEVEL = 5;
+
+/** It is no topic of the course, so that a puzzle never counts as a lesson's question. */
+const TOPIC = 'design-review';
+
+/**
+ * Credits an attempt that has just ended, and returns a sentence about what it earned, if anything. Calling it again
+ * changes nothing.
+ */
+export async function creditAttempt(
+  puzzle: Puzzle,
+  { score, isReplay, finishedAt, updatedAt: at }: StoredPuzzlePlay,
+  { store, learning, learner, channelRef }: PuzzleContext,
+): Promise<string | undefined> {
+  if (!score) return undefined;
+  const posts = await store.dailyPosts.listPuzzlePosts(puzzle.id, learner.id, channelRef);
+  const entered = posts.find(({ isEntered, closesAt }) => isEntered && closesAt > at);
+  const level = PUZZLE_DIFFICULTIES[puzzle.level];
+  const common = {
+    learner,
+    channelRef: entered?.channelRef ?? channelRef,
+    // A group plays its daily puzzle at about the same time, so that mode is exempt from the check for copying.
+    mode: entered ? 'daily' : 'puzzle',
+    detail: puzzle.id,
+    topic: TOPIC,
+    level,
+    at,
+  };
+  if (isReplay) {
+    // Having played a puzzle before it was posted must not cost a member their streak.
+    if (!entered || (finishedAt ?? at) >= entered.at) return undefined;
+    const eventKey = `daily ${entered.id} ${learner.id}`;
+    await recordAchievement({ ...common, id: `puzzle:post-${entered.id}`, eventKey, score: 0 }, 0, store);
+    return 'Replaying the puzzle of the day counts once toward your streak.';
+  }
+
+  // The points go to the workspace of the entered post, so that is where an earlier post would have given them away.
+  const isRevealed = (
+    entered ? await store.dailyPosts.listPuzzlePosts(puzzle.id, learner.id, entered.channelRef) : posts
+  ).some(({ closesAt }) => closesAt <= at);
+  // The other two parts can be guessed, so they earn nothing without an attack.
+  const isBroken = score.movesOverPar !== null;
+  const partCount = [score.isCalled, isBroken, score.isFixed].filter(Boolean).length;
+  // As with a hint, solving a puzzle whose attack was shown is weak evidence, so it can't push a review far ahead.
+  const grade = partCount < 3 ? 1 : isRevealed ? 2 : 3;
+  const model = await learning.loadMemoryModel(learner.id, at);
+  const points = await recordAchievement(
+    {
+      ...common,
+      id: toBugCardId(puzzle.kind),
+      eventKey: `puzzle ${puzzle.id} ${learner.id}`,
+      score: partCount / 3,
+    },
+    (history) => {
+      const isPaid = isBroken && !isRevealed && !isCollusionSuspected(history);
+      return {
+        grade,
+        card: scheduleBugCard(model, history.card, { at, grade }),
+        points: isPaid ? partCount * level * POINTS_PER_PART_AND_LEVEL : 0,
+      };
+    },
+    store,
+  );
+  if (points > 0) return `You earned ${points} points, and today counts toward your streak.`;
+  const reason = isRevealed
+    ? 'a daily post has already shown the attack'
+    : isBroken
+      ? 'your answers keep closely following another account’s'
+      : 'you gave up the attack';
+  return `Today counts toward your streak. You earned no points, because ${reason}.`;
+}
