@@ -33,7 +33,7 @@ export interface PuzzleState {
   /** The result of the first attempt, once that is finished. It is the one that counts and is shared. */
   readonly score?: PuzzleScore;
   readonly isReplay: boolean;
-  /** A sentence about the points and the streak. Only the action that ends an attempt has it. */
+  /** A sentence about the points and the streak, at the end of an attempt that counted. */
   readonly credit?: string;
   /** A sentence to show if the request changed nothing because its revision was old, or if the puzzle has changed. */
   readonly notice?: string;

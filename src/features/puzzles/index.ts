@@ -13,9 +13,11 @@
 export { puzzleActions } from './actions.ts';
 export { buildNotationSection, formatSteps, presentAttack } from './chat/attack.ts';
 export { layOutTurn, type Section } from './chat/layout.ts';
+export { buildPuzzleMessage } from './chat/message.ts';
 export { completePuzzle, puzzleActionHandlers, reviewSubcommand } from './chat/review.ts';
 export { puzzleEndpoints } from './endpoints.ts';
 export { shortestAttackJob } from './jobs.ts';
-export { PUZZLE_DIFFICULTIES } from './scoring.ts';
+export { openPuzzle } from './plays.ts';
+export { enterDailyPost, PUZZLE_DIFFICULTIES } from './scoring.ts';
 export type { PuzzleServices } from './services.ts';
 export type { PuzzlePlayRepository, StoredPuzzlePlay } from './store/plays.ts';

@@ -89,7 +89,11 @@ export async function openPuzzle(id: string, context: PuzzleContext): Promise<Pu
   const puzzle = requirePuzzle(id);
   const { row, notice } = await loadPlay(puzzle, context);
   const { view } = await context.workers.run(playPuzzleJob, { puzzle, play: row.play });
-  return toState(row, view, notice);
+  // Crediting again changes nothing, unless a failure came between saving the end and crediting it.
+  return {
+    ...toState(row, view, notice),
+    credit: view.result && (await creditAttempt(puzzle, row, context)),
+  };
 }
 
 /**
@@ -107,8 +111,7 @@ export async function actOnPuzzle(
   const refuse = async () => ({ ...(await openPuzzle(id, context)), notice: notice ?? OLD_REVISION_NOTICE });
   if (row.eventKey === eventKey) {
     // This request was saved, and then interrupted before it could reply.
-    const state = await openPuzzle(id, context);
-    return { ...state, credit: state.view.result && (await creditAttempt(puzzle, row, context)) };
+    return openPuzzle(id, context);
   }
   if (row.revision !== revision) return refuse();
   if (action.kind === 'replay' && !row.score)

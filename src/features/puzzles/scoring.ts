@@ -1,5 +1,7 @@
 /** Decides what a finished puzzle earns: points, a day of the streak, and a review of its kind of bug. */
 import type { Puzzle, PuzzleLevel } from '@quorum/judge/puzzle-play';
+import { isRequestFromChannel } from '../../bot/access.ts';
+import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { isCollusionSuspected, recordAchievement, scheduleBugCard, toBugCardId } from '../practice/index.ts';
 import type { PuzzleContext } from './services.ts';
 import type { StoredPuzzlePlay } from './store/plays.ts';
@@ -12,18 +14,42 @@ const POINTS_PER_PART_AND_LEVEL = 5;
 /** It is no topic of the course, so that a puzzle never counts as a lesson's question. */
 const TOPIC = 'design-review';
 
+/** Adds the learner to a daily post's players. Returns false if it had closed by `at`, in epoch milliseconds. */
+export async function enterDailyPost(
+  postId: number,
+  at: number,
+  { store, learner }: PuzzleContext,
+): Promise<boolean> {
+  const entry = {
+    postId,
+    learner: learner.id,
+    response: 'entered',
+    at,
+    day: getLearnerStudyDate(learner, at),
+  };
+  return (await store.dailyPosts.saveAnswer(entry, at)) !== undefined;
+}
+
 /**
- * Credits an attempt that has just ended, and returns a sentence about what it earned, if anything. Calling it again
+ * Credits an attempt that has ended, and returns a sentence about what it earned, if anything. Calling it again
  * changes nothing.
  */
 export async function creditAttempt(
   puzzle: Puzzle,
-  { score, isReplay, finishedAt, updatedAt: at }: StoredPuzzlePlay,
-  { store, learning, learner, channelRef }: PuzzleContext,
+  { score, isReplay, finishedAt, eventKey: finishingKey, updatedAt: at }: StoredPuzzlePlay,
+  context: PuzzleContext,
 ): Promise<string | undefined> {
+  const { store, learning, learner, channelRef } = context;
   if (!score) return undefined;
   const posts = await store.dailyPosts.listPuzzlePosts(puzzle.id, learner.id, channelRef);
-  const entered = posts.find(({ isEntered, closesAt }) => isEntered && closesAt > at);
+  // Finishing in a post's channel enters it too. Finishing elsewhere doesn't, because the result would name the player there.
+  const entered = posts.find(
+    (post) =>
+      post.at <= at &&
+      post.closesAt > at &&
+      (post.isEntered || isRequestFromChannel(post.channelRef, context)),
+  );
+  if (entered && !entered.isEntered) await enterDailyPost(entered.id, at, context);
   const level = PUZZLE_DIFFICULTIES[puzzle.level];
   const common = {
     learner,
@@ -57,7 +83,8 @@ export async function creditAttempt(
     {
       ...common,
       id: toBugCardId(puzzle.kind),
-      eventKey: `puzzle ${puzzle.id} ${learner.id}`,
+      // The learner's ID would not do, because it changes when accounts are linked.
+      eventKey: `${finishingKey}:${puzzle.id}`,
       score: partCount / 3,
     },
     (history) => {
@@ -70,11 +97,11 @@ export async function creditAttempt(
     },
     store,
   );
-  if (points > 0) return `You earned ${points} points, and today counts toward your streak.`;
-  const reason = isRevealed
-    ? 'a daily post has already shown the attack'
-    : isBroken
-      ? 'your answers keep closely following another account’s'
-      : 'you gave up the attack';
-  return `Today counts toward your streak. You earned no points, because ${reason}.`;
+  if (points > 0) return `You earned ${points} points, and this attempt counts toward your streak.`;
+  const reason = !isBroken
+    ? 'you gave up the attack'
+    : isRevealed
+      ? 'a daily post has already shown the attack'
+      : undefined;
+  return `This attempt counts toward your streak, but earned no points${reason ? `, because ${reason}` : ''}.`;
 }

@@ -5,8 +5,12 @@ import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerRepository, CardRepository, LearningService } from '../practice/index.ts';
 import type { PuzzlePlayRepository } from './store/plays.ts';
 
-/** The daily feature builds on this one, so what is read from its repository is described here. */
+/** The daily feature builds on this one, so what is used of its repository is described here. */
 interface PuzzlePostSource {
+  saveAnswer(
+    entry: { postId: number; learner: number; response: unknown; at: number; day: string },
+    now: number,
+  ): Promise<unknown>;
   /** Returns the posts of a puzzle that the learner entered or that are in the workspace. Times are epoch milliseconds. */
   listPuzzlePosts(
     puzzle: string,

@@ -44,6 +44,7 @@ import {
   renderFullQuestionRun,
   splitMarkdownIntoBlocks,
 } from '../../practice/index.ts';
+import { buildPuzzleMessage, enterDailyPost, openPuzzle } from '../../puzzles/index.ts';
 import type { DailyPostArgs } from '../actions.ts';
 import { dailyActions } from '../actions.ts';
 import { getPostedQuestion } from '../post.ts';
@@ -53,9 +54,11 @@ import {
   buildOptionsChangedNotice,
   buildResultDmToggleButton,
   buildWithdrawnPostBlocks,
+  buildWithdrawnPuzzleBlocks,
   formatLearnerDailyAnswer,
   getPostShuffleSeed,
 } from '../present.ts';
+import { getPostedPuzzle } from '../puzzle.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
 import type { DailyPost } from '../store/daily-posts.ts';
 
@@ -157,7 +160,28 @@ export const dailyAnswerHandlers = {
   mine: createPostHandler(async (post, _question, _interaction, context) =>
     privateReply(...(await buildOwnAnswerBlocks(post, context))),
   ),
+  play: {
+    policy: canSeePostPolicy,
+    ackMode: 'private',
+    run: async (interaction, context) => playPostedPuzzle(await loadPost(interaction, context), context),
+  },
 } satisfies Partial<ActionHandlers<typeof dailyActions, DailyServices>>;
+
+/** Enters the member in the post if it is open, and shows its puzzle where they left it. */
+export async function playPostedPuzzle(post: DailyPost, context: DailyContext): Promise<Reply> {
+  if (post.puzzle === undefined) throw createPostNotFoundError();
+  if (!getPostedPuzzle(post)) return privateReply(...buildWithdrawnPuzzleBlocks());
+  const { store, learner, now } = context;
+  const isOpen = await enterDailyPost(post.id, now(), context);
+  const state = await openPuzzle(post.puzzle, context);
+  const finishedAt = (await store.puzzlePlays.get(learner.id, post.puzzle))?.finishedAt;
+  let { notice } = state;
+  if (!isOpen && !finishedAt) notice ??= 'This puzzle of the day has closed, so it earns no points.';
+  if (isOpen && finishedAt && finishedAt < post.at)
+    notice ??=
+      'You finished this puzzle before it was posted. Playing it again counts only toward your streak.';
+  return privateReply(...buildPuzzleMessage({ ...state, notice }, {}, context));
+}
 
 const buildOrderingPrompt = (
   { id }: DailyPost,

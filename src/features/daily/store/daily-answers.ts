@@ -44,7 +44,7 @@ export const dailyAnswerTables = defineTables((schema) => {
 
   /**
    * Answers to a channel's question. Each can be changed until the question closes, and then becomes a review. For a
-   * puzzle, a row says only that the member pressed Play.
+   * puzzle, a row says only that the member takes part.
    */
   const dailyAnswers = table(
     'replies',

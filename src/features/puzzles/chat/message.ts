@@ -175,7 +175,7 @@ export const formatSharedResult = (
   `Play it with \`/design review ${id}\`${guestSessions ? ` or at ${guestSessions.getPageUrl(`puzzles/${id}`)}` : ''}`,
 ];
 
-function presentEnd({ view, score, isReplay, wording, toAction, context }: Turn): Stage {
+function presentEnd({ view, score, credit, isReplay, wording, toAction, context }: Turn): Stage {
   const result = requireDefined(view.result, 'the result');
   const { isDirect, platform } = context.channelRef;
   const shareAction = puzzleActions.result.id({ playerId: context.learner.id, puzzleId: view.id });
@@ -184,6 +184,7 @@ function presentEnd({ view, score, isReplay, wording, toAction, context }: Turn)
     sections: [
       pin(`✅ **The judge accepts your fix.** ${view.lastFix?.label ? `${view.lastFix.label}.` : ''}`),
       pin(`**The bug: ${result.kind.name}**`, `> ${result.takeaway}`),
+      ...(credit ? [pin(credit)] : []),
       ...(isReplay ? [pin('**This replay, which isn’t scored**', formatPuzzleScore(result))] : []),
       pin(
         `**Your ${isReplay ? 'first ' : ''}result, without spoilers**`,

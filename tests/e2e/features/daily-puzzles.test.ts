@@ -1,0 +1,126 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { DAY_MS } from '@quorum/util';
+import { expect, it, onTestFinished } from 'vitest';
+import { listPuzzles } from '../../../src/content/puzzles.ts';
+import { createDailyScheduler } from '../../../src/features/daily/index.ts';
+import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
+import { createRecordingLog } from '../../support/daily.ts';
+import { getPuzzleSolution } from '../../support/daily-puzzles.ts';
+import { allCommands } from '../../support/group.ts';
+import { platformStarters } from '../../support/platforms.ts';
+import { createTestApp } from '../../support/test-app.ts';
+
+const listMessages = (user: TestChatUser) => user.waitForMessages(() => true);
+
+/** Returns the message with the expected text that an action adds or changes. */
+async function waitForChange(
+  user: TestChatUser,
+  expected: RegExp,
+  act: () => Promise<unknown>,
+): Promise<VisibleMessage> {
+  const before = new Map((await listMessages(user)).map(({ id, text }) => [id, text]));
+  const isMatch = ({ id, text }: VisibleMessage) => before.get(id) !== text && expected.test(text);
+  await act();
+  const seen = await user.waitForMessages((all) => all.some(isMatch));
+  return seen.findLast(isMatch) ?? expect.fail(`no ${expected} in ${seen.at(-1)?.text}`);
+}
+
+const press = (user: TestChatUser, message: VisibleMessage, label: string, expected: RegExp) =>
+  waitForChange(user, expected, () => user.press(message, label));
+
+it.each(['Discord', 'Slack'])(
+  'runs a group’s week on %s, with a restart during an attack',
+  async (platform) => {
+    const folder = mkdtempSync(join(tmpdir(), 'quorum-puzzles-'));
+    const log = createRecordingLog();
+    let now = Date.parse('2027-01-04T08:00:00Z');
+    const start = () =>
+      createTestApp(
+        `file:${join(folder, 'quorum.db')}`,
+        allCommands,
+        () => now,
+        () => chat.adapter,
+      );
+    let app = await start();
+    // The connection outlives the restart, but the bot, its services and its database handle don't.
+    const chat: TestChat = await platformStarters[platform]!({
+      commands: app.bot.commands,
+      getAckMode: (event) => app.bot.getAckMode(event),
+      isListening: (thread) => app.bot.isListening(thread),
+      callEndpoint: (request) => app.bot.callEndpoint(request),
+      complete: (request) => app.bot.complete(request),
+      handle: (event) =>
+        app.bot.handle({ ...event, user: { ...event.user, isManager: event.user.name === 'Ana' } }),
+    });
+    onTestFinished(async () => {
+      await chat.close();
+      await app.store.close();
+      rmSync(folder, { recursive: true });
+    });
+    const tick = () =>
+      createDailyScheduler({ ...app.services, log, getPlatforms: () => [chat.adapter.platform] }).tick();
+    const [ana, ben] = [chat.person('Ana'), chat.person('Ben')];
+    await waitForChange(ana, /alternating puzzles and questions/, () =>
+      ana.command('/daily post at=09:00 timezone=UTC level=2 runs=0 close=8h content=alternate'),
+    );
+
+    const titles = new Set<string>();
+    for (let day = 0; day < 7; day++) {
+      now = Date.parse('2027-01-04T09:00:00Z') + day * DAY_MS;
+      const post = await waitForChange(ana, /of the day.*closes/, tick);
+      const close = () => {
+        now += DAY_MS / 3;
+        return waitForChange(ben, /results for/, tick);
+      };
+      if (day % 2 === 1) {
+        await press(ana, post, 'A', /Your answer/);
+        expect((await close()).text).toContain('Question of the day');
+        continue;
+      }
+      const puzzle = listPuzzles().find(({ title }) => post.text.includes(`*${title}*`))!;
+      titles.add(puzzle.title);
+      const { call, wrongCall, moves, fix } = getPuzzleSolution(puzzle);
+      const opened = await press(ana, post, 'Play', /Call it/);
+      let turn = await press(ana, opened, call, /Break it/);
+      for (const [count, index] of moves.entries()) {
+        if (count === 1) {
+          const stopped = app;
+          app = await start();
+          await stopped.store.close();
+          expect(stopped.errors).toEqual([]);
+        }
+        turn = await press(ana, turn, turn.buttons[index]!, /Break it|Fix it/);
+      }
+      expect(await press(ana, turn, fix, /You earned 30 points/)).toMatchObject({
+        id: opened.id,
+        private: true,
+      });
+      if (day === 0) {
+        turn = await press(ben, post, 'Play', /Call it/);
+        for (const label of [wrongCall, 'Give up', fix]) turn = await press(ben, turn, label, / it/);
+        expect(turn.text).toContain('no points');
+      }
+      const result = await close();
+      expect(result.text).toMatch(new RegExp(`1 of ${day === 0 ? 2 : 1} solved all three parts\\*+: Ana\\.`));
+      expect(result.text).toContain(`takes ${puzzle.answer.par} move`);
+      expect(result.text).toContain(puzzle.kind.name);
+    }
+
+    expect(titles.size).toBe(4);
+    expect((await listMessages(ben)).filter((message) => !message.private && !message.thread)).toHaveLength(
+      14,
+    );
+    await waitForChange(ben, /puzzle is due/, () => ben.command('/review'));
+    const board = await waitForChange(ana, /points/, () => ana.command('/leaderboard'));
+    expect(board.images[0]!.alt).toMatch(/1\. Ana, 1[2-9]\d points, 7-day streak\.$/);
+    console.log(
+      (await listMessages(ben))
+        .slice(0, 3)
+        .map((m) => m.text)
+        .join('\n----\n'),
+    );
+    expect([...app.errors, ...log.errors, ...log.warnings]).toEqual([]);
+  },
+);

@@ -1,0 +1,186 @@
+import type { Puzzle } from '@quorum/judge/puzzle-play';
+import { HOUR_MS } from '@quorum/util';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { toPlainText } from '../../../../src/chat/index.ts';
+import { findPuzzle, listPuzzles } from '../../../../src/content/puzzles.ts';
+import { loadPuzzleResult } from '../../../../src/features/daily/puzzle.ts';
+import { loadCurrentStreak } from '../../../../src/features/practice/index.ts';
+import { getPuzzleSolution } from '../../../support/daily-puzzles.ts';
+import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
+import { TestUser } from '../../../support/test-app.ts';
+
+const shelter = findPuzzle('shelter-adoption')!;
+const sibling = listPuzzles().find((one) => one !== shelter && one.kind === shelter.kind)!;
+const manager = createGroupMember('Mia', { isManager: true }, { workspaceId: 'g1' });
+let group: TestStudyGroup;
+let ana: TestUser;
+let ben: TestUser;
+
+beforeEach(async () => {
+  group = await TestStudyGroup.open();
+  ana = new TestUser(() => group.site, 'Ana', 'slack');
+  ben = new TestUser(() => group.site, 'Ben', 'slack');
+  for (const user of [ana, ben]) await user.runCommand('/settings timezone=UTC');
+});
+afterEach(() => expect(group.site.errors).toEqual([]));
+
+/** Has the scheduler deliver a known puzzle, which stays open for an hour. */
+async function postPuzzle(puzzle = shelter.id) {
+  const { now, site } = group;
+  await group.perform(manager, '/daily post at=23:00 content=puzzles');
+  const day = new Date(now).toISOString().slice(0, 10);
+  const post = { schedule: 1, day, at: now, closesAt: now + HOUR_MS, puzzle, leaseExpiresAt: now };
+  const [claimed] = await site.store.dailyPosts.claim([{ post, nextDueAt: now + 1000 * HOUR_MS }]);
+  await group.advanceMinutes(0);
+  return claimed!;
+}
+
+const pressPlay = (user: TestUser) => user.sendEvent({ kind: 'press', action: 'daily:play:1' });
+const open = (user: TestUser, { id } = shelter) => user.runCommand(`/design review ${id}`);
+
+async function finish(
+  user: TestUser,
+  puzzle: Puzzle = shelter,
+  mistake?: 'call' | 'give up',
+): Promise<string> {
+  const { call, wrongCall, moves, fix } = getPuzzleSolution(puzzle);
+  await user.press(mistake === 'call' ? wrongCall : call);
+  if (mistake === 'give up') await user.press('Give up');
+  else for (const index of moves) await user.press(user.buttons[index]!.label);
+  return user.press(fix);
+}
+
+async function getStanding(user: TestUser) {
+  const { store } = group.site;
+  const learner = await user.learner();
+  const row = await store.leaderboards.findRow({ scope: 'slack:g1', period: 'all' }, learner.id);
+  return {
+    points: row?.points ?? 0,
+    streak: (await loadCurrentStreak(store, learner, group.now)).lengthDays,
+  };
+}
+
+const readChannel = () =>
+  group.platform.posts.map(({ reply, edits }) => toPlainText((edits.at(-1) ?? reply).blocks)).join('\n');
+
+it('counts only the first attempt, once it is finished', async () => {
+  await postPuzzle();
+  await pressPlay(ana);
+  expect(await getStanding(ana)).toEqual({ points: 0, streak: 0 });
+  expect(await finish(ana, shelter, 'call')).toContain('You earned 20 points');
+  await ana.sendEvent({ ...ana.lastEvent, id: 'second press' });
+  await pressPlay(ana);
+  await ana.press('Play again');
+  expect(await finish(ana)).not.toContain('streak');
+  expect(await getStanding(ana)).toEqual({ points: 20, streak: 1 });
+  expect(readChannel()).not.toContain(shelter.kind.name);
+  await group.advanceMinutes(24 * 60);
+  expect(readChannel()).toContain('0 of 1 solved all three parts');
+  await ana.press('Play again');
+  await finish(ana);
+  expect(await getStanding(ana)).toEqual({ points: 20, streak: 1 });
+});
+
+it('pays nothing once the attack is shown, wherever and whenever the attempt began', async () => {
+  await postPuzzle();
+  await pressPlay(ana);
+  await group.advanceMinutes(60);
+  expect(readChannel()).toContain('The shortest attack');
+  expect(await pressPlay(ben)).toContain('earns no points');
+  Object.assign(ben, { channel: 'dm', direct: true });
+  await open(ben);
+  for (const user of [ana, ben]) {
+    expect(await finish(user)).toContain('already shown the attack');
+    expect(await getStanding(user)).toEqual({ points: 0, streak: 1 });
+  }
+  expect(group.platform.posts).toHaveLength(1);
+});
+
+it('keeps only the streak of a member who had played the puzzle before it was posted', async () => {
+  await open(ana);
+  await finish(ana);
+  group.now += 24 * HOUR_MS;
+  await postPuzzle();
+  expect(await pressPlay(ana)).toContain('before it was posted');
+  expect(await getStanding(ana)).toEqual({ points: 30, streak: 1 });
+  await ana.press('Play again');
+  await finish(ana);
+  expect(await getStanding(ana)).toEqual({ points: 30, streak: 2 });
+  await group.advanceMinutes(60);
+  expect(readChannel()).toContain('No one finished a first attempt');
+});
+
+it('pays nothing for guesses, and brings the missed kind back unnamed in another puzzle', async () => {
+  for (const user of [ana, ben]) await open(user);
+  await finish(ben);
+  expect(await finish(ana, shelter, 'give up')).toContain('you gave up');
+  expect(await getStanding(ana)).toEqual({ points: 0, streak: 1 });
+  expect(await ana.runCommand('/review')).not.toContain('puzzle is due');
+  group.now += 100 * 24 * HOUR_MS;
+  expect(await ben.runCommand('/review')).not.toContain('puzzle is due');
+  expect(await ana.runCommand('/design review')).toContain(sibling.title);
+  expect(await ana.runCommand('/review')).toContain('puzzle is due');
+  expect(JSON.stringify(ana.reply).toLowerCase()).not.toContain(shelter.kind.id);
+  expect(await ana.press('Play the puzzle')).toContain(sibling.title);
+  await finish(ana, sibling);
+  group.now += HOUR_MS;
+  expect(await ana.runCommand('/review')).not.toContain('puzzle is due');
+});
+
+it('credits an attempt that was saved just before a failure when it is next opened', async () => {
+  await open(ana);
+  vi.spyOn(group.site.store.answers, 'record').mockRejectedValueOnce(new Error('disk full'));
+  await finish(ana);
+  expect(group.site.errors.splice(0)).toHaveLength(1);
+  for (let i = 0; i < 2; i++) expect(await open(ana)).toContain('You earned 30 points');
+  expect(await getStanding(ana)).toEqual({ points: 30, streak: 1 });
+});
+
+it('names only those who played in the channel, and removes a name that is hidden later', async () => {
+  await postPuzzle();
+  ben.channel = 'random';
+  for (const user of [ana, ben]) {
+    await open(user);
+    await finish(user);
+  }
+  await group.advanceMinutes(60);
+  expect(readChannel()).toContain('**1 of 1 solved all three parts**: Ana.');
+  await ana.runCommand('/settings public=off');
+  await group.advanceMinutes(1);
+  expect(readChannel()).not.toMatch(/Ana|Ben/);
+});
+
+it('pays once for each puzzle when accounts are linked', async () => {
+  const other = new TestUser(() => group.site, 'Ana', 'discord');
+  for (const [user, puzzle] of [
+    [ana, shelter],
+    [other, shelter],
+    [other, sibling],
+  ] as const) {
+    await open(user, puzzle);
+    await finish(user, puzzle);
+  }
+  await other.linkAccount(/\w{4}-\w{4}/.exec(await ana.runCommand('/settings link'))![0]);
+  for (const puzzle of [shelter, sibling]) await open(ana, puzzle);
+  const { id } = await ana.learner();
+  const { answers, cards } = group.site.store;
+  expect((await answers.listByLearner(id)).map(({ points }) => points > 0)).toEqual([true, false, true]);
+  expect(await cards.listByLearner(id)).toEqual([]);
+});
+
+it('refuses settings that puzzles can’t follow', async () => {
+  const reply = await group.attempt(manager, '/daily post at=09:00 content=puzzles topic=consensus');
+  expect(toPlainText(reply!.blocks)).toContain('Puzzles have no topics');
+  ana.direct = true;
+  expect(await ana.runCommand('/daily post at=09:00 content=puzzles')).toContain('are for channels');
+});
+
+it('fits the whole attack and a dozen long names in one Discord message', async () => {
+  const post = await postPuzzle();
+  for (const puzzle of sampleSweep(listPuzzles(), 3)) {
+    const blocks = await (await loadPuzzleResult(post, puzzle, group.site)).buildAnnouncement();
+    expect(toPlainText(blocks), puzzle.id).toMatch(new RegExp(`\n${puzzle.answer.par}\\. .*[^…]\n`));
+    expect(toPlainText(blocks).length + 12 * 40, puzzle.id).toBeLessThan(1900);
+  }
+});
