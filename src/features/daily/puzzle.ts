@@ -4,7 +4,7 @@
  */
 
 import { formatPuzzleScore, isPuzzleSolved, type Puzzle, type PuzzleScore } from '@quorum/judge/puzzle-play';
-import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
+import { formatCountWithNoun, requireDefined, truncateAtWord } from '@quorum/util';
 import { clamp } from 'es-toolkit';
 import { buttons, footnote, formatTimeTag, type MessageBlock, text } from '../../chat/index.ts';
 import { findPuzzle, listPuzzles } from '../../content/puzzles.ts';
@@ -105,7 +105,9 @@ export async function loadPuzzleResult(
   ];
   const solution = [
     text(truncateAtWord(attack.join('\n'), MAX_ATTACK_LENGTH)),
-    text(`With the steps that play themselves, this breaks “${view.requirement}”`),
+    text(
+      `${requireDefined(view.verdict, 'the verdict on an attack').headline} That breaks “${view.requirement}”`,
+    ),
     text(`**${puzzle.kind.name}.** ${puzzle.takeaway}`),
   ];
   const buildBlocks = (suffix: string, summary: string) => [

@@ -43,7 +43,7 @@ export type SubmissionListener = (
 export interface DesignServices extends PuzzleServices {
   readonly store: DesignStore & PuzzleServices['store'];
   readonly workers: WorkerPool;
-  readonly learning: { readonly bank: QuestionBank };
+  readonly learning: { readonly bank: QuestionBank } & PuzzleServices['learning'];
   readonly onDesignSubmitted?: SubmissionListener;
   /** The other processes. It is absent when this is the only one. */
   readonly cluster?: ClusterCoordination;

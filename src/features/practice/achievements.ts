@@ -32,7 +32,7 @@ export interface Achievement
 export async function recordAchievement(
   { id, detail, learner, channelRef, ...achievement }: Achievement,
   reward: number | ((history: PriorAnswerState) => AnswerGradeAndPoints),
-  store: { readonly answers: AnswerRepository },
+  store: { readonly answers: Pick<AnswerRepository, 'record'> },
 ): Promise<number> {
   const { review } = await store.answers.record(
     {

@@ -44,6 +44,7 @@ it.each(['Discord', 'Slack'])(
         () => chat.adapter,
       );
     let app = await start();
+    let restartCount = 0;
     // The connection outlives the restart, but the bot, its services and its database handle don't.
     const chat: TestChat = await platformStarters[platform]!({
       commands: app.bot.commands,
@@ -86,6 +87,7 @@ it.each(['Discord', 'Slack'])(
       let turn = await press(ana, opened, call, /Break it/);
       for (const [count, index] of moves.entries()) {
         if (count === 1) {
+          restartCount++;
           const stopped = app;
           app = await start();
           await stopped.store.close();
@@ -108,6 +110,7 @@ it.each(['Discord', 'Slack'])(
       expect(result.text).toContain(puzzle.kind.name);
     }
 
+    expect(restartCount).toBeGreaterThan(0);
     expect(titles.size).toBe(4);
     expect((await listMessages(ben)).filter((message) => !message.private && !message.thread)).toHaveLength(
       14,
@@ -115,12 +118,6 @@ it.each(['Discord', 'Slack'])(
     await waitForChange(ben, /puzzle is due/, () => ben.command('/review'));
     const board = await waitForChange(ana, /points/, () => ana.command('/leaderboard'));
     expect(board.images[0]!.alt).toMatch(/1\. Ana, 1[2-9]\d points, 7-day streak\.$/);
-    console.log(
-      (await listMessages(ben))
-        .slice(0, 3)
-        .map((m) => m.text)
-        .join('\n----\n'),
-    );
     expect([...app.errors, ...log.errors, ...log.warnings]).toEqual([]);
   },
 );
