@@ -8,7 +8,7 @@ problem: |
   data authors (author)
   operation settle (bill, author): "An accountant releases a statement, and may retry.", identified by bill
   operation switch (author, bank): "An author switches accounts."
-  call pay (bill, bank): "Sends the money, once per idempotency key.", to payer, accepts an idempotency key
+  call pay (bill, bank): "Sends the money.", to payer, accepts an idempotency key
   always "Every accepted statement gets paid."
     for each acknowledged settle, in the end: exists (pay with the same bill)
   always "No statement is paid twice."

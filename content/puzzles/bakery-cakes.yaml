@@ -5,13 +5,13 @@ story: A bakery saves each cake order and prints a slip in the kitchen. A custom
 problem: |
   operation place (cake): "A customer orders a cake.", identified by cake
   operation check (cake): "The order page shows 1 if the order is saved, or else 0.", returns a number
-  call print (cake): "Prints a slip, once per idempotency key if given one.", to kitchen, accepts an idempotency key
-  always "The kitchen never gets two slips for one cake."
-    for each print: not exists (other print with the same cake)
+  call print (cake): "Prints a slip.", to kitchen, accepts an idempotency key
+  always "An order that gets an ok gets exactly one slip."
+    for each acknowledged place, in the end: (select count(*) from print with the same cake) = 1
   always "An order that has a slip is on the order page."
     for each check: reply = 1 or not exists (print with the same cake)
   always "An order on the order page gets a slip."
-    for each check, in the end: reply = 0 or exists (print with the same cake)
+    for each check where reply != 0, in the end: exists (print with the same cake)
   scenario "Customer A orders a cake."
     A sends place
 design: |

@@ -5,13 +5,13 @@ story: An insurer issues boat policies, and a durable workflow reports each one 
 problem: |
   operation issue (boat): "A broker issues a policy.", identified by boat
   operation check (boat): "Returns 1 if the boat has a policy, or else 0.", returns a number
-  call report (boat): "Tells the state, once per idempotency key if given one.", to state, accepts an idempotency key
+  call report (boat): "Tells the state.", to state, accepts an idempotency key
   always "A boat that was reported to the state has a policy."
     for each check: reply = 1 or not exists (report with the same boat)
   always "A boat that has a policy gets reported."
-    for each check, in the end: reply = 0 or exists (report with the same boat)
-  always "No boat is reported twice."
-    for each report: not exists (other report with the same boat)
+    for each check where reply != 0, in the end: exists (report with the same boat)
+  always "After an ok, the boat gets reported exactly once."
+    for each acknowledged issue, in the end: (select count(*) from report with the same boat) = 1
   scenario "Broker A issues a policy."
     A sends issue
 design: |

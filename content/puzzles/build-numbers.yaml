@@ -6,11 +6,11 @@ problem: |
   data apps (app)
   field n: tested with 1
   operation number (build, app): "Asks for a build's number.", identified by build
-  call stamp (build, app, n): "Stamps the number. Repeats are harmless.", to signer, idempotent
+  call stamp (build, app, n): "Stamps the number.", to signer, idempotent
   always "A retried build never gets a second number."
     for each stamp: not exists (other stamp with the same build where n != this n)
   always "No two builds of an app share a number."
-    for each stamp: not exists (other stamp with the same app and n where build != this build)
+    for each stamp: (select count(*) from stamp with the same app and n) = 1
   always "A build that got an ok is stamped."
     for each acknowledged number, in the end: exists (stamp with the same build and app)
   scenario "A and B start builds of the same app."

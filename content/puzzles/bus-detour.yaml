@@ -7,11 +7,11 @@ problem: |
   operation lift (route): "Ends the detour."
   operation check (route): "Returns 1 during a detour, or else 0.", returns a number
   always "No detour shows unless someone has posted one."
-    for each check where reply = 1: exists (attempted post with the same route)
+    for each check where reply != 0: exists (attempted post with the same route)
   when nothing fails "On a route with no lift yet, a posted detour shows."
     for each check where exists (post with the same route) and not exists (attempted lift with the same route): reply = 1
   when nothing fails "A lift ends any detour posted before it."
-    for each check where reply = 1: exists (post with the same route where not exists (later lift with the same route))
+    for each check where exists (lift with the same route) and not exists (post with the same route where not exists (later lift with the same route)): reply = 0
   scenario "A posts a detour, and lifts it right away."
     A sends post then lift
 design: |

@@ -100,5 +100,5 @@ fixes:
         select 1 from hot where player = :player else
           insert into hot (:player, :banned) on conflict do update
         return :banned
-takeaway: Writing through to the cache doesn't help if a slow reader can overwrite the new value with the one that it loaded earlier. I'd let writers overwrite, and let readers fill only an empty slot, as SET NX does.
+takeaway: Writing through to the cache doesn't help if a slow reader can overwrite the new value with the one that it loaded earlier. As long as nothing is evicted, I'd let writers overwrite, and let readers fill only an empty slot, as SET NX does.
 answer: { requirement: 1, par: 4, fix: 1 }

@@ -5,7 +5,7 @@ story: A chimney sweep records each inspection. If the chimney failed, a print s
 problem: |
   field result: tested with 'fail' or 'pass'
   operation inspect (job, result): "The sweep records a pass or a fail.", identified by job
-  call mail (job): "Mails a warning, once per idempotency key if given one.", to printer, accepts an idempotency key
+  call mail (job): "Mails a warning.", to printer, accepts an idempotency key
   always "Every accepted report of a failure leads to a warning."
     for each acknowledged inspect where result = 'fail', in the end: exists (mail with the same job)
   always "A chimney that passed gets no warning."

@@ -9,6 +9,7 @@ problem: |
   even after a pause "Nobody opens a level beyond the highest that they reached."
     for each play: exists (attempted save with the same player where level >= this level)
   even after a pause "Once a level is saved, the player can open it."
+    for each play refused with locked: not exists (save with the same player and level)
     for each play refused with locked: not exists (save with the same player where level >= this level)
   scenario "Level 2 is saved. Phone A saves level 3 and opens it, while tablet B saves level 2 again."
     A sends save (level = 2)

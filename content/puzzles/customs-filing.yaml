@@ -4,7 +4,7 @@ kind: early-mark
 story: A freight forwarder files a customs entry for each shipment. Its queue redelivers a message within seconds if a worker crashes.
 problem: |
   operation ship (cargo): "A clerk submits a shipment.", identified by cargo
-  call file (cargo): "Files the entry, once per idempotency key if given one.", to customs, accepts an idempotency key
+  call file (cargo): "Files the entry.", to customs, accepts an idempotency key
   always "Every accepted shipment is filed."
     for each acknowledged ship, in the end: exists (file with the same cargo)
   always "No shipment is filed twice."

@@ -83,5 +83,5 @@ fixes:
       on orders:
         select count(*) as n from diets where patient = :patient
         return :n
-takeaway: Locks and deletes reach only the rows that a statement can see, so neither stops a concurrent insert. Serializable isolation also watches for rows that would have matched, and makes one transaction start over.
+takeaway: In PostgreSQL, locks and deletes reach only the rows that a statement can see, so neither stops a concurrent insert. Serializable isolation also watches for rows that would have matched, and makes one transaction start over.
 answer: { requirement: 2, par: 2, fix: 3 }

@@ -1,7 +1,7 @@
 title: Publish the docs
 level: medium
 kind: unfenced-lease
-story: Build servers publish numbered revisions of a project's manual to S3. Builds can finish in any order, and readers should get the highest revision.
+story: Build servers publish numbered revisions of a project's manual to DynamoDB. Builds can finish in any order, and readers should get the highest revision.
 problem: |
   field rev: tested with 1 or 2
   operation publish (doc, rev): "A build publishes a revision."
@@ -16,7 +16,7 @@ problem: |
     A sends publish (rev = 1) while B sends publish (rev = 2)
 design: |
   db: postgres, standby
-  table pages in s3, key (doc)
+  table pages in dynamodb, key (doc)
   on publish, with lease on :doc:
     select rev as live from pages where doc = :doc
     if :live >= :rev: return ok
@@ -30,7 +30,7 @@ fixes:
   - label: Write only over a lower revision
     design: |
       db: postgres, standby
-      table pages in s3, key (doc)
+      table pages in dynamodb, key (doc)
       on publish, with lease on :doc:
         select rev as live from pages where doc = :doc
         if :live >= :rev: return ok
@@ -44,7 +44,7 @@ fixes:
   - label: Check the lease again after the write
     design: |
       db: postgres, standby
-      table pages in s3, key (doc)
+      table pages in dynamodb, key (doc)
       on publish, with lease on :doc:
         select rev as live from pages where doc = :doc
         if :live >= :rev: return ok
@@ -59,7 +59,7 @@ fixes:
   - label: Lock the lease's row during the check
     design: |
       db: postgres, standby
-      table pages in s3, key (doc)
+      table pages in dynamodb, key (doc)
       on publish, with lease on :doc:
         select rev as live from pages where doc = :doc
         if :live >= :rev: return ok
@@ -72,7 +72,7 @@ fixes:
   - label: Compare revisions twice
     design: |
       db: postgres, standby
-      table pages in s3, key (doc)
+      table pages in dynamodb, key (doc)
       on publish, with lease on :doc:
         select rev as live from pages where doc = :doc
         if :live >= :rev: return ok
@@ -84,5 +84,5 @@ fixes:
       on read:
         select rev from pages where doc = :doc else return 0
         return :rev
-takeaway: A lease can run out between the last check and the write, and S3 knows nothing about it. The store itself has to turn away a stale writer, so I'd make the write conditional on what it replaces.
+takeaway: A lease can run out between the last check and the write, and DynamoDB knows nothing about it. The store itself has to turn away a stale writer, so I'd make the write conditional on what it replaces.
 answer: { requirement: 2, par: 7, fix: 0 }

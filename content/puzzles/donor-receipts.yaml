@@ -5,7 +5,7 @@ story: A food bank emails a tax receipt for each gift of $250 or more. Its fundr
 problem: |
   field amount: tested with 250 or 20
   operation report (gift, amount): "The site reports a gift.", identified by gift
-  call email (gift): "Sends a receipt, once per idempotency key if given one.", to mailer, accepts an idempotency key
+  call email (gift): "Sends a receipt.", to mailer, accepts an idempotency key
   always "No gift gets two receipts."
     for each email: not exists (other email with the same gift)
   always "An accepted gift of $250 or more gets a receipt."

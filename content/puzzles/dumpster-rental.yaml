@@ -10,6 +10,8 @@ problem: |
     for each check: reply <= 1
   always "An accepted job gets a dumpster if nobody else asks."
     for each check, allowing any lag: reply >= 1 or not exists (acknowledged rent with the same job) or (select count(*) from attempted rent) > 1
+  always "A job has no dumpster until its customer asks."
+    for each check where not exists (attempted rent with the same job): reply = 0
   scenario "Customer A asks for a dumpster."
     A sends rent
 design: |

@@ -10,7 +10,7 @@ problem: |
   when nothing fails "An edit is refused only after approval."
     for each edit refused with closed: exists (approve with the same id)
   always "No claim over $100 ends up approved."
-    for each approve, in the end: not exists (edit with the same id)
+    for each approve, in the end: (select max(cost) from edit with the same id) <= 100
   when nothing fails "The bot never refuses a claim of $100 or less."
     for each approve refused with too_big: exists (edit with the same id)
   scenario "A runs the bot while employee B raises the claim to $900."

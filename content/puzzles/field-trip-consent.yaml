@@ -5,7 +5,7 @@ story: A student needs two signatures for a field trip, one from a parent and on
 problem: |
   field role: tested with 'parent' or 'teacher'
   operation sign (form, role): "The parent or the teacher signs."
-  call notify (form): "Tells the office, once per idempotency key.", to office, accepts an idempotency key
+  call notify (form): "Tells the office.", to office, accepts an idempotency key
   let signatures = (select count(distinct role) from sign with the same form)
   always "The office never hears of a form twice."
     for each notify: not exists (other notify with the same form)

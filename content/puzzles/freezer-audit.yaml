@@ -1,10 +1,10 @@
 title: The freezer alarm
 level: hard
 kind: replica-lag
-story: A biology lab records which freezer holds each vial, and vials never move. When a freezer fails, a technician lists its vials in order to rescue the contents.
+story: A biology lab records which freezer holds each vial, and vials never move. When a freezer fails, a technician lists its vials in an app whose reads are strongly consistent wherever DynamoDB allows it.
 problem: |
   operation store (vial, freezer): "Records a new vial.", identified by vial
-  operation find (vial, freezer): "Looks up one vial, with a consistent read.", only after store, can refuse with unknown
+  operation find (vial, freezer): "Looks up one vial.", only after store, can refuse with unknown
   operation list (freezer): "Lists a freezer's vials.", returns up to 100 vial
   even after a pause "A vial can be found as soon as it has been stored."
     for each find refused with unknown: not exists (store with the same vial)
@@ -12,8 +12,8 @@ problem: |
     for each list: (select vial from attempted store with the same freezer) contains reply
   even after a pause "A list has every vial stored there before it."
     for each list: reply contains (select vial from store with the same freezer)
-  scenario "A and B store vials in one freezer, and A then lists it."
-    A sends store then list while B sends store
+  scenario "A stores a vial, and then lists its freezer."
+    A sends store then list
 design: |
   db: dynamodb
   table vials in db, key (vial), index (freezer)
@@ -82,4 +82,4 @@ fixes:
         select vial from vials where freezer = :freezer
         return :vial
 takeaway: A DynamoDB global secondary index is an asynchronous replica, so no lock or transaction makes it current. If a query must see every write, I'd design the table's own key for it and use a strongly consistent read.
-answer: { requirement: 2, par: 2, fix: 1 }
+answer: { requirement: 2, par: 1, fix: 1 }

@@ -5,11 +5,11 @@ story: When a driver leaves a trucking firm, payroll records it and the driver's
 problem: |
   operation leave (driver): "A clerk records that a driver has left.", identified by driver
   operation check (driver): "Returns 1 if the driver is listed as gone, or else 0.", returns a number
-  call revoke (driver): "Cancels the fuel card. A repeat does no harm.", to bank, idempotent
+  call revoke (driver): "Cancels the fuel card.", to bank, idempotent
   always "Only a driver who is listed as gone loses the card."
     for each check: reply = 1 or not exists (revoke with the same driver)
   always "A driver who is listed as gone loses the card."
-    for each check, in the end: reply = 0 or exists (revoke with the same driver)
+    for each check where reply != 0, in the end: exists (revoke with the same driver)
   always "An accepted departure is listed at once."
     for each check: reply = 1 or not exists (acknowledged leave with the same driver)
   scenario "Clerk A records that a driver has left."

@@ -5,7 +5,7 @@ story: Heating technicians request spare parts from their vans. A background job
 problem: |
   field cost: tested with 80 or 900
   operation ask (job, cost): "A technician requests the part for a job.", identified by job
-  call buy (job): "Orders the part, once per idempotency key if given one.", to supplier, accepts an idempotency key
+  call buy (job): "Orders the part.", to supplier, accepts an idempotency key
   always "No part is ordered twice."
     for each buy: not exists (other buy with the same job)
   always "Every accepted part up to $500 is ordered."

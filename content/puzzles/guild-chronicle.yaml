@@ -8,7 +8,7 @@ problem: |
   operation record (feat, guild): "A member completes a feat.", identified by feat
   call announce (feat, guild): "Announces a feat.", to herald, accepts an idempotency key
   when nothing fails "Every recorded feat is announced in the end."
-    for each record, in the end: exists (announce with the same feat and guild)
+    for each record, in the end: exists (announce with the same feat)
   always "No feat is announced twice."
     for each announce: not exists (other announce with the same feat)
   even after a pause "A feat is announced only to the guild that earned it."

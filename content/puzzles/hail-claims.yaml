@@ -4,7 +4,7 @@ kind: new-key-retry
 story: A crop insurer pays each claim that an adjuster approves. The money goes to the farmer by bank transfer.
 problem: |
   operation approve (claim): "An adjuster approves a claim, and may retry.", identified by claim
-  call pay (claim): "Pays the farmer, once per idempotency key.", to bank, accepts an idempotency key
+  call pay (claim): "Pays the farmer.", to bank, accepts an idempotency key
   always "Every accepted approval leads to a payment."
     for each acknowledged approve, in the end: exists (pay with the same claim)
   always "No claim is paid twice."

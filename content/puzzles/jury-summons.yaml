@@ -5,7 +5,7 @@ story: Court clerks work through a shared list of residents who were drawn for j
 problem: |
   data jurors (juror)
   operation summon (juror, clerk): "A clerk summons a juror."
-  call mail (juror): "Mails a letter, once per idempotency key if given one.", to printer, accepts an idempotency key
+  call mail (juror): "Mails a letter.", to printer, accepts an idempotency key
   always "If a clerk is told ok, the letter was mailed."
     for each acknowledged summon, in the end: exists (mail with the same juror)
   when nothing fails "No juror gets two letters."

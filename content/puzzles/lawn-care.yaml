@@ -4,7 +4,7 @@ kind: new-key-retry
 story: A lawn service bills a home after each visit. The crew's app reports the visit, and retries until it gets an answer.
 problem: |
   operation finish (visit, home): "A crew reports a visit.", identified by visit
-  call bill (visit, home): "Sends a bill, once per idempotency key.", to biller, accepts an idempotency key
+  call bill (visit, home): "Sends a bill.", to biller, accepts an idempotency key
   always "No visit is billed twice."
     for each bill: not exists (other bill with the same visit)
   always "Every accepted visit to a home is billed."

@@ -3,15 +3,14 @@ level: easy
 kind: write-skew
 story: Ann and Bob are the lifeguards at the town pool. Either one can sign out early, as long as the other is still on duty.
 problem: |
-  field pool: tested with 'town'
+  field pool: tested with 'pool-1'
   field name: tested with 'ann' or 'bob'
-  data guards (pool, name): identified by pool and name, tested with ('town', 'ann'), ('town', 'bob')
+  data guards (pool, name): identified by pool and name, tested with ('pool-1', 'ann'), ('pool-1', 'bob')
   operation leave (pool, name): "A lifeguard signs out.", can refuse with needed
-  let signed_out = (select count(distinct name) from leave with the same pool)
   when nothing fails "Only the last lifeguard on duty is refused."
     for each leave refused with needed: exists (leave with the same pool where name != this name)
   when nothing fails "At least one lifeguard stays on duty."
-    for each leave: signed_out <= 1
+    for each leave: not exists (other leave with the same pool where name != this name)
   scenario "Ann (A) and Bob (B) both ask to leave."
     A sends leave (name = 'ann') while B sends leave (name = 'bob')
 design: |

@@ -12,7 +12,7 @@ problem: |
   always "The archive gets only lines that a captioner typed."
     for each copy: exists (attempted add with the same line and show)
   when nothing fails "Every line that is added reaches the archive in the end."
-    for each add, in the end: exists (copy with the same line and show)
+    for each add, in the end: exists (copy with the same line)
   scenario "A and B each add a line to the same show."
     A sends add while B sends add
 design: |

@@ -6,11 +6,10 @@ problem: |
   field cost: tested with 3000 or 2000
   data funds (fund)
   operation award (id, fund, cost): "An officer awards a grant.", identified by id, can refuse with over
-  let spent = (select sum(cost) from award with the same fund)
   when nothing fails "A grant that fits the fund is never refused."
-    for each award refused with over: spent + cost > 5000
+    for each award refused with over: (select sum(cost) from award with the same fund) + cost > 5000
   always "A fund's grants never add up to more than $5,000."
-    for each award: spent <= 5000
+    for each award: (select sum(cost) from award with the same fund) <= 5000
   scenario "Officers A and B each award $3,000 from the same fund."
     A sends award while B sends award
 original:
@@ -96,5 +95,5 @@ fixes:
             where fund = :fund
           if :spent > 5000: return over
         return ok
-takeaway: At repeatable read, the snapshot is taken before the wait for a lock, and a row that was only locked causes no abort. I'd use read committed with that lock, so the sum sees what the previous holder wrote.
+takeaway: In PostgreSQL, a repeatable read snapshot is taken before the wait for a lock, and a row that was only locked causes no abort. I'd use read committed with that lock, so the sum sees what the previous holder wrote.
 answer: { requirement: 1, par: 2, fix: 3 }

@@ -5,7 +5,7 @@ story: A town waives its late fee if a driver pays a parking fine within an hour
 problem: |
   operation cite (id): "An officer issues a fine.", identified by id
   operation pay (id): "Records an on-time payment.", only after cite, can refuse with late
-  call add_fee (id): "Adds the late fee. Repeats do nothing.", to treasury, idempotent
+  call add_fee (id): "Adds the late fee.", to treasury, idempotent
   even after a pause "A fine that is never paid gets a late fee."
     for each cite, in the end: exists (pay with the same id) or exists (add_fee with the same id)
   even after a pause "An accepted payment never gets a late fee."

@@ -4,7 +4,7 @@ kind: publish-before-commit
 story: A literary journal takes submissions online. A worker forwards each poem to the editor.
 problem: |
   operation submit (poem, text): "A poet submits a poem.", identified by poem
-  call forward (poem, text): "Emails the editor, once per idempotency key.", to mailer, accepts an idempotency key
+  call forward (poem, text): "Emails the editor.", to mailer, accepts an idempotency key
   always "Every accepted submission reaches the editor."
     for each acknowledged submit, in the end: exists (forward with the same poem)
   always "The editor never gets a poem twice."
@@ -71,5 +71,5 @@ fixes:
       on message in jobs:
         select text from poems where poem = :poem else return
         call forward idempotency key :poem
-takeaway: A worker can get a message before the row that it refers to is committed. I'd publish only after the commit, because a delay just makes the race rarer.
+takeaway: A worker can get a message before the row that it refers to is committed, and a delay just makes that rarer. I'd publish after the commit, and rely on client retries or an outbox to cover a crash between the two.
 answer: { requirement: 0, par: 2, fix: 2 }

@@ -8,11 +8,12 @@ problem: |
   operation check (line): "Says if a line is clear or tagged.", returns a value
   always "Two crews never both tag a line."
     for each tag: not exists (other tag with the same line where crew != this crew)
-  even after a pause "Once a tag is confirmed, no new check says clear."
-    for each check where exists (tag with the same line): reply != 'clear'
-  even after a pause "A crew is refused only if the line has a tag."
+  even after a pause "Once a tag is confirmed, new checks say tagged."
+    for each check where exists (tag with the same line): reply = 'tagged'
+  even after a pause "A line with no tag shows as clear, and refuses no crew."
     for each tag refused with busy: exists (tag with the same line)
-  scenario "Crews A and B try to tag a line, and A then has it checked."
+    for each check where not exists (attempted tag with the same line): reply = 'clear'
+  scenario "Crews A and B try to tag a line. If A succeeds, it has the line checked."
     A sends tag then check while B sends tag
 design: |
   db: postgres, standby, 1 replica

@@ -6,7 +6,7 @@ problem: |
   field file: tested with 'final' or 'draft'
   data books (book)
   operation sign (book): "An editor signs off on a book's one final file.", identified by book
-  call print (book, file): "Orders a print run, once per idempotency key.", to printer, accepts an idempotency key
+  call print (book, file): "Orders a print run.", to printer, accepts an idempotency key
   always "Every accepted sign-off leads to a print run."
     for each acknowledged sign, in the end: exists (print with the same book)
   always "No book is printed twice."

@@ -7,7 +7,7 @@ problem: |
   data stages (stage)
   operation book (id, stage, hour): "A group books two hours.", identified by id, can refuse with busy
   always "Rehearsals on a stage never overlap."
-    for each book: not exists (other book with the same stage where hour > this hour - 2 and hour < this hour + 2)
+    for each book where exists (other book with the same stage where hour > this hour - 2 and hour < this hour + 2): not exists (other book with the same stage)
   always "No two rehearsals on a stage start together."
     for each book: not exists (other book with the same stage and hour)
   when nothing fails "A free time is never refused."
@@ -84,5 +84,5 @@ fixes:
           select 1 from slots where stage = :stage
             and (hour = :hour - 1 or hour = :hour + 1)
           if found: return busy
-takeaway: A locking read that finds no rows locks nothing, so it can't keep a time range free. I'd lock a row that always exists, such as the stage, before looking for overlaps.
+takeaway: In PostgreSQL, a locking read that finds no rows locks nothing, so it can't keep a time range free. I'd lock a row that always exists, such as the stage, before looking for overlaps.
 answer: { requirement: 0, par: 2, fix: 1 }

@@ -7,7 +7,7 @@ problem: |
   field gauge: tested with 'dam'
   data gauges (gauge): tested with ('dam')
   operation upload (gauge, hour): "The gauge uploads an hour's reading."
-  call forward (gauge, hour): "Sends a reading. Repeats are ignored.", to forecasters, idempotent
+  call forward (gauge, hour): "Sends a reading.", to forecasters, idempotent
   always "Only readings that were uploaded are forwarded."
     for each forward: exists (attempted upload with the same gauge and hour)
   when nothing fails "Every reading is forwarded in the end."

@@ -1,13 +1,13 @@
 title: The scholarship letter
 level: medium
 kind: publish-before-commit
-story: A community foundation lists its scholarship winners and sends each a letter. A trustee who gets an error while entering a winner may not try again.
+story: A community foundation lists its scholarship winners and sends each a letter. A trustee who gets an error while entering a winner might not try again.
 problem: |
   operation award (who): "A trustee names a winner.", identified by who
   operation check (who): "Returns 1 if the student is listed, or else 0.", returns a number
-  call write (who): "Sends the letter, once per idempotency key.", to mailer, accepts an idempotency key
+  call write (who): "Sends the letter.", to mailer, accepts an idempotency key
   always "A listed student gets exactly one letter."
-    for each check, in the end: reply = 0 or exists (write with the same who)
+    for each check where reply != 0, in the end: exists (write with the same who)
     for each write: not exists (other write with the same who)
   always "Every accepted award is on the list right away."
     for each check: reply = 1 or not exists (acknowledged award with the same who)
@@ -28,7 +28,7 @@ design: |
     select count(*) as n from winners where who = :who
     return :n
 fixes:
-  - label: Have the worker save the winner too
+  - label: Have the worker insert too, before it mails
     design: |
       db: postgres, standby
       table winners in db, key (who)

@@ -10,8 +10,9 @@ problem: |
     for each audit: reply <= 10
   always "An audit never finds fewer than ten."
     for each audit: reply >= 10
-  when nothing fails "A loan is refused only if all ten are out."
+  when nothing fails "A loan is refused exactly when all ten are out."
     for each lend refused with none_left: (select count(*) from lend with the same id) >= 10
+    for each lend: (select count(*) from lend with the same id) <= 10
   scenario "A borrows a violin while B runs an audit."
     A sends lend while B sends audit
 design: |

@@ -10,7 +10,7 @@ problem: |
   always "The partner never gets an image twice."
     for each mirror: not exists (other mirror with the same img)
   when nothing fails "Every image is mirrored in the end."
-    for each add, in the end: exists (mirror with the same img and cam)
+    for each add, in the end: exists (mirror with the same img)
   when nothing fails "Only images that were logged are mirrored."
     for each mirror: exists (attempted add with the same img and cam)
   scenario "A and B log images from the same camera."

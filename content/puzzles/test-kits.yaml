@@ -5,11 +5,10 @@ story: The county health department gives each home up to four free test kits. R
 problem: |
   field qty: tested with 3 or 1
   operation give (visit, home, qty): "A pharmacy hands out kits.", identified by visit, can refuse with over
-  let given = (select sum(qty) from give with the same home)
   when nothing fails "A request that fits the limit is never refused."
-    for each give refused with over: given + qty > 4
+    for each give refused with over: (select sum(qty) from give with the same home) + qty > 4
   when nothing fails "No home gets more than four kits."
-    for each give: given <= 4
+    for each give: (select sum(qty) from give with the same home) <= 4
   scenario "A and B each ask for three kits for a home that has none."
     A sends give while B sends give
 original:
@@ -83,5 +82,5 @@ fixes:
             on conflict do update
             set n = coalesce(:n, 0) + :qty
         return ok
-takeaway: A row lock can't protect the first request for a key, because there is no row to lock yet. I'd insert an empty row if it is missing, and only then lock and check it.
+takeaway: In PostgreSQL, a row lock can't protect the first request for a key, because there is no row to lock yet. I'd insert an empty row if it is missing, and only then lock and check it.
 answer: { requirement: 1, par: 2, fix: 2 }

@@ -5,13 +5,13 @@ story: Patients start in the emergency room, and some move on to a ward, never t
 problem: |
   data patients (id)
   operation admit (id): "Moves a patient to a ward."
-  operation find (id): "Says where a patient is.", returns a value
+  operation find (id): "Says where a patient is: er or ward.", returns a value
   when nothing fails "After a move, the desk never says the ER."
     for each find: reply != 'er' or not exists (admit with the same id)
   always "Before a move, the desk never says the ward."
     for each find: reply != 'ward' or exists (attempted admit with the same id)
   always "The desk finds every patient."
-    for each find: reply != 'unknown'
+    for each find: reply = 'er' or reply = 'ward'
   scenario "A moves a patient while B looks him up."
     A sends admit while B sends find
 original:
