@@ -35,8 +35,8 @@ fixes:
       on save:
         select done from essays where id = :id for update
         if :done = 1: return closed
-        update essays set text = :text
-          where id = :id and done = 0 else return closed
+        update essays set text = :text where id = :id
+          and done = 0 else return closed
       on collect:
         transaction:
           update essays set done = 1 where id = :id

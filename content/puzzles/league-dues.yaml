@@ -8,7 +8,8 @@ problem: |
   call drop_team (id): "Takes a team off the schedule.", to scheduler, idempotent
   even after a pause "A team that never pays is dropped."
     for each join, in the end: exists (pay with the same id) or exists (drop_team with the same id)
-  even after a pause "A payment is refused only if the team gets dropped."
+  even after a pause "Only a late team that gets dropped is refused."
+    for each pay refused with late: not exists (join with the same id in the last 59 min)
     for each pay refused with late, in the end: exists (drop_team with the same id)
   even after a pause "A team whose payment is accepted is never dropped."
     for each pay, in the end: not exists (drop_team with the same id)

@@ -30,10 +30,10 @@ fixes:
         if :holder = :tram: return ok
         if :holder is not null: return taken
         select 1 from leases where name = :track
-          and token = :token else return retry
+          and token = :token for update else return retry
         update tracks set tram = :tram where track = :track
         select 1 from leases where name = :track
-          and token = :token else return retry
+          and token = :token for update else return retry
         return ok
   - label: Put the update alone in a serializable transaction
     design: |
