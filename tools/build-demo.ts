@@ -177,7 +177,7 @@ async function writeModelAnswer(problem: string): Promise<void> {
 
 /** Writes the tutorials, the problems and their answers, and returns the routes that show them. */
 async function writeProblems(): Promise<string[]> {
-  const routes = new Set(['/problems/', '/problems/edit/', '/problems/own/']);
+  const routes = new Set(['/problems/', '/problems/edit/', '/problems/own/', '/problems/shared/']);
   await publish('design/templates', {});
   for (const { id } of (await publish('design/problems', {})).problems) {
     const { followUps = [] } = await writeProblemContent(id, 0);

@@ -65,7 +65,7 @@ export async function bundleClient(esbuild, outdir, main = 'main.tsx') {
   const assetFolder = path.join(outdir, 'assets');
   const { outputFiles, metafile } = await esbuild.build({
     absWorkingDir: CLIENT_FOLDER,
-    entryPoints: [main],
+    entryPoints: [main, 'gate.ts'],
     entryNames: '[name]-[hash]',
     outdir: assetFolder,
     bundle: true,

@@ -13,6 +13,7 @@ import { isReservedName } from '../../src/chat/display-names.ts';
 import { isGuestId, toGuestUser } from '../../src/chat/guest-sessions.ts';
 import { type ChatUser, getDatabaseUnwritableReason, type NamedUser } from '../../src/chat/index.ts';
 import { isDirectChannel } from '../../src/chat/web-store.ts';
+import { matchesLoopbackHost } from '../../src/lib/loopback.ts';
 import {
   GLOBAL_WRONG_TOKEN_LIMIT,
   MAX_EVENT_STREAMS,
@@ -261,6 +262,3 @@ function getNetworkPrefix(address: string): string {
     .map((g) => Number.parseInt(g, 16))
     .join(':');
 }
-
-const LOOPBACK_PATTERN = /^(localhost|127\.\d+\.\d+\.\d+|\[?::1\]?)$/i;
-export const matchesLoopbackHost = (host: string) => LOOPBACK_PATTERN.test(host);

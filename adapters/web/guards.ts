@@ -3,13 +3,13 @@ import type { Context, Hono, MiddlewareHandler } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
 import { NONCE, secureHeaders } from 'hono/secure-headers';
 import type { NamedUser } from '../../src/chat/index.ts';
+import { matchesLoopbackHost } from '../../src/lib/loopback.ts';
 import {
   checkAccessCookie,
   createAccessTokenChecker,
   getClientNetworkId,
   isReachableFromOtherMachines,
   MISSING_WEB_TOKEN_MESSAGE,
-  matchesLoopbackHost,
   setAccessCookie,
 } from './auth.ts';
 import type { WebClientFiles } from './client-files.ts';

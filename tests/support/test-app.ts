@@ -123,6 +123,20 @@ export class TestUser {
     return this.replyText;
   }
 
+  /** Calls one of the web app's endpoints, and throws its message if it fails. */
+  async callEndpoint<Output>(endpoint: string, input: object): Promise<Output> {
+    const place = { platform: this.platform, workspaceId: this.space };
+    const result = await this.site().bot.callEndpoint({
+      endpoint,
+      input,
+      id: `p${++eventCount}`,
+      user: { ...place, id: this.name, name: this.name },
+      channelRef: { ...place, channel: this.channel },
+    });
+    if ('failure' in result) throw new Error(result.message);
+    return result.output as Output;
+  }
+
   get replyText(): string {
     return toPlainText(this.reply?.blocks ?? []);
   }

@@ -4,6 +4,9 @@ import { createGradingService } from '../../src/grader/index.ts';
 /** Placeholder services for a bot that does not use study plans or grading. */
 export const unusedServices = {
   planAdvisor: { recommendNextTask: async () => undefined, listOpenTasks: async () => undefined },
-  readiness: { measure: async () => ({ target: 'SDE II', areas: [], caveat: '' }) },
+  readiness: {
+    profileBugs: async () => ({ rows: [], basis: '' }),
+    measure: async () => ({ target: 'SDE II', areas: [], caveat: '' }),
+  },
   grading: createGradingService(),
 } satisfies Partial<AppServices>;

@@ -8,6 +8,7 @@ import { Page, PendingPage } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSession } from '../lib/session.ts';
 import { dashboardApi } from './api.ts';
+import { BugsPanel } from './BugsPanel.tsx';
 import { FirstSteps } from './FirstSteps.tsx';
 import { PlacementOffer } from './PlacementOffer.tsx';
 import { PlanPanel } from './PlanPanel.tsx';
@@ -42,6 +43,7 @@ export default function DashboardPage() {
   const { isRecommended, questionCount } = placementQuery.data;
   const placementOffer = isRecommended && <PlacementOffer questionCount={questionCount} />;
   const readinessPanel = <ReadinessPanel readiness={progress.readiness} />;
+  const bugsPanel = progress.bugs.rows.length > 0 && <BugsPanel {...progress.bugs} />;
   const scoresPanel = scores.length > 0 && <ScoresPanel scores={scores} />;
 
   // Every chart would be empty until a question has been answered.
@@ -56,6 +58,7 @@ export default function DashboardPage() {
         {placementOffer}
         {planQuery.data.plan && planPanel}
         {progress.readiness.areas.some(({ share }) => share > 0) && readinessPanel}
+        {bugsPanel}
         <FirstSteps firstLessonPath={firstLessonPath} />
         {!planQuery.data.plan && planPanel}
         {scoresPanel}
@@ -71,6 +74,7 @@ export default function DashboardPage() {
         <div>
           {planPanel}
           {readinessPanel}
+          {bugsPanel}
           <RecallPanel progress={progress} />
           {scoresPanel}
         </div>

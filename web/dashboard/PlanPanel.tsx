@@ -1,5 +1,15 @@
 import { formatCountWithNoun } from '@quorum/util';
-import { BookOpen, CircleCheck, Code, ListChecks, MessagesSquare, Mic, Network, Repeat } from 'lucide-react';
+import {
+  BookOpen,
+  CircleCheck,
+  Code,
+  ListChecks,
+  MessagesSquare,
+  Mic,
+  Network,
+  Puzzle,
+  Repeat,
+} from 'lucide-react';
 import { type SubmitEvent, useState } from 'react';
 import { Link } from 'wouter';
 import type { PlanDay, PlanOverview, PlanTask } from '../../src/features/plan/api.ts';
@@ -16,6 +26,7 @@ interface PlanProps {
 
 const TASK_ICONS = {
   lesson: BookOpen,
+  puzzles: Puzzle,
   tutorial: Network,
   design: Network,
   'follow-up': Network,

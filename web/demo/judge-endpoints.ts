@@ -10,11 +10,14 @@ import type {
   ProblemStatus,
 } from '../../src/features/design/api.ts';
 import {
+  addSharedHashes,
   buildProblemDetails,
   deriveStatus,
+  explainSharedRefusal,
   findSolution,
   getRecheckState,
   getShownVerdict,
+  hashDesign,
   isAssisted,
   isOwnProblemId,
   type ProblemContent,
@@ -28,8 +31,10 @@ import { describeOwnership, getSource, ownProblemEndpoints, readOwnContent } fro
 import {
   readAnswerView,
   readOwnProblems,
+  readSharedHashes,
   readSubmissions,
   recordAnswerView,
+  writeSharedHashes,
   writeSubmissions,
 } from './progress.ts';
 import { loadSpecification } from './specification.ts';
@@ -78,7 +83,12 @@ export const judgeEndpoints: LocalEndpoints<Omit<JudgeApi, 'design/dispute'> & O
       text,
       verdict,
       problemVersion,
-      isAssisted: isAssisted(text, answers, { answerViewedAt: readAnswerView(target), submissions }, at),
+      isAssisted: isAssisted(
+        text,
+        answers,
+        { answerViewedAt: readAnswerView(target), submissions, sharedHashes: readSharedHashes(target) },
+        at,
+      ),
       isDisputed: false,
     };
     const kept = selectKeptSubmissions([submission, ...submissions].reverse(), (one) => ({
@@ -123,6 +133,16 @@ export const judgeEndpoints: LocalEndpoints<Omit<JudgeApi, 'design/dispute'> & O
     const { answers } = await readContent(target);
     recordAnswerView(target);
     return { designs: answers };
+  },
+  async 'design/shared'({ text, ...target }) {
+    const { followUpNames } = await readContent({ ...target, followUp: 0 });
+    if (target.followUp > followUpNames.length) throw new Error('This problem has no such follow-up.');
+    const verdict = await judge(target, text);
+    const refusal = explainSharedRefusal(verdict);
+    if (refusal) throw new Error(refusal);
+    recordAnswerView(target);
+    writeSharedHashes(target, addSharedHashes(readSharedHashes(target), [hashDesign(text)]));
+    return { verdict, diagram: await drawCounterexample(verdict) };
   },
   // Only the model answer shows these, and opening it has already counted as help.
   async 'design/listed'(input) {

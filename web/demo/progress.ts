@@ -149,6 +149,13 @@ export const readAnswerView = (target: JudgeTarget) =>
 export const recordAnswerView = (target: JudgeTarget): void =>
   void write(`answer-view/${formatTarget(target)}`, Date.now());
 
+/** Returns the hashes of the designs that the visitor opened from links. */
+export const readSharedHashes = (target: JudgeTarget): string[] =>
+  read(`shared/${formatTarget(target)}`, z.array(z.string())) ?? [];
+
+export const writeSharedHashes = (target: JudgeTarget, hashes: readonly string[]): void =>
+  void write(`shared/${formatTarget(target)}`, hashes);
+
 export const readSectionIds = (lessonId: string): string[] =>
   read(`sections/${lessonId}`, z.array(z.string())) ?? [];
 

@@ -35,6 +35,7 @@ import { useHasServer } from '../lib/session.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { Answer } from './Answer.tsx';
 import { Hints } from './Hints.tsx';
+import { ShareDesignButton } from './ShareDesignButton.tsx';
 import { SizingOnlyLink, Statement } from './Statement.tsx';
 import { SubmissionList } from './SubmissionList.tsx';
 import { useRecheck } from './useRecheck.ts';
@@ -50,7 +51,7 @@ interface ProblemWorkspaceProps {
   readonly update: KeyedMutator<JudgedProblemDetails>;
 }
 
-/** A past submission or a listed design, which is shown in place of the draft. */
+/** A past submission, or a listed or shared design, which is shown in place of the draft. */
 interface OpenedDesign extends Partial<Pick<JudgedDesign, 'verdict' | 'diagram'>> {
   readonly title: string;
   readonly text: string;
@@ -91,7 +92,7 @@ export function ProblemWorkspace({
   const latest = submissions.find(({ id }) => !hidden.some((one) => one.id === id));
   const isDraftFinished = hidden.some((one) => one.text === draft.text && one.verdict.verdict === 'accepted');
   const text = (isDraftFinished ? undefined : draft.text) ?? latest?.text ?? originalSolution ?? starter;
-  // A model answer's link brings one of its options along.
+  // A link from a model answer or a shared design's page brings a design along.
   const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
   const [latestResult, setLatestResult] = useState<SubmissionDetails>();
   const shown = opened ? submissions.find(({ id }) => id === opened.submissionId) : latest;
@@ -116,7 +117,7 @@ export function ProblemWorkspace({
     open({ title: 'Your submission', text: submission.text, submissionId: submission.id });
   function close() {
     setOpened(undefined);
-    // Otherwise a reload would cover the draft with the model answer's option again.
+    // Otherwise a reload would cover the draft with that design again.
     history.replaceState(null, '');
   }
 
@@ -165,6 +166,7 @@ export function ProblemWorkspace({
                   isWide && <span className="typing-hint">Press Ctrl+Space for suggestions.</span>
                 )}
               </span>
+              <ShareDesignButton judged={judged} text={text} />
               <ResetDesignButton
                 description="This replaces your draft with the starter. Your submissions are kept."
                 onReset={() => draft.setText(starter)}

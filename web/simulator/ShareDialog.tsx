@@ -1,6 +1,7 @@
-import { Copy, Send } from 'lucide-react';
-import { type SubmitEvent, use, useId, useRef, useState } from 'react';
+import { Send } from 'lucide-react';
+import { type SubmitEvent, use, useId, useState } from 'react';
 import { Link } from 'wouter';
+import { CopyField } from '../components/CopyField.tsx';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ConnectionError } from '../lib/http.ts';
@@ -17,7 +18,7 @@ interface ShareDialogProps {
 export function ShareDialog({ path, command, onClose }: ShareDialogProps) {
   const session = use(SessionContext);
   return (
-    <Dialog title="Share this run" className="share-run" onClose={onClose}>
+    <Dialog title="Share this run" className="share" onClose={onClose}>
       <div className="stack">
         {session && session.channels.length > 0 && command && (
           <PostForm channels={session.channels} command={command} />
@@ -76,32 +77,5 @@ function PostForm({ channels, command }: { readonly channels: readonly string[];
       )}
       {status === 'failed' && <ErrorMessage error={new ConnectionError()} />}
     </form>
-  );
-}
-
-function CopyField({ label, text }: { readonly label: string; readonly text: string }) {
-  const id = useId();
-  const input = useRef<HTMLInputElement>(null);
-  const [result, setResult] = useState<string>();
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(text);
-      setResult('Copied');
-    } catch {
-      // Browsers offer no clipboard to a page that is served over plain HTTP.
-      input.current?.select();
-      setResult('Press Ctrl+C');
-    }
-  };
-  return (
-    <>
-      <label htmlFor={id}>{label}</label>
-      <div className="toolbar">
-        <input id={id} ref={input} readOnly value={text} />
-        <button type="button" aria-live="polite" onClick={copy}>
-          <Copy /> {result ?? 'Copy'}
-        </button>
-      </div>
-    </>
   );
 }

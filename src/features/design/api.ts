@@ -70,6 +70,14 @@ export type JudgeApi = {
     input: { problem: string; path: string };
     output: { title: string; text: string; verdict: Verdict; diagram?: SubmissionDetails['diagram'] };
   };
+  /**
+   * Judges a design from a link, for a built-in problem. It is not a submission, but counts as help. A text that the
+   * judge can't read is refused, and counts as nothing.
+   */
+  'design/shared': {
+    input: SharedDesign;
+    output: { verdict: Verdict; diagram?: SubmissionDetails['diagram'] };
+  };
   /** Saves one of the user's own submissions for the operator. The note has up to 1,000 characters, and may be empty. */
   'design/dispute': { input: { id: number; note: string }; output: { submission: DesignSubmission } };
 };
@@ -134,6 +142,8 @@ export interface JudgeTarget {
   /** The follow-up's number, which counts from 1, or 0 for the original problem. */
   readonly followUp: number;
 }
+
+export type SharedDesign = JudgeTarget & { readonly text: string };
 
 export type StressRequest = JudgeTarget & StressSettings & { readonly text: string };
 

@@ -2,14 +2,17 @@
 import type { ProblemStatus } from './api.ts';
 
 export {
+  addSharedHashes,
   buildProblemDetails,
   deriveStatus,
+  explainSharedRefusal,
   findSolution,
   formatFollowUp,
   formatTargetTitle,
   getRecheckState,
   getShownVerdict,
   getTargetPath,
+  hashDesign,
   isAssisted,
   isNoLongerPassing,
   isSolved,

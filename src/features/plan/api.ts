@@ -3,6 +3,7 @@
 export interface PlanTask {
   readonly kind:
     | 'lesson'
+    | 'puzzles'
     | 'tutorial'
     | 'design'
     | 'follow-up'

@@ -26,6 +26,7 @@ export async function loadStudyHistory(learner: Learner, { store }: PlanSources,
     exerciseAttempts,
     interviews,
     behavioralRounds,
+    puzzlePlays,
   ] = await Promise.all([
     store.pageViews.listByLearner(learner.id),
     store.cards.listByLearner(learner.id),
@@ -40,6 +41,7 @@ export async function loadStudyHistory(learner: Learner, { store }: PlanSources,
     store.exerciseAttempts.listByLearner(learner.id),
     store.interviews.listByLearner(learner.id, HISTORY_LENGTH),
     store.behavioralRounds.listByLearner(learner.id, HISTORY_LENGTH),
+    store.puzzlePlays.list(learner.id),
   ]);
   return {
     pageViews,
@@ -51,6 +53,7 @@ export async function loadStudyHistory(learner: Learner, { store }: PlanSources,
     exerciseAttempts,
     interviews,
     behavioralRounds,
+    finishedPuzzles: puzzlePlays.flatMap(({ finishedAt }) => (finishedAt === null ? [] : { at: finishedAt })),
   };
 }
 

@@ -14,7 +14,8 @@ import type { RankedProblem } from './priorities.ts';
 import { getTaskKey, type StudyTask } from './schedule.ts';
 
 export const MOCK_MINUTES = INTERVIEW_DURATION_MS / 60_000;
-const MINUTES = { tutorial: 4, design: 40, followUp: 25, repeat: 25, scorecard: 10 };
+const MINUTES = { puzzle: 3, tutorial: 4, design: 40, followUp: 25, repeat: 25, scorecard: 10 };
+const PUZZLE_COUNT = 3;
 /** Of the first few common problems that need only core lessons, the last are kept unseen for the key mock interviews. */
 const RESERVED = { amongFirst: 3, count: 2, minScore: FREQUENCY_SCORES.usually - 0.5 };
 /** Beyond this many designs, a learner gains more from mock interviews and from going over the same problems. */
@@ -53,6 +54,31 @@ export async function trackTutorials({ acceptedDesigns }: StudyHistory): Promise
     priority: acceptedDesigns.some(({ problem }) => !ids.includes(problem)) ? 'excluded' : 'urgent',
     prerequisites: FOUNDATION_LESSON_IDS.map(getLessonKey),
     completedAt: solvedTimes.includes(Infinity) ? undefined : Math.max(...solvedTimes),
+  };
+}
+
+/**
+ * A learner reads a few designs before writing one, so the puzzles follow the plan's first lesson. Any finished first
+ * attempt counts, whatever its score.
+ *
+ * @param priority That of the tutorials, because whoever can skip those can skip the puzzles too.
+ */
+export function trackPuzzles(
+  { finishedPuzzles }: StudyHistory,
+  priority: StudyTask['priority'],
+): TrackedTask {
+  const times = finishedPuzzles.map(({ at }) => at).sort((a, b) => a - b);
+  const isUnderway = times.length > 0 && times.length < PUZZLE_COUNT;
+  return {
+    kind: 'puzzles',
+    id: '',
+    title: `Design review: ${isUnderway ? `puzzle ${times.length + 1} of ${PUZZLE_COUNT}` : `${PUZZLE_COUNT} puzzles`}`,
+    durationMinutes: MINUTES.puzzle * PUZZLE_COUNT,
+    actionId: crossFeatureActions.puzzle.review.id(),
+    path: '/puzzles',
+    priority,
+    prerequisites: ['lesson'],
+    completedAt: times[PUZZLE_COUNT - 1],
   };
 }
 

@@ -176,7 +176,18 @@ const isBuildingBlock = ({ id, priority }: StudyTask) =>
 export const isInterview = ({ kind }: TaskRef): boolean => kind === 'mock' || kind === 'behavioral';
 
 /** Builds the schedule. It stays the same for as long as the learner follows it. */
-export const buildSchedule = (input: StudyScheduleInput): StudySchedule => new Scheduler(input).build();
+export function buildSchedule(input: StudyScheduleInput): StudySchedule {
+  const has = ({ days }: StudySchedule, kind: TaskKind) =>
+    days.some(({ tasks }) => tasks.some((task) => task.kind === kind));
+  const schedule = new Scheduler(input).build();
+  if (has(schedule, 'design') || !has(schedule, 'puzzles')) return schedule;
+  // The puzzles prepare for a design, so they must not crowd out a short plan's only one.
+  const openTasks = input.openTasks.map(
+    (task): StudyTask => (task.kind === 'puzzles' ? { ...task, priority: 'excluded' } : task),
+  );
+  const withoutPuzzles = new Scheduler({ ...input, openTasks }).build();
+  return has(withoutPuzzles, 'design') ? withoutPuzzles : schedule;
+}
 
 /** Days are numbers here, counted from the plan's start, so work from before the plan has negative ones. */
 class Scheduler {

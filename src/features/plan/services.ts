@@ -6,12 +6,14 @@ import type { DesignSubmissionRepository } from '../design/index.ts';
 import type { ExamServices } from '../exam/index.ts';
 import type { InterviewServices } from '../interview/index.ts';
 import type { LearningService } from '../practice/index.ts';
+import type { PuzzlePlayRepository } from '../puzzles/index.ts';
 
 /** What computing a plan reads. This feature has no tables, because the goal is part of the learner's settings. */
 export interface PlanSources {
   readonly store: CourseServices['store'] &
     Pick<InterviewServices['store'], 'interviews' | 'behavioralRounds' | 'meetings'> & {
       readonly designSubmissions: DesignSubmissionRepository;
+      readonly puzzlePlays: PuzzlePlayRepository;
     };
   readonly scenarios: ScenarioRegistry;
   readonly learning: LearningService;

@@ -19,7 +19,7 @@ import { planActions } from './actions.ts';
 import { createBehavioralRounds, trackBehavioralRounds } from './behavioral-tasks.ts';
 import { isCompletedMock, type StudyHistory, type StudyTaskContext, type TrackedTask } from './history.ts';
 import { findLessonForResource, findLessonForVerdict, rankProblems, rateLesson } from './priorities.ts';
-import { trackProblems, trackTutorials } from './problem-tasks.ts';
+import { trackProblems, trackPuzzles, trackTutorials } from './problem-tasks.ts';
 import {
   type CompletedStudyTask,
   getTaskKey,
@@ -62,6 +62,7 @@ export async function collectTasks(
         .map(({ lesson }) => ({ kind: 'lesson', id: lesson.id })),
     ].map(getTaskKey);
   const tasks: TrackedTask[] = [
+    trackPuzzles(history, tutorials.priority),
     tutorials,
     ...lessons.flatMap(({ lesson, priority }) => {
       const task = { ...trackLesson(lesson, context), priority };

@@ -169,6 +169,23 @@ export interface Readiness {
   readonly caveat: string;
 }
 
+export interface BugProfile {
+  /** One row for each of the judge's kinds of mistake that the learner has met, weakest first. */
+  readonly rows: readonly {
+    readonly name: string;
+    readonly lessonId?: string;
+    /** The number of puzzles whose first attempt is finished. */
+    readonly playedCount: number;
+    readonly spottedCount: number;
+    /** The standard names of the bugs in the puzzles that were missed. */
+    readonly missedKinds: readonly string[];
+    /** The number of problems in which a design was rejected for it. */
+    readonly writtenCount: number;
+  }[];
+  /** What the figures count, as plain text. */
+  readonly basis: string;
+}
+
 export interface ProgressOverview {
   /** `share` is the recall from 0 to 1, in which unseen questions count as zero. It is absent until one is learned. */
   readonly topics: readonly {
@@ -180,6 +197,7 @@ export interface ProgressOverview {
     readonly total: number;
   }[];
   readonly readiness: Readiness;
+  readonly bugs: BugProfile;
   readonly seen: number;
   readonly total: number;
   /** The number of questions that a review would ask today. */

@@ -2,11 +2,11 @@
 
 import { formatCountWithNoun, formatPercent, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { createStartInterviewButton } from '../../bot/links.ts';
+import { createStartInterviewButton, crossFeatureActions } from '../../bot/links.ts';
 import { buttons, type ChannelRef, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
 import type { ChartViews } from '../../infra/render/index.ts';
 import { addDays } from '../../lib/time/index.ts';
-import type { Readiness } from './api.ts';
+import type { BugProfile, Readiness } from './api.ts';
 import { MIN_PREDICTIONS_FOR_ACCURACY, type RecallForecastAccuracy } from './fsrs/accuracy.ts';
 import type { GroupProgress } from './group.ts';
 import type { ReviewWorkload } from './load.ts';
@@ -39,6 +39,25 @@ export function buildReadinessBlocks(
     ]),
     text(`${caveat} The first four buttons are the next step for each.`),
     buttons(...steps),
+  ];
+}
+
+export function buildBugProfileBlocks({ rows, basis }: BugProfile): MessageBlock[] {
+  const lines = rows.map(({ name, playedCount, spottedCount, missedKinds, writtenCount }) => {
+    const facts = [
+      playedCount > 0 && `Spotted ${spottedCount} of ${playedCount}.`,
+      writtenCount > 0 && `Written in ${formatCountWithNoun(writtenCount, 'problem')}.`,
+      missedKinds.length > 0 && `Missed: ${missedKinds.join(', ')}.`,
+    ];
+    return `- **${name}:** ${facts.filter(Boolean).join(' ')}`;
+  });
+  return [
+    heading('Bugs you spot and write'),
+    text(
+      lines.join('\n') || 'There’s nothing to show until you finish a puzzle or the judge rejects a design.',
+    ),
+    buttons({ action: crossFeatureActions.puzzle.review.id(), label: 'Play a puzzle', style: 'primary' }),
+    footnote(basis),
   ];
 }
 

@@ -9,7 +9,9 @@ import { promisify } from 'node:util';
 import { getMimeType } from 'hono/utils/mime';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
 import { TRAFFIC_FACTORS } from '../../../src/load-simulator/model/run-config.ts';
+import { encodeDesignLink } from '../../../web/problems/design-link.ts';
 import { interceptRequests, launchBrowser } from '../../support/browser.ts';
 import { reviseProblem, writeAndProveProblem } from '../../support/own-problem-journey.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
@@ -93,6 +95,17 @@ describe('the static demo', () => {
     expect(listData('mock')).toBe('answer-figure model-answer problem problems.json');
     expect(listData('simulate')).toBe('recording recordings.json');
     expect(listData('learn')).toBe('figure lesson outline.json');
+  });
+
+  it('judges a shared design, and counts it as help', async () => {
+    const { page, problems } = await openBrowserPage();
+    const problem = 'tutorial-2-conditions';
+    const { text } = (await requireJudgedTarget(problem, 0)).answers[0]!;
+    await page.goto(`problems/shared#${await encodeDesignLink({ problem, followUp: 0, text })}`);
+    for (const name of ['Open and judge it', 'Edit a copy', 'Replace my draft', 'Submit'])
+      await page.getByRole('button', { name }).click();
+    await page.getByText('Solved with help', { exact: true }).first().waitFor();
+    expect(problems).toEqual([]);
   });
 
   it('runs the course and the simulator below a path, without a failed request', async () => {

@@ -1,13 +1,25 @@
+import { readFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
+import { LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
+import {
+  auditView,
+  auditViewState,
+  startWorkspace,
+  VIEWPORTS,
+  type Workspace,
+} from '../../support/workspace.ts';
 
 const TOKEN = 'a-long-token-for-tests';
+/** The browser resolves this name to the loopback address, but the page takes it for a shared server. */
+const SHARED_HOST = 'quorum.test';
 
 let workspace: Workspace;
 beforeAll(async () => {
-  workspace = await startWorkspace({ WEB_TOKEN: TOKEN });
+  workspace = await startWorkspace({ WEB_TOKEN: TOKEN }, [
+    `--host-resolver-rules=MAP ${SHARED_HOST} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`,
+  ]);
 });
 afterAll(() => workspace.close());
 
@@ -84,3 +96,52 @@ it('redirects only to its own pages after the access token is entered', async ()
   });
   expect(response.headers.get('location')).toBe('./');
 });
+
+it.skipIf(process.env.FIREFOX_PATH)(
+  'shares a design as a link that survives signing in, or on localhost as a file',
+  async () => {
+    const page = await workspace.browser.newPage({ viewport: VIEWPORTS.desktop, reducedMotion: 'reduce' });
+    onTestFinished(() => page.close());
+    const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
+    const editor = page.getByRole('textbox', { name: 'Design text' });
+    async function answer(label: string, text: string) {
+      await page.getByLabel(label).fill(text);
+      await page.keyboard.press('Enter');
+    }
+    async function signIn(name: string) {
+      await answer('Access token', TOKEN);
+      await answer('What should we call you?', name);
+    }
+    await page.goto(`http://${SHARED_HOST}:${new URL(workspace.server.url).port}/problems/payments`);
+    await signIn('Sender');
+    await click('Text');
+    await editor.clear();
+    await page.keyboard.insertText(`# From a friend\n${LOST_CHARGE_DESIGN}`);
+    await click('Share');
+    const link = (await page.getByLabel('Link to this design').inputValue()).replace(
+      SHARED_HOST,
+      '127.0.0.1',
+    );
+
+    // The other host name has its own cookies, so this is a new visitor.
+    await page.goto(link);
+    await answer('Access token', 'wrong');
+    await page.getByText('That access token is incorrect.').waitFor();
+    await signIn('Recipient');
+    await page.getByText('Opening it counts as seeing the answer').waitFor();
+    expect(await auditViewState(page, 'shared-warning')).toEqual([]);
+    await page.goto(link.slice(0, -20));
+    await page.getByText('This link is damaged or incomplete.').waitFor();
+    await page.goto(link);
+    await click('Open and judge it');
+    await page.getByRole('heading', { name: 'Rejected by the Races test' }).waitFor();
+    expect(await editor.textContent()).toContain('# From a friend');
+    expect(await auditViewState(page, 'shared-design')).toEqual([]);
+
+    await click('Back to my draft');
+    await click('Share');
+    await page.getByText('This address works only on your computer').waitFor();
+    const [download] = await Promise.all([page.waitForEvent('download'), click('Download the design')]);
+    expect(readFileSync(await download.path(), 'utf8')).toMatch(/^# Write plain SQL/);
+  },
+);

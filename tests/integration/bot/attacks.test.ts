@@ -96,6 +96,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'design/puzzle-act': { id: 'shelter-adoption', revision: 0, action: { kind: 'call', index: 0 } },
     'design/puzzles': NO_INPUT,
     'design/recheck': { target: problem },
+    'design/shared': { ...problem, text: RIGHT_DESIGN },
     'design/stress': { ...problem, text: RIGHT_DESIGN, traffic: 2, killed: [] },
     'design/submit': { ...problem, text: 'db: postgres' },
     'design/templates': NO_INPUT,

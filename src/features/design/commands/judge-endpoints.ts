@@ -22,6 +22,7 @@ import {
   requireSubmission,
   requireUnlockedTarget,
   revealAnswer,
+  revealSharedDesign,
   submitDesign,
 } from '../judge/submissions.ts';
 import { toJobInput } from '../judge/targets.ts';
@@ -108,6 +109,18 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     async run({ problem, path }, context) {
       const design = await revealListedDesign(problem, path, context);
       return { ...design, diagram: await encodeCounterexample(design.verdict, context) };
+    },
+  },
+  'design/shared': {
+    input: targetSchema.extend({ text: z.string().max(MAX_DESIGN_LENGTH) }),
+    policy: allowAll,
+    async run(request, context) {
+      const verdict = await revealSharedDesign(
+        await requireUnlockedTarget(request, context),
+        request.text,
+        context,
+      );
+      return { verdict, diagram: await encodeCounterexample(verdict, context) };
     },
   },
   'design/dispute': {

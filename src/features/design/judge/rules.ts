@@ -1,4 +1,6 @@
 /** The rules for submissions and statuses. They use no I/O, so the static demo applies them in the browser. */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { createBrief, createStarter, describeDeepDives } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import { JUDGE_VERSION, type Verdict } from '@quorum/judge/verdict';
@@ -14,6 +16,7 @@ import type {
 /** For each problem, a learner keeps this many of their latest submissions, and of their latest disputed ones. */
 export const MAX_KEPT_SUBMISSIONS = 20;
 const MAX_KEPT_DISPUTES = 5;
+const MAX_KEPT_SHARED_HASHES = 100;
 
 /** The texts of a problem, tutorial or follow-up. */
 export interface ProblemContent
@@ -124,7 +127,7 @@ export function buildProblemDetails(
 
 /**
  * Once a learner has seen the answer, a design is their own only if they write it a day after their last look, and it
- * is not a copy of a listed design or of a solution that they wrote with help. Times are epoch milliseconds.
+ * is not a copy of a listed design, a shared one or a solution that they wrote with help. Times are epoch milliseconds.
  */
 export function isAssisted(
   text: string,
@@ -132,11 +135,16 @@ export function isAssisted(
   {
     answerViewedAt,
     submissions,
-  }: { readonly answerViewedAt?: number; readonly submissions: readonly DesignSubmission[] },
+    sharedHashes,
+  }: {
+    readonly answerViewedAt?: number;
+    readonly submissions: readonly DesignSubmission[];
+    readonly sharedHashes: readonly string[];
+  },
   now: number,
 ): boolean {
   if (answerViewedAt === undefined) return false;
-  if (now - answerViewedAt < DAY_MS) return true;
+  if (now - answerViewedAt < DAY_MS || sharedHashes.includes(hashDesign(text))) return true;
   const assistedSolutions = submissions.filter(
     (earlier) => earlier.isAssisted && earlier.verdict.verdict === 'accepted',
   );
@@ -152,6 +160,27 @@ export const normalizeDesign = (text: string): string =>
     .map((line) => line.replace(/(?:#|--|\/\/).*|\s/gs, ''))
     .sort()
     .join('');
+
+/** Identifies a design and its copies, so that someone else's text need not be stored. */
+export const hashDesign = (text: string): string =>
+  bytesToHex(sha256(utf8ToBytes(normalizeDesign(text)))).slice(0, 16);
+
+/** Returns the hashes to keep of the shared designs that a learner has opened for one problem, oldest first. */
+export const addSharedHashes = (kept: readonly string[], added: readonly string[]): string[] =>
+  [...new Set([...kept, ...added])].slice(-MAX_KEPT_SHARED_HASHES);
+
+/**
+ * Says why a shared design won't be opened, if so. The editor parses on the page's own thread, so it gets only a text
+ * that a worker has read without mistakes and within its limits.
+ */
+export function explainSharedRefusal({ verdict, test, errors }: Verdict): string | undefined {
+  if (errors.length === 0 && (verdict !== 'not-judged' || test !== null)) return undefined;
+  const reason =
+    errors.length > 0
+      ? 'The text in this link isn’t a valid design for this problem'
+      : 'This design is beyond the judge’s limits';
+  return `${reason}, so it wasn’t opened and doesn’t count as seeing the answer. Ask for it as a file.`;
+}
 
 /**
  * Returns the latest submissions, the latest disputed ones, the solution and those that the status rests on, in their order.

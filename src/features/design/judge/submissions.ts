@@ -1,5 +1,6 @@
 /** What a learner can do with a judged problem. Chat and the web app's endpoints both call these functions. */
 
+import type { Verdict } from '@quorum/judge/verdict';
 import { UserError } from '../../../bot/command.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { listJudgedTitles } from '../../../content/problems/judged-targets.ts';
@@ -13,7 +14,15 @@ import type {
 import { isOwnProblemId } from '../own-problems/rules.ts';
 import type { JudgeContext } from '../services.ts';
 import type { ProblemProgress } from '../store/submissions.ts';
-import { buildProblemDetails, getRecheckState, isAssisted, isSameTarget, isSolved } from './rules.ts';
+import {
+  buildProblemDetails,
+  explainSharedRefusal,
+  getRecheckState,
+  hashDesign,
+  isAssisted,
+  isSameTarget,
+  isSolved,
+} from './rules.ts';
 import { type ResolvedTarget, requireTarget, type TargetRequest } from './targets.ts';
 import { judgeInWorker } from './verdicts.ts';
 
@@ -125,7 +134,8 @@ async function checkIsAssisted(target: ResolvedTarget, text: string, { store, le
   const answerViewedAt = await store.designSubmissions.findLastAnswerView(learner.id, target);
   if (answerViewedAt === undefined) return false;
   const submissions = await store.designSubmissions.list(learner.id, target);
-  return isAssisted(text, target.answers, { answerViewedAt, submissions }, now());
+  const sharedHashes = await store.designSubmissions.listSharedHashes(learner.id, target);
+  return isAssisted(text, target.answers, { answerViewedAt, submissions, sharedHashes }, now());
 }
 
 /** Returns a problem's listed right designs, and records that the learner has seen them. */
@@ -135,6 +145,26 @@ export async function revealAnswer(
 ): Promise<readonly { title: string; text: string }[]> {
   if (!target.own) await store.designSubmissions.recordAnswerView(learner.id, target, now());
   return target.answers.map(({ title, text }) => ({ title, text }));
+}
+
+/**
+ * Judges a design from a link, and records that the learner has seen it.
+ *
+ * @throws UserError if a user wrote the problem, or the judge can't read the design. Nothing is recorded then.
+ */
+export async function revealSharedDesign(
+  target: ResolvedTarget,
+  text: string,
+  context: JudgeContext,
+): Promise<Verdict> {
+  if (target.own) throw new UserError('Links are only for built-in problems. Ask for this design as a file.');
+  const verdict = await judgeInWorker(target, text, context);
+  const refusal = explainSharedRefusal(verdict);
+  if (refusal) throw new UserError(refusal);
+  await context.store.designSubmissions.recordAnswerView(context.learner.id, target, context.now(), [
+    hashDesign(text),
+  ]);
+  return verdict;
 }
 
 /** @throws UserError if the problem has fewer hints. */

@@ -6,14 +6,13 @@ import { and, desc, eq, gte, inArray, isNotNull, max, notLike, sql } from 'drizz
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
-  type DatabaseConnection,
   defineTables,
   fetchFirstRow,
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import type { DesignSubmission, JudgeTarget, ProblemStatus } from '../api.ts';
-import { deriveStatus, selectKeptSubmissions } from '../judge/rules.ts';
+import { addSharedHashes, deriveStatus, selectKeptSubmissions } from '../judge/rules.ts';
 import { OWN_PROBLEM_ID_PREFIX } from '../own-problems/rules.ts';
 
 export const designSubmissionTables = defineTables((schema) => {
@@ -58,6 +57,8 @@ export const designSubmissionTables = defineTables((schema) => {
       problem: text().notNull(),
       followUp: smallInteger('isFollowUp').notNull(),
       at: integer().notNull(),
+      /** The `hashDesign` of each design that they opened from a link. */
+      sharedHashes: json<readonly string[]>(),
     },
     (t) => [primaryKey(t.learner, t.problem, t.followUp)],
   );
@@ -89,18 +90,33 @@ function toSubmission(row: RowOf<typeof designSubmissionTables, 'designSubmissio
   };
 }
 
+/** Adds a view to the stored one. The caller must have locked the learner. */
 async function saveAnswerView(
-  db: DatabaseConnection,
+  tx: Transaction,
   view: RowOf<typeof designSubmissionTables, 'designAnswerViews'>,
 ): Promise<void> {
-  const { designAnswerViews: views } = designSubmissionTables(db);
-  await db
+  const { designAnswerViews: views } = designSubmissionTables(tx);
+  const stored = await fetchFirstRow(
+    tx
+      .select()
+      .from(views)
+      .where(
+        and(
+          eq(views.learner, view.learner),
+          eq(views.problem, view.problem),
+          eq(views.followUp, view.followUp),
+        ),
+      ),
+  );
+  await tx
     .insert(views)
     .values(view)
     .onConflictDoUpdate({
       target: [views.learner, views.problem, views.followUp],
-      set: { at: view.at },
-      setWhere: sql`${views.at} < excluded.at`,
+      set: {
+        at: Math.max(view.at, stored?.at ?? 0),
+        sharedHashes: addSharedHashes(stored?.sharedHashes ?? [], view.sharedHashes ?? []),
+      },
     });
 }
 
@@ -126,6 +142,15 @@ export function createDesignSubmissionRepository(database: Database) {
     and(eq(submissions.learner, learner), notLike(submissions.problem, `${OWN_PROBLEM_ID_PREFIX}%`));
   const matchOwnId = (learner: number, id: number) =>
     and(eq(submissions.learner, learner), eq(submissions.id, id));
+  const findAnswerView = (learner: number, target: JudgeTarget) =>
+    database.read((db) =>
+      fetchFirstRow(
+        db
+          .select()
+          .from(views)
+          .where(matchTarget(views, learner, target)),
+      ),
+    );
 
   async function prune(tx: Transaction, learner: number, target: JudgeTarget): Promise<void> {
     const { id, isAccepted, isAssisted, disputeNote } = submissions;
@@ -270,20 +295,22 @@ export function createDesignSubmissionRepository(database: Database) {
       );
       return rows.map((row) => ({ ...toSubmission(row), note: row.disputeNote ?? '' }));
     },
-    /** Records that the learner has seen a problem's model answer or its listed designs. */
-    recordAnswerView: (learner: number, { problem, followUp }: JudgeTarget, at: number): Promise<void> =>
-      database.write((db) => saveAnswerView(db, { learner, problem, followUp, at })),
+    /** Records that the learner has seen a problem's model answer, its listed designs or designs from links. */
+    recordAnswerView: (
+      learner: number,
+      { problem, followUp }: JudgeTarget,
+      at: number,
+      sharedHashes: readonly string[] = [],
+    ): Promise<void> =>
+      database.transaction(async (tx) => {
+        await lockLearners(tx, [learner]);
+        await saveAnswerView(tx, { learner, problem, followUp, at, sharedHashes });
+      }),
+    /** Returns the hashes of the designs for a problem that the learner has opened from links. */
+    listSharedHashes: async (learner: number, target: JudgeTarget): Promise<readonly string[]> =>
+      (await findAnswerView(learner, target))?.sharedHashes ?? [],
     /** Returns when the learner last saw a problem's answer, if ever. */
-    async findLastAnswerView(learner: number, target: JudgeTarget): Promise<number | undefined> {
-      const row = await database.read((db) =>
-        fetchFirstRow(
-          db
-            .select({ at: views.at })
-            .from(views)
-            .where(matchTarget(views, learner, target)),
-        ),
-      );
-      return row?.at;
-    },
+    findLastAnswerView: async (learner: number, target: JudgeTarget): Promise<number | undefined> =>
+      (await findAnswerView(learner, target))?.at,
   };
 }

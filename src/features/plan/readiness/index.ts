@@ -7,6 +7,7 @@ import { LEVEL_NAMES } from '../../interview/index.ts';
 import type { ReadinessSource } from '../../practice/index.ts';
 import { DEFAULT_GOAL } from '../goal.ts';
 import type { PlanSources } from '../services.ts';
+import { profileBugs } from './bugs.ts';
 import { chooseNextDesign, measureDesign, measureInterviewing, measureStories } from './interview-skills.ts';
 import { measureKnowledge } from './knowledge.ts';
 
@@ -14,6 +15,7 @@ import { measureKnowledge } from './knowledge.ts';
 const HISTORY_LENGTHS = { answers: 5000, interviews: 200 };
 
 export const createReadinessSource = (sources: PlanSources): ReadinessSource => ({
+  profileBugs: ({ id }) => profileBugs(id, sources),
   async measure({ id, preferences }, recallByQuestion) {
     const { store } = sources;
     const level = preferences?.goal?.level ?? DEFAULT_GOAL.level;

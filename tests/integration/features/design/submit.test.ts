@@ -240,3 +240,31 @@ it('exports and erases submissions', async () => {
   expect(await site.store.designSubmissions.list(id, PAYMENTS)).toEqual([]);
   expect(await site.store.designSubmissions.findLastAnswerView(id, PAYMENTS)).toBeUndefined();
 });
+
+describe('a design from a link', () => {
+  const open = (text: string, target = PAYMENTS) => ana.callEndpoint('design/shared', { ...target, text });
+  const rename = (suffix: string) =>
+    RIGHT_DESIGN.replace(new RegExp(`\\b${/^table (\w+)/m.exec(RIGHT_DESIGN)![1]}\\b`, 'g'), `$&_${suffix}`);
+  const findView = async () =>
+    site.store.designSubmissions.findLastAnswerView((await ana.learner()).id, PAYMENTS);
+
+  it('counts as seeing the answer, is no submission, and never earns Solved', async () => {
+    expect(await open(rename('shared'))).toMatchObject({ verdict: { verdict: 'accepted' } });
+    expect(await findView()).toBe(nowMs);
+    expect(await getStatus()).toBe('Not started');
+    await ana.callEndpoint('design/answer', PAYMENTS);
+    nowMs += 2 * DAY_MS;
+    await submit(`# Mine\n${rename('shared')}`);
+    expect(await getStatus()).toBe('Solved with help');
+    await submit(rename('mine'));
+    expect(await getStatus()).toBe('Solved');
+  });
+
+  it('refuses a shared design that it can’t read or may not show, and records nothing', async () => {
+    await expect(open('<b>Hello</b>')).rejects.toThrow('isn’t a valid design');
+    await expect(open(RIGHT_DESIGN, { ...PAYMENTS, followUp: 1 })).rejects.toThrow('Solve `payments` first');
+    site.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
+    await expect(open(RIGHT_DESIGN)).rejects.toThrow('beyond the judge’s limits');
+    expect(await findView()).toBeUndefined();
+  });
+});

@@ -1,14 +1,19 @@
+import { PuzzleGame } from '@quorum/judge/puzzle';
+import type { Puzzle, PuzzleAction } from '@quorum/judge/puzzle-play';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { type AppCore, createAppCore } from '../../../../src/app/create-core.ts';
 import type { Platform } from '../../../../src/chat/index.ts';
 import { listTutorialIds, loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
+import { listPuzzles, readPuzzle } from '../../../../src/content/puzzles.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { DesignSubmission } from '../../../../src/features/design/api.ts';
 import type { WholePlan } from '../../../../src/features/plan/api.ts';
 import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
+import type { PuzzleState } from '../../../../src/features/puzzles/api.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { getListedDesign } from '../../../support/interviews.ts';
+import { LOST_CHARGE_DESIGN } from '../../../support/judged-designs.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
 
@@ -109,7 +114,17 @@ describe('setting up a plan', () => {
     const user = await submitGoal({ interview: '8 weeks', hours: '10', level: ['5'] });
     const tasks = await listTasks(user);
     expect(new Set(tasks.map(({ kind }) => kind))).toEqual(
-      new Set(['tutorial', 'design', 'follow-up', 'repeat', 'lesson', 'exercise', 'mock', 'behavioral']),
+      new Set([
+        'puzzles',
+        'tutorial',
+        'design',
+        'follow-up',
+        'repeat',
+        'lesson',
+        'exercise',
+        'mock',
+        'behavioral',
+      ]),
     );
     expect(tasks.slice(0, tasks.length / 2).map(({ id }) => id)).not.toContain('pbft');
   });
@@ -160,14 +175,7 @@ describe('following a plan', () => {
     const user = await submitGoal();
     await submitListedDesign(user, 'payments', 'accepted');
     now += 8 * DAY_MS;
-    const place = { platform: user.platform, workspaceId: user.space };
-    const { output } = (await core.bot.callEndpoint({
-      endpoint: 'plan/all',
-      input: {},
-      id: 'whole-plan',
-      user: { ...place, id: user.name, name: user.name },
-      channelRef: { ...place, channel: 'general' },
-    })) as { output: WholePlan };
+    const output = await user.callEndpoint<WholePlan>('plan/all', {});
     expect(output.weeks.map(({ length }) => length)).toEqual([7, 7, 7, 7]);
     expect(output.weeks[0]![0]).toMatchObject({
       label: 'Mon, Jan 4',
@@ -193,6 +201,7 @@ describe('following a plan', () => {
     await submitListedDesign(user, 'payments', 'accepted');
     now += DAY_MS;
     expect(await listIds('tutorial')).toEqual([]);
+    expect(await listIds('puzzles')).toEqual([]);
     expect(await listIds('design')).not.toContain('payments');
   });
 
@@ -366,5 +375,59 @@ describe('following a plan', () => {
     expect(other.file('.json')).toContain('hoursPerWeek');
     await core.services.store.learners.erase((await other.learner()).id);
     expect(await other.runCommand('/plan')).toContain('Plan for your interview');
+  });
+});
+
+describe('design review puzzles', () => {
+  async function act(user: TestUser, { id }: Puzzle, ...actions: (PuzzleAction | { kind: 'replay' })[]) {
+    let state = await user.callEndpoint<PuzzleState>('design/puzzle', { id });
+    for (const action of actions)
+      state = await user.callEndpoint('design/puzzle-act', { id, revision: state.revision, action });
+  }
+  const giveUp = (user: TestUser, puzzle: Puzzle) =>
+    act(
+      user,
+      puzzle,
+      { kind: 'call', index: 0 },
+      { kind: 'give up' },
+      { kind: 'fix', index: puzzle.answer.fix },
+    );
+
+  it('come before the tutorials and the first design, until three different ones are finished', async () => {
+    const user = await submitGoal({ hours: '10' });
+    expect((await listTasks(user)).map(({ kind }) => kind).join(' ')).toMatch(
+      /^lesson puzzles .*tutorial .*design/,
+    );
+    const [first, ...others] = listPuzzles().slice(0, 3);
+    await giveUp(user, first!);
+    await act(user, first!, { kind: 'replay' });
+    await giveUp(user, first!);
+    expect(await user.runCommand('/plan')).toContain('Design review: puzzle 2 of 3');
+    const { actionId } = (await listTasks(user)).find(({ kind }) => kind === 'puzzles')!;
+    expect(await user.sendEvent({ kind: 'press', action: actionId })).toContain('Call it');
+    for (const puzzle of others) await giveUp(user, puzzle);
+    expect(await user.runCommand('/plan')).toContain('✓ Design review: 3 puzzles');
+  });
+
+  it('show in progress once they are finished, beside the bugs that the learner wrote', async () => {
+    const puzzle = readPuzzle('shelter-adoption');
+    const { moves } = new PuzzleGame(puzzle).getShortestAttack();
+    const [spotter, writer] = [createUser(), createUser()];
+    await act(
+      spotter,
+      puzzle,
+      { kind: 'call', index: puzzle.answer.requirement },
+      ...moves.map((index) => ({ kind: 'move' as const, index })),
+    );
+    await submitListedDesign(spotter, 'tutorial-2-conditions', 'rejected');
+    expect(await spotter.runCommand('/progress bugs')).toContain('nothing to show');
+    await act(spotter, puzzle, { kind: 'fix', index: puzzle.answer.fix });
+    expect(await spotter.runCommand('/progress bugs')).toContain('**Race conditions:** Spotted 1 of 1.\n');
+
+    await giveUp(writer, puzzle);
+    for (let i = 0; i < 2; i++) await writer.runCommand(`/design submit payments\n${LOST_CHARGE_DESIGN}`);
+    expect(await writer.runCommand('/progress bugs')).toContain(
+      `Spotted 0 of 1. Missed: ${puzzle.kind.name}.\n- **Partial failures:** Written in 1 problem.`,
+    );
   });
 });

@@ -39,6 +39,7 @@ const NO_HISTORY: StudyHistory = {
   exerciseAttempts: [],
   interviews: [],
   behavioralRounds: [],
+  finishedPuzzles: [],
 };
 const content = (await loadCourseContent()) as PlanSources;
 const course = getCurriculum(content);

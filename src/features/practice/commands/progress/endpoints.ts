@@ -31,6 +31,7 @@ export const progressEndpoints = defineEndpoints<Pick<ProgressApi, 'progress/ove
           total: questionCount,
         })),
         readiness: await readiness.measure(learner, progress.recallByQuestion),
+        bugs: await readiness.profileBugs(learner),
         seen: progress.seenCount,
         total: progress.questionCount,
         due: workload.dueTodayCount,

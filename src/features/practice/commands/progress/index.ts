@@ -29,6 +29,7 @@ import { dropFormerMembers } from '../../current-members.ts';
 import { MIN_GROUP_SIZE_FOR_PRIVACY } from '../../group.ts';
 import type { LearnerProgress } from '../../progress.ts';
 import {
+  buildBugProfileBlocks,
   buildGroupProgressChart,
   buildProgressChart,
   buildReadinessBlocks,
@@ -51,7 +52,7 @@ const progressCommand: Command<PracticeServices> = defineCommandGroup({
   summary: 'See your readiness in four areas, what you remember and which reviews are due.',
   private: true,
   defaultSubcommand: 'me',
-  examples: ['/progress', '/progress group'],
+  examples: ['/progress', '/progress bugs', '/progress group'],
   endpoints: progressEndpoints,
   subcommands: {
     me: defineSubcommand({
@@ -82,6 +83,14 @@ const progressCommand: Command<PracticeServices> = defineCommandGroup({
         );
       },
     }),
+    bugs: defineSubcommand({
+      summary: 'See which kinds of bug you spot in puzzles and which you write',
+      private: true,
+      policy: allowAll,
+      input: z.object({}),
+      run: async (_input, { readiness, learner }) =>
+        privateReply(...buildBugProfileBlocks(await readiness.profileBugs(learner))),
+    }),
     group: defineSubcommand({
       summary: 'See which topics your study group needs to review',
       private: false,
@@ -102,6 +111,7 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
     await context.readiness.measure(learner, progress.recallByQuestion),
     context.channelRef,
   );
+  readinessBlocks.push(footnote('`/progress bugs` shows the bugs that you spot and write.'));
   if (progress.seenCount === 0)
     return privateReply(
       ...readinessBlocks,

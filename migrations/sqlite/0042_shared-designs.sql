@@ -1,0 +1,1 @@
+ALTER TABLE `design_answer_views` ADD `sharedHashes` text;

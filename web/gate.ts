@@ -1,0 +1,8 @@
+/**
+ * Carries a link's fragment, such as a shared design, through the access token form. The server never sees a fragment,
+ * but the browser keeps the one in the form's address when it follows the redirect.
+ */
+const form = document.querySelector('form');
+form?.addEventListener('submit', () => {
+  form.action = new URL(location.hash, form.action).href;
+});

@@ -1,0 +1,105 @@
+import './problems.css';
+import { EyeOff } from 'lucide-react';
+import { useState } from 'react';
+import useSWRImmutable from 'swr/immutable';
+import { Link, Redirect } from 'wouter';
+import { useLocationProperty } from 'wouter/use-browser-location';
+import type { JudgeApi, JudgedProblemSummary, SharedDesign } from '../../src/features/design/api.ts';
+import { formatTargetTitle, getTargetPath, isSolved } from '../../src/features/design/browser.ts';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Loading, Page, PendingPage } from '../components/Page.tsx';
+import { designApi } from '../design/api.ts';
+import { ALWAYS_RELOAD } from '../lib/api.ts';
+import { decodeDesignLink } from './design-link.ts';
+
+/** The page that a design's link opens. Until the user agrees, the design is not shown, parsed or sent anywhere. */
+export default function SharedDesignPage() {
+  const fragment = useLocationProperty(() => location.hash.slice(1));
+  const { data: design, error } = useSWRImmutable(
+    ['design link', fragment],
+    () => decodeDesignLink(fragment),
+    {
+      shouldRetryOnError: false,
+    },
+  );
+  const list = designApi.useQuery('design/problems', {}, ALWAYS_RELOAD);
+  if (error) return <Refusal error={error} />;
+  if (!design) return <Loading />;
+  if (!list.data) return <PendingPage query={list} />;
+  const problem = list.data.problems.find(({ id }) => id === design.problem);
+  if (!problem)
+    return <Refusal error="This design is for a problem that this version of Quorum doesn’t have." />;
+  if (design.followUp > 0 && !isSolved(problem.status))
+    return (
+      <Refusal
+        error={`This design is for a follow-up. Solve “${problem.title}” to unlock it, and then open the link again.`}
+      />
+    );
+  return <Warning key={fragment} design={design} problem={problem} />;
+}
+
+function Refusal({ error }: { readonly error: unknown }) {
+  return (
+    <Page title="Can’t open this design">
+      <ErrorMessage error={error} />
+      <p>
+        <Link href="/problems">See all problems</Link>
+      </p>
+    </Page>
+  );
+}
+
+function Warning({
+  design,
+  problem,
+}: {
+  readonly design: SharedDesign;
+  readonly problem: JudgedProblemSummary;
+}) {
+  const [result, setResult] = useState<JudgeApi['design/shared']['output']>();
+  const [error, setError] = useState<unknown>();
+  const [isJudging, setIsJudging] = useState(false);
+  async function open() {
+    if (isJudging) return;
+    setError(undefined);
+    setIsJudging(true);
+    await designApi.callSlow('design/shared', design).then(setResult, setError);
+    setIsJudging(false);
+  }
+
+  const path = `/${getTargetPath(design)}`;
+  if (result)
+    return (
+      <Redirect
+        href={`${path}${design.followUp > 0 ? '&' : '?'}tab=design`}
+        state={{ openedDesign: { title: 'Shared design', text: design.text, ...result } }}
+      />
+    );
+  return (
+    <Page
+      title="A design was shared with you"
+      description={formatTargetTitle({ ...problem, ...design })}
+      className="shared-design"
+    >
+      <div className="card stack">
+        <h2>
+          <EyeOff /> Opening it counts as seeing the answer
+        </h2>
+        <p>
+          For the next 24 hours, a design that you get accepted for this problem counts as Solved with help. A
+          copy of the shared design doesn’t earn Solved after that either.
+        </p>
+        <p className="hint">Your draft and what you have already solved stay as they are.</p>
+        <div className="toolbar">
+          <Link className="button primary" href={path}>
+            Try it myself first
+          </Link>
+          <button type="button" aria-busy={isJudging} onClick={open}>
+            {isJudging ? 'Judging…' : 'Open and judge it'}
+          </button>
+        </div>
+        {error !== undefined && <ErrorMessage error={error} />}
+      </div>
+    </Page>
+  );
+}
