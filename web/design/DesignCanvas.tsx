@@ -55,6 +55,8 @@ interface DesignCanvasProps {
   readonly source?: DesignSource;
   /** The diagram's positions and notes. Without it, there are no notes, and positions last only while it is shown. */
   readonly whiteboard?: WhiteboardBinding;
+  /** Makes it a picture that always fits its container, has no controls, and lets the page scroll. */
+  readonly isStatic?: boolean;
 }
 
 type CanvasNode = ComponentNodeType | NoteNodeType;
@@ -146,7 +148,7 @@ export function DesignCanvas(props: DesignCanvasProps) {
   );
 }
 
-function Canvas({ design, onEdit, source, whiteboard }: DesignCanvasProps) {
+function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasProps) {
   const [container, { width, height }] = useElementSize<HTMLDivElement>();
   const flow = useReactFlow();
   const isConnecting = useConnection(({ inProgress }) => inProgress);
@@ -155,7 +157,7 @@ function Canvas({ design, onEdit, source, whiteboard }: DesignCanvasProps) {
   const [fitRequestCount, setFitRequestCount] = useState(0);
   const board = useWhiteboard(design, whiteboard, width > 0 ? chooseLayoutWidth(width) : undefined);
 
-  const isReadOnly = whiteboard !== undefined && !whiteboard.onChange;
+  const isReadOnly = isStatic || (whiteboard !== undefined && !whiteboard.onChange);
 
   // A drag is saved only when it ends, so that it doesn't redraw the rest of the page.
   const [dragged, setDragged] = useState(NOTHING_DRAGGED);
@@ -248,6 +250,7 @@ function Canvas({ design, onEdit, source, whiteboard }: DesignCanvasProps) {
   const fitView = (minZoom: number) => {
     if (rects.length === 0 || width === 0) return;
     const bounds = measureBounds(rects);
+    if (isStatic) return void flow.setViewport(getViewportForBounds(bounds, width, height, ZOOM.min, 1, '8px'));
     const viewport = getViewportForBounds(bounds, width, height, minZoom, ZOOM.fit, VIEW_PADDING);
     // A diagram that is too tall is shown from the top, where its requests start.
     void flow.setViewport({ ...viewport, y: Math.max(viewport.y, PADDING.top - bounds.y * viewport.zoom) });
@@ -460,6 +463,7 @@ function Canvas({ design, onEdit, source, whiteboard }: DesignCanvasProps) {
     <div
       ref={container}
       tabIndex={-1}
+      inert={isStatic}
       className={`design-canvas ${isConnecting ? 'connecting' : ''} ${isMaximized ? 'maximized' : ''}`}
       onKeyDown={handleKey}
       onBlur={({ relatedTarget, currentTarget }) => {
@@ -487,16 +491,17 @@ function Canvas({ design, onEdit, source, whiteboard }: DesignCanvasProps) {
           panActivationKeyCode={null}
           minZoom={ZOOM.min}
           maxZoom={ZOOM.max}
+          proOptions={{ hideAttribution: isStatic }}
         >
           <Background gap={20} size={1.4} />
-          <CanvasControls
+          {!isStatic && <CanvasControls
             scene={{ design, positions, routes, labels, notes }}
             isMaximized={isMaximized}
             onToggleMaximized={toggleMaximized}
             onFit={() => fitView(ZOOM.min)}
             onLayOut={isReadOnly ? undefined : layOut}
             onAddNote={whiteboard?.onChange && (() => addNote())}
-          />
+          />}
         </ReactFlow>
       </NoteEditorContext>
     </div>

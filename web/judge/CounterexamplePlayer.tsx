@@ -1,12 +1,13 @@
 import './player.css';
-import { type Brief, type FlowDesign, readFlowDesign } from '@quorum/judge/notation';
-import type { RowChange, Verdict } from '@quorum/judge/verdict';
+import { type Brief, readFlowDesign } from '@quorum/judge/notation';
+import type { Verdict } from '@quorum/judge/verdict';
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useMemo, useState } from 'react';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
 import FlowDiagram from './FlowDiagram.tsx';
+import { StoredValues } from './StoredValues.tsx';
 import { Cause } from './VerdictView.tsx';
 
 const STEP_DURATION_MS = 3000;
@@ -119,61 +120,3 @@ export default function CounterexamplePlayer({
   );
 }
 
-const revealRow = (row: HTMLElement | null) => row?.scrollIntoView({ block: 'nearest' });
-
-interface StoredValuesProps {
-  readonly design: FlowDesign;
-  /** The steps so far. */
-  readonly steps: Verdict['counterexample'];
-}
-
-function StoredValues({ design, steps }: StoredValuesProps) {
-  const applyAll = (applied: typeof steps) =>
-    new Map(applied.flatMap(({ changes = [] }) => changes.map((change) => [change.id, change] as const)));
-  const after = applyAll(steps);
-  // The rows of the first step were there before it.
-  const before = applyAll(steps.slice(0, Math.max(1, steps.length - 1)));
-
-  function renderRow(change: RowChange) {
-    const old = before.get(change.id);
-    const values = change.row ?? old?.row;
-    if (!values) return [];
-    const news = old === change ? undefined : !change.row ? 'gone' : old?.row ? 'changed' : 'new';
-    const note = change.pending ? `uncommitted ${change.pending}` : news;
-    return (
-      <li key={change.id} className={news} ref={news ? revealRow : undefined}>
-        {note && <span className="badge warning">{note}</span>}
-        <dl>
-          {Object.entries(values).map(([column, value]) => (
-            <div key={column}>
-              <dt>{column}</dt>
-              <dd>
-                {old?.row?.[column] !== undefined && old.row[column] !== value && (
-                  <del>{old.row[column]}</del>
-                )}{' '}
-                {value}
-              </dd>
-            </div>
-          ))}
-        </dl>
-      </li>
-    );
-  }
-
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: A region that scrolls must be reachable by keyboard.
-    <section className="stored-values" aria-label="Stored values" tabIndex={0}>
-      {[...design.tables, ...design.caches].map(({ name, store }) => {
-        const rows = [...after.values()].filter(({ table }) => table === name).flatMap(renderRow);
-        return (
-          <div key={name}>
-            <h3>
-              <code>{name}</code> <span className="hint">in {store}</span>
-            </h3>
-            {rows.length > 0 ? <ul>{rows}</ul> : <p className="hint">No rows</p>}
-          </div>
-        );
-      })}
-    </section>
-  );
-}

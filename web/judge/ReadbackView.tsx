@@ -1,7 +1,7 @@
 import './readback.css';
 import type { Brief, FlowDesign, NotationError } from '@quorum/judge/notation';
-import { createReadback, getDepth, type ReadbackSentence } from '@quorum/judge/readback';
-import { useMemo, useState } from 'react';
+import { createReadback, getDepth, type ReadbackSection, type ReadbackSentence } from '@quorum/judge/readback';
+import { type ReactNode, useMemo, useState } from 'react';
 import { InlineCode } from '../components/InlineCode.tsx';
 
 interface ReadbackViewProps {
@@ -29,29 +29,39 @@ export default function ReadbackView({ brief, design, errors, onHighlightLine }:
           ? 'Fix the marked mistakes to read your design in plain English.'
           : 'This is what your design does, right or wrong. Choose a sentence to see its line.'}
       </p>
-      {sections.map(({ title, sentences }, i) => (
-        <section key={i}>
-          <h2>
-            <InlineCode text={title} />
-          </h2>
-          <ul>
-            {sentences.map((sentence, j) => (
-              <li key={j} style={{ marginInlineStart: `${getDepth(sentence) * 16}px` }}>
-                <button
-                  type="button"
-                  aria-pressed={sentence === chosen}
-                  onClick={() => choose(sentence === chosen ? undefined : sentence)}
-                >
-                  {sentence.step && <span className="number">{sentence.step}</span>}
-                  <span>
-                    <InlineCode text={sentence.text} />
-                  </span>
-                </button>
-              </li>
-            ))}
-          </ul>
-        </section>
-      ))}
+      <ReadbackSections
+        sections={sections}
+        renderSentence={(sentence, content) => (
+          <button type="button" aria-pressed={sentence === chosen} onClick={() => choose(sentence === chosen ? undefined : sentence)}>
+            {content}
+          </button>
+        )}
+      />
     </div>
   );
+}
+
+interface ReadbackSectionsProps {
+  readonly sections: readonly ReadbackSection[];
+  /** Wraps a sentence's number and text in one element. */
+  renderSentence(sentence: ReadbackSentence, content: ReactNode): ReactNode;
+}
+
+/** It belongs in an element that has the class `readback`. */
+export function ReadbackSections({ sections, renderSentence }: ReadbackSectionsProps) {
+  return sections.map(({ title, sentences }, i) => (
+    <section key={i}>
+      <h2><InlineCode text={title} /></h2>
+      <ul>
+        {sentences.map((sentence, j) => (
+          <li key={j} style={{ marginInlineStart: `${getDepth(sentence) * 16}px` }}>
+            {renderSentence(sentence, <>
+              {sentence.step && <span className="number">{sentence.step}</span>}
+              <span><InlineCode text={sentence.text} /></span>
+            </>)}
+          </li>
+        ))}
+      </ul>
+    </section>
+  ));
 }

@@ -6,22 +6,12 @@ import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import {
   type Brief,
-  COMPONENT_TYPES,
   extractDesign,
   listCompletions,
   type NotationError,
   readFlowDesign,
 } from '@quorum/judge/notation';
-
-const KEYWORDS = new Set(
-  `after and batch by cache call change conflict delete desc do each else every for found from idempotency if in index
-  insert into is key lease limit locked message newest not nothing now null of on or order repeatable return returning row select
-  send serializable set skip split starts table to transaction ttl unique update where with
-  begin between case check elsif loop when commit create default end interval primary references rollback then values`.split(
-    /\s+/,
-  ),
-);
-const TYPES = new Set<string>(COMPONENT_TYPES);
+import { readDesignTokens } from './tokens.ts';
 
 interface Syntax {
   /** Consumes one token, and returns its highlighting tag. */
@@ -34,15 +24,9 @@ interface Syntax {
 type Issue = NotationError & { readonly column?: number };
 
 function readDesignToken(stream: StringStream): string | null {
-  if (stream.eatSpace()) return null;
-  if (stream.match(/^(?:#|--|\/\/).*/)) return 'comment';
-  if (stream.match(/^'[^']*'?/)) return 'string';
-  if (stream.match(/^\d[\d.]*(?: ?(?:ms|s|min|h|hours?|days?|GB)\b)?/)) return 'number';
-  if (stream.match(/^:[a-z_]\w*/i)) return 'variableName.special';
-  if (!stream.match(/^\w+/)) stream.next();
-  const word = stream.current().toLowerCase();
-  if (KEYWORDS.has(word)) return 'keyword';
-  return TYPES.has(word) ? 'typeName' : null;
+  const [{ text, tag } = { text: '', tag: null }] = readDesignTokens(stream.string.slice(stream.pos));
+  stream.pos += text.length;
+  return tag === 'variable' ? 'variableName.special' : tag;
 }
 
 /** A line that ends with a colon, `THEN`, `ELSE` or `LOOP` opens a block. Any other line passes on its own indentation. */

@@ -65,6 +65,15 @@ export function outlineFlowDesign(brief: Brief, design: FlowDesign, focus?: Diag
   ]);
 }
 
+/** Keeps only the two ends of the step that is marked. A step without any, such as a wait, keeps everything. */
+export function cropToStep(outline: DesignOutline): DesignOutline {
+  const components = outline.components.filter(({ activity }) => activity);
+  if (components.length === 0) return outline;
+  // An arrow's label lists all that it ever carries, and the box already says what this step does.
+  const calls = outline.calls.flatMap((call) => (call.emphasis === 'active' ? { ...call, label: '' } : []));
+  return { ...outline, components, calls };
+}
+
 function addStress(outline: DesignOutline, result: StressResult): DesignOutline {
   const components = outline.components.map((box) => {
     const component = result.components.find(({ name }) => name === box.name);

@@ -1,0 +1,180 @@
+/** Shows a puzzle and reports what the player does. It uses neither the router nor the API, so any page can embed it. */
+import './puzzle.css';
+import type { PuzzleAction, PuzzleView } from '@quorum/judge/puzzle-play';
+import { Check, CircleCheck, CircleX, Pencil, X } from 'lucide-react';
+import { lazy, type ReactNode, Suspense, useLayoutEffect, useRef, useState } from 'react';
+import { InlineCode } from '../components/InlineCode.tsx';
+import { Loading } from '../components/Page.tsx';
+import { AttackBoard, formatMoves } from '../judge/AttackBoard.tsx';
+import { DesignLine, DesignListing } from '../judge/DesignListing.tsx';
+import { FailureReport } from '../judge/FailureReport.tsx';
+
+const FixEditor = lazy(() => import('./FixEditor.tsx'));
+
+const PARTS = { call: 'Call it', break: 'Break it', fix: 'Fix it' } as const;
+
+interface PartProps {
+  readonly view: PuzzleView;
+  /** An action is on its way. The buttons stay enabled to keep the focus, so the caller must ignore further ones. */
+  readonly isBusy?: boolean;
+  onAction(action: PuzzleAction): void;
+}
+
+interface PuzzleBoardProps extends PartProps {
+  /** Appears below the takeaway at the end, such as links to a lesson and to the next puzzle. */
+  readonly ending?: ReactNode;
+}
+
+export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
+  const { view, isBusy, onAction } = props;
+  const { stage, brief, design, attack, result, lastFix } = view;
+  const board = useRef<HTMLDivElement>(null);
+  const lead = useRef<HTMLDivElement>(null);
+  const shownStage = useRef(stage);
+  useLayoutEffect(() => {
+    if (shownStage.current === stage) return;
+    shownStage.current = stage;
+    // The button that ended the last part is gone, and a screen reader should now say how that part went.
+    lead.current?.focus({ preventScroll: true });
+    board.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+  }, [stage]);
+
+  return (
+    <div ref={board} className="puzzle-board stack" data-busy={isBusy}>
+      <Progress view={view} />
+      <div key={stage} ref={lead} className="lead" tabIndex={-1}>
+        <Lead view={view} />
+      </div>
+      {stage === 'call' && <CallPart {...props} />}
+      {stage === 'break' && attack && <AttackBoard brief={brief} text={design} attack={attack} onAction={onAction} />}
+      {stage === 'fix' && <FixPart {...props} />}
+      {result && (
+        <div className="halves">
+          <div className="card stack">
+            <div>
+              <p className="hint">The bug</p>
+              <h2 className="bug-name">{result.kind.name}</h2>
+            </div>
+            <p className="hint">In an interview, you could say:</p>
+            <blockquote><InlineCode text={result.takeaway} /></blockquote>
+            {ending}
+          </div>
+          {lastFix && <DesignListing title="Fixed design" brief={brief} text={lastFix.design} />}
+        </div>
+      )}
+      {(stage === 'break' || stage === 'fix') && (
+        <details>
+          <summary>The story and the rules</summary>
+          <Facts facts={[view.story, ...view.requirements.map(({ text, condition }) => (condition ? `${text} This applies ${condition}.` : text)), ...view.facts]} />
+        </details>
+      )}
+    </div>
+  );
+}
+
+function Progress({ view: { stage, call, attack, result } }: Pick<PartProps, 'view'>) {
+  const outcomes = [call && call.chosen === call.answer, stage === 'break' ? undefined : attack && !attack.isGivenUp, result?.isFixed];
+  return (
+    <ol className="parts" aria-label="Parts">
+      {Object.entries(PARTS).map(([part, label], i) => (
+        <li key={part} aria-current={part === stage ? 'step' : undefined} data-right={outcomes[i]}>
+          {outcomes[i] === true && <Check role="img" aria-label="Right:" />}
+          {outcomes[i] === false && <X role="img" aria-label="Missed:" />}
+          {label}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Opens each part with the outcome of the one before, which saves a screen and a press between them. */
+function Lead({ view: { stage, story, call, attack, lastFix } }: Pick<PartProps, 'view'>) {
+  if (!call || !attack) return <p><InlineCode text={story} /></p>;
+  if (stage === 'done') return <Outcome isRight title="Fixed." text={lastFix?.label ? `${lastFix.label}.` : 'The judge accepts your own fix.'} />;
+  if (stage === 'fix')
+    return attack.isGivenUp
+      ? <Outcome isRight={false} title="Here is the shortest attack." text={`It takes ${formatMoves(attack.par)}.`} />
+      : <Outcome isRight title={`You broke it in ${formatMoves(attack.moveCount)}.`} text={attack.moveCount > attack.par ? `The shortest attack takes ${attack.par}.` : 'No attack is shorter.'} />;
+  const isRight = call.chosen === call.answer;
+  const text = call.change ? `That design was right, but it has just changed. ${call.change}` : isRight ? 'Now make it happen.' : 'The one below can break.';
+  return <Outcome isRight={isRight} title={isRight ? 'Good call.' : 'Not quite.'} text={text} />;
+}
+
+function Outcome({ isRight, title, text }: { readonly isRight: boolean; readonly title: string; readonly text: string }) {
+  return (
+    <div className={`callout ${isRight ? 'success' : 'warning'}`}>
+      {isRight ? <CircleCheck /> : <CircleX />}
+      <p><strong>{title}</strong> <InlineCode text={text} /></p>
+    </div>
+  );
+}
+
+function Facts({ facts }: Pick<PuzzleView, 'facts'>) {
+  return <ul className="assumptions hint">{facts.map((fact) => <li key={fact}><InlineCode text={fact} /></li>)}</ul>;
+}
+
+function CallPart({ view: { brief, design, requirements, facts }, onAction }: PartProps) {
+  const options: typeof requirements = [...requirements, { text: 'None. The design is right.' }];
+  return (
+    <div className="halves">
+      <div className="stack">
+        <DesignListing brief={brief} text={design} />
+        <Facts facts={facts} />
+      </div>
+      <fieldset className="stack">
+        <legend>Which requirement can break?</legend>
+        {options.map(({ text, condition }, index) => (
+          <button key={text} type="button" className="pick" onClick={() => onAction({ kind: 'call', index })}>
+            <span><InlineCode text={text} /> {condition && <span className="hint">({condition})</span>}</span>
+          </button>
+        ))}
+      </fieldset>
+    </div>
+  );
+}
+
+function FixPart({ view: { brief, design, attack, fixes = [], lastFix }, isBusy, onAction }: PartProps) {
+  const [draft, setDraft] = useState(design);
+  const [isEditing, setIsEditing] = useState(false);
+  const renderFailure = (label?: string) => (
+    <div role="status">
+      {lastFix && lastFix.label === label && (
+        <FailureReport key={lastFix.design} title={lastFix.verdict.verdict === 'rejected' ? 'It still breaks.' : 'Not judged.'} brief={brief} text={lastFix.design} verdict={lastFix.verdict} scrollsIntoView />
+      )}
+    </div>
+  );
+  return (
+    <div className="halves">
+      <div className="stack">
+        {attack?.verdict && <FailureReport brief={brief} text={design} verdict={attack.verdict} showsSteps={attack.isGivenUp} />}
+        <DesignListing brief={brief} text={design} />
+      </div>
+      <fieldset className="stack">
+        <legend>Which change fixes it?</legend>
+        {fixes.map(({ label, diff, isTried }, index) => (
+          <div key={label}>
+            <button type="button" className="pick" aria-disabled={isTried} onClick={() => !isTried && onAction({ kind: 'fix', index })}>
+              <strong>{isTried && <span className="badge danger">Still breaks</span>} <InlineCode text={label} /></strong>
+              {diff.map((line, i) => (
+                <span key={i} className="change" data-sign={line[0]}>
+                  <code>{line[0]}</code>
+                  <DesignLine line={line.slice(2)} />
+                </span>
+              ))}
+            </button>
+            {renderFailure(label)}
+          </div>
+        ))}
+        <div>
+          <button type="button" aria-expanded={isEditing} onClick={() => setIsEditing(!isEditing)}><Pencil /> Write your own fix</button>
+          {isEditing && (
+            <Suspense fallback={<Loading />}>
+              <FixEditor brief={brief} text={draft} isBusy={isBusy} onChange={setDraft} onSubmit={() => onAction({ kind: 'edit', design: draft })} />
+            </Suspense>
+          )}
+          {renderFailure()}
+        </div>
+      </fieldset>
+    </div>
+  );
+}
