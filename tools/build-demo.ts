@@ -1,5 +1,5 @@
 /**
- * Writes the course, the simulator and the design problems as a static site that works below any path, as on GitHub Pages.
+ * Writes the course, the simulator, the puzzles and the design problems as a static site that works below any path, as on GitHub Pages.
  *
  *   npm run build:demo                                                    Write the whole site to dist/demo.
  *   npm run build:demo -- --lesson raft --answer payments --out preview   Write only these lessons and model answers.
@@ -17,11 +17,13 @@ import * as esbuild from 'esbuild';
 import { getStaticDataPath, renderPage } from '../adapters/web/pages.ts';
 import { createAppCore } from '../src/app/create-core.ts';
 import { requireJudgedTarget } from '../src/content/problems/judged-targets.ts';
+import { listPuzzles } from '../src/content/puzzles.ts';
 import type { CourseApi } from '../src/features/course/api.ts';
 import type { DesignApi } from '../src/features/design/api.ts';
 import type { ProblemContent } from '../src/features/design/browser.ts';
 import { requireListedDesign } from '../src/features/design/judge/listed-designs.ts';
 import type { InterviewApi } from '../src/features/interview/api.ts';
+import type { PuzzlesApi } from '../src/features/puzzles/api.ts';
 import type { SimulateApi } from '../src/features/simulate/api.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
 import { SVG_IMAGES_KEY } from '../src/infra/render/index.ts';
@@ -99,6 +101,7 @@ const writeData = (name: string, input: object, data: unknown) =>
 
 type PublicApi = CourseApi &
   SimulateApi &
+  Pick<PuzzlesApi, 'design/puzzles'> &
   Pick<DesignApi, 'design/problems' | 'design/templates'> &
   Pick<InterviewApi, 'mock/problems' | 'mock/problem' | 'mock/model-answer' | 'mock/answer-figure'>;
 
@@ -194,6 +197,13 @@ async function writeProblems(): Promise<string[]> {
   return [...routes];
 }
 
+/** Writes the puzzles with their answers, because the browser referees them, and returns the routes that show them. */
+async function writePuzzles(): Promise<string[]> {
+  await publish('design/puzzles', {});
+  for (const puzzle of listPuzzles()) writeData('design/puzzle-content', { id: puzzle.id }, puzzle);
+  return ['/puzzles/', ...listPuzzles().map(({ id }) => `/puzzles/${id}/`)];
+}
+
 function measureSiteMegabytes(): number {
   const entries = fs.readdirSync(outdir, { recursive: true, withFileTypes: true });
   const sizes = entries.map((entry) =>
@@ -214,6 +224,7 @@ const { bot, cluster, services } = await createAppCore(`file:${scratchFolder}/qu
 try {
   const [courseRoutes] = await Promise.all([writeCourse(), bundleClient(esbuild, outdir, 'demo.tsx')]);
   const problemRoutes = await writeProblems();
+  const puzzleRoutes = await writePuzzles();
   await writeRecordings();
   writeData('fonts', {}, await createFontRules(diagramCharacters));
   fs.copyFileSync(
@@ -228,6 +239,7 @@ try {
     '/full-app/',
     ...courseRoutes,
     ...problemRoutes,
+    ...puzzleRoutes,
     '/simulate/',
     ...services.scenarios.ids.map((id) => `/simulate/${id}/`),
   ];

@@ -77,6 +77,7 @@ try {
   await capture(3000);
 
   await submit();
+  await page.getByRole('button', { name: 'Show the steps' }).click();
   await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
   await page.waitForFunction('[...document.images].every((image) => image.complete)');
   await setCaption('2. Rejected. The judge finds an order of events in which two fans get the seat.');

@@ -9,7 +9,7 @@ export type Difficulty = keyof typeof DIFFICULTIES;
 interface DifficultyBadgeProps {
   readonly difficulty: Difficulty;
   /** A tooltip that says what the difficulty is based on. */
-  readonly title: string;
+  readonly title?: string;
 }
 
 export function DifficultyBadge({ difficulty, title }: DifficultyBadgeProps) {

@@ -1,5 +1,5 @@
 import './landing.css';
-import { BookOpen, PencilRuler, Play } from 'lucide-react';
+import { BookOpen, PencilRuler, Play, Puzzle } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import { Link } from 'wouter';
 import { Loading, useDocumentTitle } from '../components/Page.tsx';
@@ -25,6 +25,9 @@ export default function LandingPage() {
         <div className="toolbar">
           <Link className="button primary" href="/problems">
             <PencilRuler /> Solve a design problem
+          </Link>
+          <Link className="button" href="/puzzles">
+            <Puzzle /> Play a puzzle
           </Link>
           <Link className="button" href="/learn">
             <BookOpen /> Start the course

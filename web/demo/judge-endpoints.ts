@@ -3,6 +3,7 @@ import { MAX_FOLLOW_UPS } from '@quorum/judge/problem';
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
 import { getElementOrThrow } from '@quorum/util';
 import type {
+  AttackApi,
   DesignSubmission,
   JudgeApi,
   JudgeTarget,
@@ -24,6 +25,7 @@ import {
   selectKeptSubmissions,
   summarizeSpecification,
 } from '../../src/features/design/browser.ts';
+import type { PuzzlesApi } from '../../src/features/puzzles/api.ts';
 import type { LocalEndpoints } from '../lib/api.ts';
 import { getTheme } from '../lib/theme.ts';
 import { embedFonts, readPublished } from './files.ts';
@@ -37,11 +39,15 @@ import {
   writeSharedHashes,
   writeSubmissions,
 } from './progress.ts';
+import { puzzleEndpoints } from './puzzle-endpoints.ts';
 import { loadSpecification } from './specification.ts';
 import { runInWorker } from './worker-client.ts';
 
-export const judgeEndpoints: LocalEndpoints<Omit<JudgeApi, 'design/dispute'> & OwnProblemsApi> = {
+export const judgeEndpoints: LocalEndpoints<
+  Omit<JudgeApi, 'design/dispute'> & OwnProblemsApi & AttackApi & PuzzlesApi
+> = {
   ...ownProblemEndpoints,
+  ...puzzleEndpoints,
   'design/problems': async () => ({
     problems: (await listProblems()).map((summary) => ({
       ...summary,
@@ -124,6 +130,19 @@ export const judgeEndpoints: LocalEndpoints<Omit<JudgeApi, 'design/dispute'> & O
     const deepCheck = await runInWorker('deepCheck', { ...getSource(submission), text: submission.text });
     if (!deepCheck) return { deepCheck: { result: 'undecided', headline: 'The search ran out of time.' } };
     return { deepCheck, diagram: deepCheck.failure && (await drawCounterexample(deepCheck.failure)) };
+  },
+  async 'design/attack'({ id, moves }) {
+    const submission = await requireSubmission(id);
+    const { scenario } = getShownVerdict(submission);
+    if (!scenario || submission.problemVersion !== describeOwnership(submission)?.version) return {};
+    return {
+      attack: await runInWorker('attack', {
+        ...getSource(submission),
+        text: submission.text,
+        scenario,
+        moves,
+      }),
+    };
   },
   'design/submission': async ({ id }) => describeSubmission(await requireSubmission(id)),
   'design/hint': async ({ index, ...target }) => ({

@@ -167,3 +167,19 @@ export function writeSectionIds(lessonId: string, ids: readonly string[]): void 
   hasWarnedReader = true;
   warnOfUnsavedProgress();
 }
+
+const puzzleProgressSchema = z.object({
+  status: z.enum(['started', 'finished']),
+  revision: z.int(),
+  play: z.object({
+    call: z.optional(z.int()),
+    moves: z.readonly(z.array(z.int())),
+    attack: z.optional(z.enum(['won', 'given up'])),
+    fixes: z.readonly(z.array(z.union([z.int(), z.enum(['accepted', 'rejected'])]))),
+  }),
+});
+
+export const readPuzzleProgress = (id: string) => read(`puzzles/${id}`, puzzleProgressSchema);
+
+export const writePuzzleProgress = (id: string, progress: z.infer<typeof puzzleProgressSchema>): void =>
+  void write(`puzzles/${id}`, progress);

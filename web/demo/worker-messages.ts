@@ -1,3 +1,4 @@
+import type { AttackView, Puzzle, PuzzleAction, PuzzlePlay, PuzzleView } from '@quorum/judge/puzzle-play';
 import type { StressResult } from '@quorum/judge/stress-report';
 import type { DeepCheck, ProblemAudit, Verdict } from '@quorum/judge/verdict';
 import type { StressRequest, SubmissionDetails } from '../../src/features/design/api.ts';
@@ -14,6 +15,14 @@ export interface WorkerJobs {
   stress: { input: ProblemSource & StressRequest; output: StressResult };
   deepCheck: { input: DesignInput; output: DeepCheck };
   audit: { input: DesignInput; output: ProblemAudit };
+  attack: {
+    input: DesignInput & { scenario: string; moves: readonly number[] };
+    output: AttackView | undefined;
+  };
+  puzzle: {
+    input: { puzzle: Puzzle; play: PuzzlePlay; action?: PuzzleAction };
+    output: { play: PuzzlePlay; view: PuzzleView };
+  };
   /** The diagram's `url` is SVG source. */
   draw: { input: { verdict: Verdict; theme: ColorTheme }; output: SubmissionDetails['diagram'] };
 }

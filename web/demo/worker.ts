@@ -1,6 +1,9 @@
 /** The Web Worker that runs the judge and draws its counterexamples. It answers each `WorkerRequest` in turn. */
 
 import { auditProblem, deepCheckDesign, judgeDesign, stressDesign } from '@quorum/judge';
+import type { Specification } from '@quorum/judge/problem';
+import { type Attack, openAttack, PuzzleGame } from '@quorum/judge/puzzle';
+import { NEW_PLAY } from '@quorum/judge/puzzle-play';
 import { buildSequenceView } from '../../src/infra/render/judge/sequence.ts';
 import { reportLoaded } from '../lib/workers.ts';
 import { loadSpecification } from './specification.ts';
@@ -18,16 +21,42 @@ addEventListener('message', async ({ data }: MessageEvent<WorkerRequest>) =>
 async function respond({ job, input }: WorkerRequest): Promise<WorkerResponse> {
   try {
     if (job === 'draw') return { output: await draw(input) };
+    if (job === 'puzzle') return { output: playPuzzle(input) };
     const specification = await loadSpecification(input);
     reportLoaded();
     if (job === 'judge') return { output: judgeDesign(specification, input.text) };
     if (job === 'stress') return { output: stressDesign(specification, input.text, input) };
+    if (job === 'attack') return { output: playAttack(specification, input) };
     // These stop before the page gives up on the worker, so that they can report what they have found.
     const deadline = performance.now() + 0.8 * TIME_LIMIT_MS;
     const check = job === 'audit' ? auditProblem : deepCheckDesign;
     return { output: check(specification, input.text, { shouldStop: () => performance.now() > deadline }) };
   } catch (error) {
     return { error: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+// Opening either of these runs a search, and a visitor plays only one at a time.
+let lastGame: { readonly key: string; readonly game: PuzzleGame } | undefined;
+let lastAttack: { readonly key: string; readonly attack?: Attack } | undefined;
+
+function playAttack(specification: Specification, { moves, ...design }: WorkerJobs['attack']['input']) {
+  const key = JSON.stringify(design);
+  if (lastAttack?.key !== key)
+    lastAttack = { key, attack: openAttack(specification, design.text, design.scenario) };
+  return lastAttack.attack?.play(moves);
+}
+
+function playPuzzle({ puzzle, play, action }: WorkerJobs['puzzle']['input']) {
+  reportLoaded();
+  if (lastGame?.key !== puzzle.id) lastGame = { key: puzzle.id, game: new PuzzleGame(puzzle) };
+  const { game } = lastGame;
+  if (action) return game.act(play, action);
+  try {
+    return { play, view: game.show(play) };
+  } catch {
+    // The saved moves were made in an earlier version of the puzzle.
+    return { play: NEW_PLAY, view: game.show(NEW_PLAY) };
   }
 }
 

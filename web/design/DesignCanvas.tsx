@@ -89,6 +89,7 @@ const ZOOM = { min: 0.1, following: 0.5, whole: 0.7, readable: 0.85, fit: 1.15, 
 /** In pixels. The controls are at the bottom. */
 const PADDING = { x: 16, top: 16, bottom: 50 };
 const VIEW_PADDING = { x: `${PADDING.x}px`, top: `${PADDING.top}px`, bottom: `${PADDING.bottom}px` } as const;
+const STATIC_PADDING = { x: '8px', top: '8px', bottom: '20px' } as const;
 const NOTHING_DRAGGED: ReadonlyMap<string, DiagramPoint> = new Map();
 
 /** React Flow puts ids in CSS selectors, where some characters of a name would be invalid. */
@@ -250,7 +251,8 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   const fitView = (minZoom: number) => {
     if (rects.length === 0 || width === 0) return;
     const bounds = measureBounds(rects);
-    if (isStatic) return void flow.setViewport(getViewportForBounds(bounds, width, height, ZOOM.min, 1, '8px'));
+    if (isStatic)
+      return void flow.setViewport(getViewportForBounds(bounds, width, height, ZOOM.min, 1, STATIC_PADDING));
     const viewport = getViewportForBounds(bounds, width, height, minZoom, ZOOM.fit, VIEW_PADDING);
     // A diagram that is too tall is shown from the top, where its requests start.
     void flow.setViewport({ ...viewport, y: Math.max(viewport.y, PADDING.top - bounds.y * viewport.zoom) });
@@ -491,17 +493,18 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
           panActivationKeyCode={null}
           minZoom={ZOOM.min}
           maxZoom={ZOOM.max}
-          proOptions={{ hideAttribution: isStatic }}
         >
           <Background gap={20} size={1.4} />
-          {!isStatic && <CanvasControls
-            scene={{ design, positions, routes, labels, notes }}
-            isMaximized={isMaximized}
-            onToggleMaximized={toggleMaximized}
-            onFit={() => fitView(ZOOM.min)}
-            onLayOut={isReadOnly ? undefined : layOut}
-            onAddNote={whiteboard?.onChange && (() => addNote())}
-          />}
+          {!isStatic && (
+            <CanvasControls
+              scene={{ design, positions, routes, labels, notes }}
+              isMaximized={isMaximized}
+              onToggleMaximized={toggleMaximized}
+              onFit={() => fitView(ZOOM.min)}
+              onLayOut={isReadOnly ? undefined : layOut}
+              onAddNote={whiteboard?.onChange && (() => addNote())}
+            />
+          )}
         </ReactFlow>
       </NoteEditorContext>
     </div>

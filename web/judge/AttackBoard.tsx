@@ -2,6 +2,7 @@ import './attack.css';
 import { type Brief, readFlowDesign } from '@quorum/judge/notation';
 import type { AttackView, PuzzleAction } from '@quorum/judge/puzzle-play';
 import type { RowChange } from '@quorum/judge/verdict';
+import { formatCountWithNoun } from '@quorum/util';
 import { differenceWith, isEqual } from 'es-toolkit';
 import { Clock, RotateCcw, StepForward, Undo2, Zap } from 'lucide-react';
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
@@ -21,7 +22,7 @@ interface AttackBoardProps {
   /** The design under attack. */
   readonly text: string;
   readonly attack: AttackView & { readonly par?: number };
-  /** Called with `move`, `undo`, `restart` or `give up`. */
+  /** Called with `move`, `undo`, `restart` or `give up`, which asks for the judge's own steps. */
   onAction(action: PuzzleAction): void;
 }
 
@@ -33,7 +34,10 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
   const [chosen, setChosen] = useState<AttackView['steps'][number]>();
   const newSteps = steps.slice(firstNewStep);
   // A move may begin with an arrival, which is not what the player chose it for.
-  const mainStep = moveCount > 0 ? newSteps.find(({ event }) => event?.kind !== 'request' && event?.kind !== 'delivery') : undefined;
+  const mainStep =
+    moveCount > 0
+      ? newSteps.find(({ event }) => event?.kind !== 'request' && event?.kind !== 'delivery')
+      : undefined;
   const step = steps.find((one) => one === chosen) ?? mainStep ?? newSteps.at(-1);
 
   const controls = useRef<HTMLDivElement>(null);
@@ -41,8 +45,9 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
   useLayoutEffect(() => {
     if (shownMoveCount.current === moveCount) return;
     shownMoveCount.current = moveCount;
-    // The button that was pressed may be gone. The first one is a move if there are any, and otherwise Undo.
-    if (document.activeElement === document.body) controls.current?.querySelector('button')?.focus({ preventScroll: true });
+    // The button that was pressed may be gone. The first one is the likeliest next press, such as Undo at a dead end.
+    if (document.activeElement === document.body)
+      controls.current?.querySelector('button')?.focus({ preventScroll: true });
     controls.current?.scrollIntoView({ block: 'nearest' });
   }, [moveCount]);
 
@@ -52,7 +57,9 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
         <li key={start + i}>
           <button type="button" aria-current={one === step} onClick={() => setChosen(one)}>
             <span className="hint">{start + i + 1}</span>
-            <span><InlineCode text={one.text} /></span>
+            <span>
+              <InlineCode text={one.text} />
+            </span>
           </button>
         </li>
       ))}
@@ -67,43 +74,96 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
   return (
     <div ref={container} className="attack-board">
       <p className="goal">
-        <InlineCode text={attack.scenario} /> Break this: <strong><InlineCode text={attack.requirement} /></strong>
+        <InlineCode text={attack.scenario} /> Break this:{' '}
+        <strong>
+          <InlineCode text={attack.requirement} />
+        </strong>
       </p>
       <div className="columns">
         <DesignListing
           brief={brief}
           text={text}
           highlightedLine={step?.line}
-          positions={choices.flatMap(({ kind, label, line }) => kind === 'step' && line ? { actor: label.replace(/:.*/, ''), line } : [])}
+          positions={choices.flatMap(({ kind, label, line }) =>
+            kind === 'step' && line ? { actor: label.replace(/:.*/, ''), line } : [],
+          )}
         />
         <div className="scene">
-          <FlowDiagram brief={brief} design={design} focus={step && { step }} picture={{ maxBoxes: width < TWO_COLUMNS_MIN_WIDTH ? 2 : 6 }} />
-          <StoredValues design={design} steps={[...steps, { changes: listUntoldChanges(attack) }]} firstNewStep={moveCount > 0 ? firstNewStep : Infinity} />
+          <FlowDiagram
+            brief={brief}
+            design={design}
+            focus={step && { step }}
+            picture={{ maxBoxes: width < TWO_COLUMNS_MIN_WIDTH ? 2 : 6 }}
+          />
+          <StoredValues
+            design={design}
+            steps={[...steps, { changes: listUntoldChanges(attack) }]}
+            firstNewStep={moveCount > 0 ? firstNewStep : Infinity}
+          />
         </div>
         <div className="turn">
           <div className="story" role="status" aria-label="Last move">
             <span className="sr-only">Move {moveCount}.</span>
-            {newSteps.length > 0 ? renderSteps(firstNewStep) : (
-              <p className="hint">{moveCount > 0 ? 'That move changed nothing that you can see.' : 'You decide the order of events. What happens first?'}</p>
+            {newSteps.length > 0 ? (
+              renderSteps(firstNewStep)
+            ) : (
+              <p className="hint">
+                {moveCount > 0
+                  ? 'That move changed nothing that you can see.'
+                  : 'You decide the order of events. What happens first?'}
+              </p>
             )}
-            {status === 'held' && <p className="callout warning">The design survived this order. Undo a move, or start over.</p>}
+            {status === 'held' && (
+              <p className="callout warning">The design survived this order. Undo a move, or start over.</p>
+            )}
+            {attack.verdict && (
+              <div className="callout success">
+                <p>
+                  <strong>You broke it.</strong> <InlineCode text={attack.verdict.headline} />
+                </p>
+              </div>
+            )}
           </div>
           <div ref={controls} className="controls">
+            {status === 'broken' && (
+              <button type="button" className="primary" onClick={() => onAction({ kind: 'give up' })}>
+                Show the judge’s steps
+              </button>
+            )}
             <fieldset className="moves" aria-label="What happens next?">
               {choices.map(({ kind, label }, index) => {
                 const Icon = CHOICE_ICONS[kind];
                 return (
-                  <button key={index} type="button" data-kind={kind} onClick={() => onAction({ kind: 'move', index })}>
+                  <button
+                    key={index}
+                    type="button"
+                    data-kind={kind}
+                    onClick={() => onAction({ kind: 'move', index })}
+                  >
                     <Icon /> {label}
                   </button>
                 );
               })}
             </fieldset>
             <div className="toolbar">
-              <button type="button" className="ghost" {...bindRewind('undo')}><Undo2 /> Undo</button>
-              <button type="button" className="ghost" {...bindRewind('restart')}><RotateCcw /> Start over</button>
-              <span className="hint">{formatMoves(moveCount)}{par !== undefined && ` · par ${par}`}</span>
-              <button type="button" className="ghost" onClick={() => onAction({ kind: 'give up' })}>Give up</button>
+              <button type="button" className="ghost" {...bindRewind('undo')}>
+                <Undo2 /> Undo
+              </button>
+              <button type="button" className="ghost" {...bindRewind('restart')}>
+                <RotateCcw /> Start over
+              </button>
+              <span className="hint">
+                {formatMoves(moveCount)}
+                {par !== undefined && ` · par ${par}`}
+              </span>
+              <button
+                type="button"
+                className="ghost"
+                hidden={status === 'broken'}
+                onClick={() => onAction({ kind: 'give up' })}
+              >
+                Give up
+              </button>
             </div>
           </div>
           {firstNewStep > 0 && (
@@ -118,12 +178,13 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
   );
 }
 
-export const formatMoves = (count: number): string => `${count} ${count === 1 ? 'move' : 'moves'}`;
+export const formatMoves = (count: number): string => formatCountWithNoun(count, 'move');
 
 /** Lists how the stores differ from what the steps have told, as they do before the first step. */
 function listUntoldChanges({ steps, rows }: AttackView): RowChange[] {
   const told = [...collectRows(steps).values()].filter(({ row }) => row);
-  const isSame = (a: Omit<RowChange, 'id'>, b: Omit<RowChange, 'id'>) => a.table === b.table && a.pending === b.pending && isEqual(a.row, b.row);
+  const isSame = (a: Omit<RowChange, 'id'>, b: Omit<RowChange, 'id'>) =>
+    a.table === b.table && a.pending === b.pending && isEqual(a.row, b.row);
   return [
     ...differenceWith(told, rows, isSame).map(({ id, table }) => ({ id, table, row: null })),
     ...differenceWith(rows, told, isSame).map((row, i) => ({ ...row, id: -1 - i })),

@@ -18,7 +18,13 @@ interface DesignListingProps {
 }
 
 /** A design to read, as notation or in plain English. The browser remembers which. */
-export function DesignListing({ title = 'Design', brief, text, highlightedLine, positions = [] }: DesignListingProps) {
+export function DesignListing({
+  title = 'Design',
+  brief,
+  text,
+  highlightedLine,
+  positions = [],
+}: DesignListingProps) {
   const [mode, setMode] = useStoredText('judge/listing');
   const isEnglish = mode === 'english';
   const sections = useMemo(() => createReadback(brief, readFlowDesign(brief, text).design), [brief, text]);
@@ -31,14 +37,19 @@ export function DesignListing({ title = 'Design', brief, text, highlightedLine, 
     if (list && row) list.scrollTop = row.offsetTop - (list.clientHeight - row.offsetHeight) / 2;
   }, [followedLine, isEnglish]);
 
-  const markLine = (line: number) => ({ 'data-line': line, 'aria-current': line === highlightedLine || undefined });
+  const markLine = (line: number) => ({
+    'data-line': line,
+    'aria-current': line === highlightedLine || undefined,
+  });
   function renderActors(line: number) {
     const actors = new Set(positions.flatMap((one) => (one.line === line ? one.actor : [])));
-    return actors.size > 0 && (
-      <span className="badge info" title="About to run this line">
-        <span className="sr-only">Next for </span>
-        {[...actors].join(', ')}
-      </span>
+    return (
+      actors.size > 0 && (
+        <span className="badge info" title="About to run this line">
+          <span className="sr-only">Next for </span>
+          {[...actors].join(', ')}
+        </span>
+      )
     );
   }
 
@@ -47,8 +58,12 @@ export function DesignListing({ title = 'Design', brief, text, highlightedLine, 
       <header>
         <h2>{title}</h2>
         <fieldset className="modes" aria-label="Show the design as">
-          <button type="button" aria-pressed={!isEnglish} onClick={() => setMode('notation')}>Notation</button>
-          <button type="button" aria-pressed={isEnglish} onClick={() => setMode('english')}>Plain English</button>
+          <button type="button" aria-pressed={!isEnglish} onClick={() => setMode('notation')}>
+            Notation
+          </button>
+          <button type="button" aria-pressed={isEnglish} onClick={() => setMode('english')}>
+            Plain English
+          </button>
         </fieldset>
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: A region that scrolls must be reachable by keyboard. */}
@@ -58,7 +73,14 @@ export function DesignListing({ title = 'Design', brief, text, highlightedLine, 
             <ReadbackSections
               sections={sections}
               renderSentence={({ line, step }, content) =>
-                step ? <div {...markLine(line)}>{content}{renderActors(line)}</div> : <div>{content}</div>
+                step ? (
+                  <div {...markLine(line)}>
+                    {content}
+                    {renderActors(line)}
+                  </div>
+                ) : (
+                  <div>{content}</div>
+                )
               }
             />
           </div>
@@ -83,7 +105,15 @@ export function DesignLine({ line }: { readonly line: string }) {
   const statement = line.trimStart();
   return (
     <code className="design-line" style={{ marginInlineStart: `${line.length - statement.length}ch` }}>
-      {[...readDesignTokens(statement)].map(({ text, tag }, i) => tag ? <span key={i} data-tag={tag}>{text}</span> : text)}
+      {[...readDesignTokens(statement)].map(({ text, tag }, i) =>
+        tag ? (
+          <span key={i} data-tag={tag}>
+            {text}
+          </span>
+        ) : (
+          text
+        ),
+      )}
     </code>
   );
 }

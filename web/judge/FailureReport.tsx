@@ -20,21 +20,41 @@ interface FailureReportProps {
 const reveal = (element: HTMLElement | null) => void element?.scrollIntoView({ block: 'nearest' });
 
 /** Says briefly how a design fails, where there is no editor beside it. The steps are one press away. */
-export function FailureReport({ title, brief, text, verdict, showsSteps = false, scrollsIntoView }: FailureReportProps) {
+export function FailureReport({
+  title,
+  brief,
+  text,
+  verdict,
+  showsSteps = false,
+  scrollsIntoView,
+}: FailureReportProps) {
   const [isOpen, setIsOpen] = useState(showsSteps);
   const [isPlaying, setIsPlaying] = useState(false);
   const steps = verdict.counterexample.map((step) => ({ ...step, line: undefined }));
   return (
     <div ref={scrollsIntoView ? reveal : undefined} className="verdict card stack">
-      <p>{title && <strong>{title}</strong>} <InlineCode text={verdict.headline} /></p>
+      <p>
+        {title && <strong>{title}</strong>} <InlineCode text={verdict.headline} />
+      </p>
       {steps.length > 0 && (
         <div className="toolbar">
-          <button type="button" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}><ListOrdered /> Steps</button>
-          <button type="button" onClick={() => setIsPlaying(true)}><Play /> Play on the diagram</button>
+          <button type="button" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+            <ListOrdered /> Steps
+          </button>
+          <button type="button" onClick={() => setIsPlaying(true)}>
+            <Play /> Play on the diagram
+          </button>
         </div>
       )}
       {isOpen && <Steps steps={steps} hasLineNumbers={false} onHighlightLine={() => {}} />}
-      {isPlaying && <CounterexamplePlayer brief={brief} text={text} verdict={verdict} onClose={() => setIsPlaying(false)} />}
+      {isPlaying && (
+        <CounterexamplePlayer
+          brief={brief}
+          text={text}
+          verdict={verdict}
+          onClose={() => setIsPlaying(false)}
+        />
+      )}
     </div>
   );
 }

@@ -19,7 +19,15 @@ interface FlowDiagramProps {
 }
 
 /** The components of a design, with the arrows that its statements imply. */
-export default function FlowDiagram({ brief, design, source, whiteboard, focus, picture, onEdit }: FlowDiagramProps) {
+export default function FlowDiagram({
+  brief,
+  design,
+  source,
+  whiteboard,
+  focus,
+  picture,
+  onEdit,
+}: FlowDiagramProps) {
   const outline = useMemo(() => outlineFlowDesign(brief, design, focus), [brief, design, focus]);
   if (
     outline.components.length > MAX_DIAGRAM_SIZE.components ||

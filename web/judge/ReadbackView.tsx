@@ -1,6 +1,11 @@
 import './readback.css';
 import type { Brief, FlowDesign, NotationError } from '@quorum/judge/notation';
-import { createReadback, getDepth, type ReadbackSection, type ReadbackSentence } from '@quorum/judge/readback';
+import {
+  createReadback,
+  getDepth,
+  type ReadbackSection,
+  type ReadbackSentence,
+} from '@quorum/judge/readback';
 import { type ReactNode, useMemo, useState } from 'react';
 import { InlineCode } from '../components/InlineCode.tsx';
 
@@ -32,7 +37,11 @@ export default function ReadbackView({ brief, design, errors, onHighlightLine }:
       <ReadbackSections
         sections={sections}
         renderSentence={(sentence, content) => (
-          <button type="button" aria-pressed={sentence === chosen} onClick={() => choose(sentence === chosen ? undefined : sentence)}>
+          <button
+            type="button"
+            aria-pressed={sentence === chosen}
+            onClick={() => choose(sentence === chosen ? undefined : sentence)}
+          >
             {content}
           </button>
         )}
@@ -51,14 +60,21 @@ interface ReadbackSectionsProps {
 export function ReadbackSections({ sections, renderSentence }: ReadbackSectionsProps) {
   return sections.map(({ title, sentences }, i) => (
     <section key={i}>
-      <h2><InlineCode text={title} /></h2>
+      <h2>
+        <InlineCode text={title} />
+      </h2>
       <ul>
         {sentences.map((sentence, j) => (
           <li key={j} style={{ marginInlineStart: `${getDepth(sentence) * 16}px` }}>
-            {renderSentence(sentence, <>
-              {sentence.step && <span className="number">{sentence.step}</span>}
-              <span><InlineCode text={sentence.text} /></span>
-            </>)}
+            {renderSentence(
+              sentence,
+              <>
+                {sentence.step && <span className="number">{sentence.step}</span>}
+                <span>
+                  <InlineCode text={sentence.text} />
+                </span>
+              </>,
+            )}
           </li>
         ))}
       </ul>

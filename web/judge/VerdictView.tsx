@@ -36,6 +36,8 @@ export interface VerdictViewProps {
   readonly diagram?: SubmissionDetails['diagram'];
   /** What the user can do next, which appears below the headline. */
   readonly nextSteps?: ReactNode;
+  /** Stands in for the counterexample, while the user may still want to find it. */
+  readonly challenge?: ReactNode;
   /** The button that disputes the verdict. */
   readonly dispute?: ReactNode;
 }
@@ -54,6 +56,7 @@ export function VerdictView({
   verdict,
   diagram,
   nextSteps,
+  challenge,
   dispute,
   hasLineNumbers,
   onHighlightLine,
@@ -71,7 +74,7 @@ export function VerdictView({
         </h2>
         <TestResults verdict={verdict} />
       </header>
-      <Finding {...{ verdict, diagram, nextSteps, hasLineNumbers, onHighlightLine, onPlay }} />
+      <Finding {...{ verdict, diagram, nextSteps, challenge, hasLineNumbers, onHighlightLine, onPlay }} />
       {children}
       {verdict.warnings?.map((warning) => (
         <div key={warning.headline} className="stack">
@@ -105,13 +108,14 @@ export function Finding({
   verdict,
   diagram,
   nextSteps,
+  challenge,
   hasLineNumbers,
   onHighlightLine,
   onPlay,
 }: Omit<VerdictViewProps, 'dispute'> & EditorBinding) {
   const { headline, requirement, counterexample, errors } = verdict;
   const steps = [...errors.map(({ line, message }) => ({ line, text: message })), ...counterexample];
-  const canPlay = onPlay && counterexample.some(({ event, line }) => event ?? line);
+  const canPlay = !challenge && onPlay && counterexample.some(({ event, line }) => event ?? line);
   const bounds = describeBounds(verdict);
   return (
     <>
@@ -126,6 +130,7 @@ export function Finding({
           </p>
         )}
       </div>
+      {challenge}
       {(nextSteps || canPlay) && (
         <div className="toolbar">
           {canPlay && (
@@ -136,7 +141,7 @@ export function Finding({
           {nextSteps}
         </div>
       )}
-      {steps.length > 0 && (
+      {!challenge && steps.length > 0 && (
         <div className="counterexample">
           <div>
             <Steps steps={steps} hasLineNumbers={hasLineNumbers} onHighlightLine={onHighlightLine} />

@@ -34,6 +34,7 @@ import { useIsWideScreen } from '../lib/media-query.ts';
 import { useHasServer } from '../lib/session.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { Answer } from './Answer.tsx';
+import { AttackOffer } from './AttackOffer.tsx';
 import { Hints } from './Hints.tsx';
 import { ShareDesignButton } from './ShareDesignButton.tsx';
 import { SizingOnlyLink, Statement } from './Statement.tsx';
@@ -95,6 +96,8 @@ export function ProblemWorkspace({
   // A link from a model answer or a shared design's page brings a design along.
   const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
   const [latestResult, setLatestResult] = useState<SubmissionDetails>();
+  // Only a new rejection holds its steps back. Whoever returns to one has come to read them.
+  const [challengedId, setChallengedId] = useState<number>();
   const shown = opened ? submissions.find(({ id }) => id === opened.submissionId) : latest;
   const diagram = useSequenceDiagram(
     shown && { id: shown.id, verdict: getShownVerdict(shown) },
@@ -107,6 +110,7 @@ export function ProblemWorkspace({
   async function submit() {
     const result = await designApi.callSlow('design/submit', { ...target, text });
     setLatestResult(result);
+    if (result.submission.verdict.scenario) setChallengedId(result.submission.id);
     await update({ ...judged, status: result.status, submissions: [result.submission, ...submissions] });
   }
   function open(design: OpenedDesign) {
@@ -125,6 +129,14 @@ export function ProblemWorkspace({
     text: shown.text,
     verdict: getShownVerdict(shown),
     diagram,
+    challenge: !opened && shown.id === challengedId && (
+      <AttackOffer
+        key={shown.id}
+        brief={brief}
+        submission={shown}
+        onShowSteps={() => setChallengedId(undefined)}
+      />
+    ),
     isForEarlierProblem: !isCurrent(shown),
     checks:
       isCurrent(shown) && getShownVerdict(shown).verdict === 'accepted'

@@ -24,10 +24,18 @@ export default function FixEditor({ brief, text, isBusy, onChange, onSubmit }: F
     <div className="fix-editor stack">
       <DesignTextEditor {...{ text, errors, extensions, editor, onChange }} onSubmit={submit} />
       <div className="toolbar">
-        <button type="button" className="primary" title="Ctrl+Enter or ⌘+Enter" aria-busy={isBusy} onClick={submit}>
+        <button
+          type="button"
+          className="primary"
+          title="Ctrl+Enter or ⌘+Enter"
+          aria-busy={isBusy}
+          onClick={submit}
+        >
           <Send /> {isBusy ? 'Judging…' : 'Judge my fix'}
         </button>
-        <span className="hint">{errors[0] ? 'Fix the marked mistakes first.' : 'To leave the editor, press Escape and then Tab.'}</span>
+        <span className="hint">
+          {errors[0] ? 'Fix the marked mistakes first.' : 'To leave the editor, press Escape and then Tab.'}
+        </span>
       </div>
     </div>
   );

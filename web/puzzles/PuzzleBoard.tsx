@@ -46,7 +46,9 @@ export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
         <Lead view={view} />
       </div>
       {stage === 'call' && <CallPart {...props} />}
-      {stage === 'break' && attack && <AttackBoard brief={brief} text={design} attack={attack} onAction={onAction} />}
+      {stage === 'break' && attack && (
+        <AttackBoard brief={brief} text={design} attack={attack} onAction={onAction} />
+      )}
       {stage === 'fix' && <FixPart {...props} />}
       {result && (
         <div className="halves">
@@ -56,7 +58,9 @@ export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
               <h2 className="bug-name">{result.kind.name}</h2>
             </div>
             <p className="hint">In an interview, you could say:</p>
-            <blockquote><InlineCode text={result.takeaway} /></blockquote>
+            <blockquote>
+              <InlineCode text={result.takeaway} />
+            </blockquote>
             {ending}
           </div>
           {lastFix && <DesignListing title="Fixed design" brief={brief} text={lastFix.design} />}
@@ -65,7 +69,15 @@ export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
       {(stage === 'break' || stage === 'fix') && (
         <details>
           <summary>The story and the rules</summary>
-          <Facts facts={[view.story, ...view.requirements.map(({ text, condition }) => (condition ? `${text} This applies ${condition}.` : text)), ...view.facts]} />
+          <Facts
+            facts={[
+              view.story,
+              ...view.requirements.map(({ text, condition }) =>
+                condition ? `${text} This applies ${condition}.` : text,
+              ),
+              ...view.facts,
+            ]}
+          />
         </details>
       )}
     </div>
@@ -73,7 +85,11 @@ export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
 }
 
 function Progress({ view: { stage, call, attack, result } }: Pick<PartProps, 'view'>) {
-  const outcomes = [call && call.chosen === call.answer, stage === 'break' ? undefined : attack && !attack.isGivenUp, result?.isFixed];
+  const outcomes = [
+    call && call.chosen === call.answer,
+    stage === 'break' ? undefined : attack && !attack.isGivenUp,
+    result?.isFixed,
+  ];
   return (
     <ol className="parts" aria-label="Parts">
       {Object.entries(PARTS).map(([part, label], i) => (
@@ -89,28 +105,74 @@ function Progress({ view: { stage, call, attack, result } }: Pick<PartProps, 'vi
 
 /** Opens each part with the outcome of the one before, which saves a screen and a press between them. */
 function Lead({ view: { stage, story, call, attack, lastFix } }: Pick<PartProps, 'view'>) {
-  if (!call || !attack) return <p><InlineCode text={story} /></p>;
-  if (stage === 'done') return <Outcome isRight title="Fixed." text={lastFix?.label ? `${lastFix.label}.` : 'The judge accepts your own fix.'} />;
+  if (!call || !attack)
+    return (
+      <p>
+        <InlineCode text={story} />
+      </p>
+    );
+  if (stage === 'done')
+    return (
+      <Outcome
+        isRight
+        title="Fixed."
+        text={lastFix?.label ? `${lastFix.label}.` : 'The judge accepts your own fix.'}
+      />
+    );
   if (stage === 'fix')
-    return attack.isGivenUp
-      ? <Outcome isRight={false} title="Here is the shortest attack." text={`It takes ${formatMoves(attack.par)}.`} />
-      : <Outcome isRight title={`You broke it in ${formatMoves(attack.moveCount)}.`} text={attack.moveCount > attack.par ? `The shortest attack takes ${attack.par}.` : 'No attack is shorter.'} />;
+    return attack.isGivenUp ? (
+      <Outcome
+        isRight={false}
+        title="Here is the shortest attack."
+        text={`It takes ${formatMoves(attack.par)}.`}
+      />
+    ) : (
+      <Outcome
+        isRight
+        title={`You broke it in ${formatMoves(attack.moveCount)}.`}
+        text={
+          attack.moveCount > attack.par ? `The shortest attack takes ${attack.par}.` : 'No attack is shorter.'
+        }
+      />
+    );
   const isRight = call.chosen === call.answer;
-  const text = call.change ? `That design was right, but it has just changed. ${call.change}` : isRight ? 'Now make it happen.' : 'The one below can break.';
+  const text = call.change
+    ? `That design was right, but it has just changed. ${call.change}`
+    : isRight
+      ? 'Now make it happen.'
+      : 'The one below can break.';
   return <Outcome isRight={isRight} title={isRight ? 'Good call.' : 'Not quite.'} text={text} />;
 }
 
-function Outcome({ isRight, title, text }: { readonly isRight: boolean; readonly title: string; readonly text: string }) {
+function Outcome({
+  isRight,
+  title,
+  text,
+}: {
+  readonly isRight: boolean;
+  readonly title: string;
+  readonly text: string;
+}) {
   return (
     <div className={`callout ${isRight ? 'success' : 'warning'}`}>
       {isRight ? <CircleCheck /> : <CircleX />}
-      <p><strong>{title}</strong> <InlineCode text={text} /></p>
+      <p>
+        <strong>{title}</strong> <InlineCode text={text} />
+      </p>
     </div>
   );
 }
 
 function Facts({ facts }: Pick<PuzzleView, 'facts'>) {
-  return <ul className="assumptions hint">{facts.map((fact) => <li key={fact}><InlineCode text={fact} /></li>)}</ul>;
+  return (
+    <ul className="assumptions hint">
+      {facts.map((fact) => (
+        <li key={fact}>
+          <InlineCode text={fact} />
+        </li>
+      ))}
+    </ul>
+  );
 }
 
 function CallPart({ view: { brief, design, requirements, facts }, onAction }: PartProps) {
@@ -125,7 +187,9 @@ function CallPart({ view: { brief, design, requirements, facts }, onAction }: Pa
         <legend>Which requirement can break?</legend>
         {options.map(({ text, condition }, index) => (
           <button key={text} type="button" className="pick" onClick={() => onAction({ kind: 'call', index })}>
-            <span><InlineCode text={text} /> {condition && <span className="hint">({condition})</span>}</span>
+            <span>
+              <InlineCode text={text} /> {condition && <span className="hint">({condition})</span>}
+            </span>
           </button>
         ))}
       </fieldset>
@@ -139,22 +203,38 @@ function FixPart({ view: { brief, design, attack, fixes = [], lastFix }, isBusy,
   const renderFailure = (label?: string) => (
     <div role="status">
       {lastFix && lastFix.label === label && (
-        <FailureReport key={lastFix.design} title={lastFix.verdict.verdict === 'rejected' ? 'It still breaks.' : 'Not judged.'} brief={brief} text={lastFix.design} verdict={lastFix.verdict} scrollsIntoView />
+        <FailureReport
+          key={lastFix.design}
+          title={lastFix.verdict.verdict === 'rejected' ? 'It still breaks.' : 'Not judged.'}
+          brief={brief}
+          text={lastFix.design}
+          verdict={lastFix.verdict}
+          scrollsIntoView
+        />
       )}
     </div>
   );
   return (
     <div className="halves">
       <div className="stack">
-        {attack?.verdict && <FailureReport brief={brief} text={design} verdict={attack.verdict} showsSteps={attack.isGivenUp} />}
+        {attack?.verdict && (
+          <FailureReport brief={brief} text={design} verdict={attack.verdict} showsSteps={attack.isGivenUp} />
+        )}
         <DesignListing brief={brief} text={design} />
       </div>
       <fieldset className="stack">
         <legend>Which change fixes it?</legend>
         {fixes.map(({ label, diff, isTried }, index) => (
           <div key={label}>
-            <button type="button" className="pick" aria-disabled={isTried} onClick={() => !isTried && onAction({ kind: 'fix', index })}>
-              <strong>{isTried && <span className="badge danger">Still breaks</span>} <InlineCode text={label} /></strong>
+            <button
+              type="button"
+              className="pick"
+              aria-disabled={isTried}
+              onClick={() => !isTried && onAction({ kind: 'fix', index })}
+            >
+              <strong>
+                {isTried && <span className="badge danger">Still breaks</span>} <InlineCode text={label} />
+              </strong>
               {diff.map((line, i) => (
                 <span key={i} className="change" data-sign={line[0]}>
                   <code>{line[0]}</code>
@@ -166,10 +246,18 @@ function FixPart({ view: { brief, design, attack, fixes = [], lastFix }, isBusy,
           </div>
         ))}
         <div>
-          <button type="button" aria-expanded={isEditing} onClick={() => setIsEditing(!isEditing)}><Pencil /> Write your own fix</button>
+          <button type="button" aria-expanded={isEditing} onClick={() => setIsEditing(!isEditing)}>
+            <Pencil /> Write your own fix
+          </button>
           {isEditing && (
             <Suspense fallback={<Loading />}>
-              <FixEditor brief={brief} text={draft} isBusy={isBusy} onChange={setDraft} onSubmit={() => onAction({ kind: 'edit', design: draft })} />
+              <FixEditor
+                brief={brief}
+                text={draft}
+                isBusy={isBusy}
+                onChange={setDraft}
+                onSubmit={() => onAction({ kind: 'edit', design: draft })}
+              />
             </Suspense>
           )}
           {renderFailure()}

@@ -10,13 +10,15 @@ import { getMimeType } from 'hono/utils/mime';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
+import { readPuzzle } from '../../../src/content/puzzles.ts';
 import { TRAFFIC_FACTORS } from '../../../src/load-simulator/model/run-config.ts';
 import { encodeDesignLink } from '../../../web/problems/design-link.ts';
+import { breakOwnDesign } from '../../support/attack-journey.ts';
 import { interceptRequests, launchBrowser } from '../../support/browser.ts';
 import { reviseProblem, writeAndProveProblem } from '../../support/own-problem-journey.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { createVersion1Solution } from '../../support/version-1-solutions.ts';
-import { auditView, VIEWPORTS } from '../../support/workspace.ts';
+import { auditView, auditViewState, VIEWPORTS } from '../../support/workspace.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-site-'));
 const site = path.join(folder, 'team/quorum');
@@ -84,14 +86,16 @@ async function submitTutorialDesign(page: Page, name: string): Promise<void> {
 describe('the static demo', () => {
   it('publishes only the public endpoints', () => {
     expect(readdirSync(site).sort().join(' ')).toBe(
-      '.nojekyll 404.html assets data full-app icon.svg index.html learn problems simulate',
+      '.nojekyll 404.html assets data full-app icon.svg index.html learn problems puzzles simulate',
     );
     const listData = (name: string) =>
       readdirSync(path.join(site, 'data', name))
         .sort()
         .join(' ');
     expect(listData('')).toBe('design fonts-license.txt fonts.json learn mock simulate');
-    expect(listData('design')).toBe('content listed problems.json templates.json');
+    expect(listData('design')).toBe(
+      'content listed problems.json puzzle-content puzzles.json templates.json',
+    );
     expect(listData('mock')).toBe('answer-figure model-answer problem problems.json');
     expect(listData('simulate')).toBe('recording recordings.json');
     expect(listData('learn')).toBe('figure lesson outline.json');
@@ -176,6 +180,35 @@ describe('the static demo', () => {
     await page.context().close();
   });
 
+  it('referees a puzzle with a fix of the visitor’s own, despite moves that are no longer possible', async () => {
+    const { id, title, design, kind } = readPuzzle('shelter-adoption');
+    const { page, problems } = await openBrowserPage();
+    const click = (name: string) => page.getByRole('button', { name }).click();
+    await page.goto('puzzles');
+    const saved = { status: 'started', revision: 2, play: { call: 0, moves: [99], fixes: [] } };
+    await page.evaluate(`localStorage.setItem('progress/puzzles/${id}', '${JSON.stringify(saved)}')`);
+    await page.getByRole('link', { name: title, exact: true }).click();
+    await click('The design is right');
+    await click('Give up');
+    await page.getByText('This is where it goes wrong.').waitFor();
+    await page.reload();
+    await click('Write your own fix');
+    await click('Judge my fix');
+    await page.getByText('It still breaks.').waitFor();
+    expect.soft(await auditViewState(page, 'puzzle-editor')).toEqual([]);
+    await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
+    await page.keyboard.press('Backspace');
+    await page.keyboard.insertText(design.replace(/update .*/, '$& and owner is null else return taken'));
+    await click('Judge my fix');
+    await page.getByRole('heading', { name: kind.name }).waitFor();
+    if (IS_FULL_SWEEP) {
+      await page.goto('problems/tutorial-2-conditions');
+      await breakOwnDesign(page);
+    }
+    expect(problems).toEqual([]);
+    await page.context().close();
+  });
+
   it('keeps and judges a visitor’s own problem in the browser', async () => {
     const { page, problems } = await openBrowserPage();
     await page.goto('problems');
@@ -215,6 +248,7 @@ describe('the static demo', () => {
 
       await submitTutorialDesign(page, 'rejected/1-check-then-write');
       await waitForText('Rejected by the Races test');
+      await page.getByRole('button', { name: 'Show the steps' }).click();
       await waitForText('This is where it goes wrong.');
       await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
       expect(await page.getByRole('button', { name: /Dispute/ }).count()).toBe(0);

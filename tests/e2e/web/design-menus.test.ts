@@ -155,6 +155,7 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
     await user.submit('Rejected by the Races test');
 
     // Watching is optional, so it doesn't count.
+    await page.getByRole('button', { name: 'Show the steps' }).click();
     await page.getByRole('button', { name: 'Play on the diagram' }).click();
     const player = page.getByRole('dialog', { name: 'Counterexample' });
     const values = player.getByRole('region', { name: 'Stored values' });
@@ -195,6 +196,7 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
     await user.click('Close');
 
     await user.submit('Rejected by the Races test');
+    await page.getByRole('button', { name: 'Show the steps' }).click();
     await page.getByText('Not shown: 7 steps').click();
     await page.locator('.folded-steps').getByText('insert into counts').waitFor();
     expect(await auditViewOn('phone', page, 'folded-steps')).toEqual([]);

@@ -101,6 +101,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
 
   await replaceDesign(page, readListedDesign('rejected/3-save-then-send'));
   await page.keyboard.press('ControlOrMeta+Enter');
+  await page.getByRole('button', { name: 'Show the steps' }).click();
   await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
   expect(await page.getByRole('list', { name: 'Tests' }).getByRole('listitem').allTextContents()).toEqual([
     'Paths: passed',

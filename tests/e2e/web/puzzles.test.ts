@@ -1,0 +1,91 @@
+/** Plays a design review puzzle, and attacks a rejected submission, in a real browser. */
+import { globSync, readFileSync } from 'node:fs';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { readPuzzle } from '../../../src/content/puzzles.ts';
+import { breakOwnDesign } from '../../support/attack-journey.ts';
+import {
+  auditViewOn,
+  auditViewState,
+  startWorkspace,
+  VIEWPORTS,
+  type Workspace,
+} from '../../support/workspace.ts';
+
+const puzzle = readPuzzle('shelter-adoption');
+
+let workspace: Workspace;
+beforeAll(async () => {
+  workspace = await startWorkspace();
+});
+afterEach(() => expect(workspace.pageErrors).toEqual([]));
+afterAll(() => workspace?.close());
+
+/** Tabs to a control and presses Enter. It fails if the last press has dropped the focus. */
+async function pressWithKeyboard(page: Page, control: Locator): Promise<void> {
+  await control.waitFor();
+  expect(await page.evaluate('document.activeElement.tagName')).not.toBe('BODY');
+  for (let tabs = 0; (await control.and(page.locator(':focus')).count()) === 0; tabs++) {
+    expect(tabs).toBeLessThan(40);
+    await page.keyboard.press('Tab');
+  }
+  await page.keyboard.press('Enter');
+}
+
+it('plays a puzzle on a phone with the keyboard alone, and resumes it after a reload', async () => {
+  const page = await workspace.openPage('Pia', '/puzzles', { viewport: VIEWPORTS.phone });
+  const press = (name: string) => pressWithKeyboard(page, page.getByRole('button', { name }));
+  const link = page.getByRole('link', { name: puzzle.title, exact: true });
+  await link.waitFor();
+  expect.soft(await auditViewState(page, 'puzzles')).toEqual([]);
+  await link.press('Enter');
+  await press('Plain English');
+  await page.getByText('When a family asks for a dog').waitFor();
+  expect.soft(await auditViewState(page, 'puzzle-call')).toEqual([]);
+  await press('Notation');
+  await press('No dog is promised to two families.');
+  await page.getByRole('region', { name: 'Stored values' }).getByRole('listitem').first().waitFor();
+
+  await press('A: read dogs');
+  await page.getByText('1 move ·').waitFor();
+  await press('Undo');
+  await page.getByText('0 moves ·').waitFor();
+  await press('A: read dogs');
+  await page.getByText('1 move ·').waitFor();
+  await page.reload();
+  await page.getByRole('status', { name: 'Last move' }).getByText('dogs').waitFor();
+  await expect
+    .poll(async () => (await page.locator('.component.active strong').allTextContents()).sort())
+    .toEqual(['api', 'db']);
+  expect.soft(await auditViewOn('phone', page, 'puzzle-break')).toEqual([]);
+  await press('B: read dogs');
+  await page.getByText('You broke it in 2 moves.').waitFor();
+  expect.soft(await auditViewState(page, 'puzzle-fix')).toEqual([]);
+
+  await press(puzzle.fixes.at(puzzle.answer.fix - 1)!.label);
+  await page.getByRole('status').getByText('It still breaks.').waitFor();
+  expect.soft(await auditViewState(page, 'puzzle-wrong-fix')).toEqual([]);
+  await press(puzzle.fixes[puzzle.answer.fix]!.label);
+  await page.getByRole('heading', { name: puzzle.kind.name }).waitFor();
+  expect(await page.getByLabel('Share your result').inputValue()).toBe(
+    `Design review, “${puzzle.title}”: ✅ Call it · ✅ Break it (par) · ❌ Fix it · Try it: /design review ${puzzle.id}`,
+  );
+  expect.soft(await auditViewState(page, 'puzzle-done')).toEqual([]);
+  await press('Play again');
+  await page.getByText('Unscored replay').waitFor();
+  await page.context().close();
+});
+
+it('lets a learner break their rejected design before it shows the steps', async () => {
+  const page = await workspace.openPage('Bo', '/problems/tutorial-2-conditions');
+  await breakOwnDesign(page);
+  await page.context().close();
+});
+
+it('has no puzzle in the scripts that the browser gets', () => {
+  const scripts = globSync('dist/page/**/*.js')
+    .map((file) => readFileSync(file, 'utf8'))
+    .join();
+  expect(scripts.includes('Which requirement can break?')).toBe(true);
+  expect(scripts.includes(puzzle.takeaway.slice(0, 40))).toBe(false);
+});
