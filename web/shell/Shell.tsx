@@ -34,7 +34,10 @@ export function Shell({ account }: { readonly account?: ReactNode }) {
     setMenuOpen(false);
     main.current?.scrollTo(0, 0);
     // Without this, a keyboard user would have to pass the whole navigation bar again.
-    if (!main.current?.contains(document.activeElement)) main.current?.focus({ preventScroll: true });
+    // While a view downloads, the link that led to it is only hidden, and is about to lose the focus.
+    const focused = document.activeElement;
+    if (!main.current?.contains(focused) || !focused?.checkVisibility())
+      main.current?.focus({ preventScroll: true });
   }, [location]);
 
   return (
