@@ -36,7 +36,7 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
   // A move may begin with an arrival, which is not what the player chose it for.
   const mainStep =
     moveCount > 0
-      ? newSteps.find(({ event }) => event?.kind !== 'request' && event?.kind !== 'delivery')
+      ? newSteps.find(({ event }) => event && event.kind !== 'request' && event.kind !== 'delivery')
       : undefined;
   const step = steps.find((one) => one === chosen) ?? mainStep ?? newSteps.at(-1);
 

@@ -1,6 +1,6 @@
 import type { Brief } from '@quorum/judge/notation';
 import type { Verdict } from '@quorum/judge/verdict';
-import { ListOrdered, Play } from 'lucide-react';
+import { Play } from 'lucide-react';
 import { useState } from 'react';
 import { InlineCode } from '../components/InlineCode.tsx';
 import CounterexamplePlayer from './CounterexamplePlayer.tsx';
@@ -12,23 +12,20 @@ interface FailureReportProps {
   /** The design as it was judged. */
   readonly text: string;
   readonly verdict: Verdict;
-  /** Whether the steps are open at first. */
-  readonly showsSteps?: boolean;
   readonly scrollsIntoView?: boolean;
 }
 
 const reveal = (element: HTMLElement | null) => void element?.scrollIntoView({ block: 'nearest' });
 
-/** Says briefly how a design fails, where there is no editor beside it. The steps are one press away. */
+/** Shows how a design fails, where there is no editor beside it. */
 export function FailureReport({
   title,
   brief,
   text,
   verdict,
-  showsSteps = false,
+
   scrollsIntoView,
 }: FailureReportProps) {
-  const [isOpen, setIsOpen] = useState(showsSteps);
   const [isPlaying, setIsPlaying] = useState(false);
   const steps = verdict.counterexample.map((step) => ({ ...step, line: undefined }));
   return (
@@ -37,16 +34,15 @@ export function FailureReport({
         {title && <strong>{title}</strong>} <InlineCode text={verdict.headline} />
       </p>
       {steps.length > 0 && (
-        <div className="toolbar">
-          <button type="button" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
-            <ListOrdered /> Steps
-          </button>
-          <button type="button" onClick={() => setIsPlaying(true)}>
-            <Play /> Play on the diagram
-          </button>
-        </div>
+        <>
+          <Steps steps={steps} hasLineNumbers={false} onHighlightLine={() => {}} />
+          <div className="toolbar">
+            <button type="button" onClick={() => setIsPlaying(true)}>
+              <Play /> Play on the diagram
+            </button>
+          </div>
+        </>
       )}
-      {isOpen && <Steps steps={steps} hasLineNumbers={false} onHighlightLine={() => {}} />}
       {isPlaying && (
         <CounterexamplePlayer
           brief={brief}

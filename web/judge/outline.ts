@@ -65,13 +65,18 @@ export function outlineFlowDesign(brief: Brief, design: FlowDesign, focus?: Diag
   ]);
 }
 
-/** Keeps only the two ends of the step that is marked. A step without any, such as a wait, keeps everything. */
+/** Keeps only the two ends of the step that is marked. A step without any, such as a wait, keeps the first arrow's. */
 export function cropToStep(outline: DesignOutline): DesignOutline {
-  const components = outline.components.filter(({ activity }) => activity);
-  if (components.length === 0) return outline;
-  // An arrow's label lists all that it ever carries, and the box already says what this step does.
-  const calls = outline.calls.flatMap((call) => (call.emphasis === 'active' ? { ...call, label: '' } : []));
-  return { ...outline, components, calls };
+  const marked = outline.components.flatMap(({ name, activity }) => (activity ? name : []));
+  const names = marked.length > 0 ? marked : [outline.calls[0]?.from, outline.calls[0]?.to];
+  const call =
+    marked.length > 0 ? outline.calls.find(({ emphasis }) => emphasis === 'active') : outline.calls[0];
+  return {
+    ...outline,
+    components: outline.components.filter(({ name }) => names.includes(name)),
+    // Without a label, the boxes fit side by side, and one of them already says what the step does.
+    calls: call ? [{ ...call, label: '' }] : [],
+  };
 }
 
 function addStress(outline: DesignOutline, result: StressResult): DesignOutline {

@@ -124,14 +124,16 @@ function Lead({ view: { stage, story, call, attack, lastFix } }: Pick<PartProps,
       <Outcome
         isRight={false}
         title="Here is the shortest attack."
-        text={`It takes ${formatMoves(attack.par)}.`}
+        text={`It takes ${formatMoves(attack.par)}. Now choose a fix.`}
       />
     ) : (
       <Outcome
         isRight
         title={`You broke it in ${formatMoves(attack.moveCount)}.`}
         text={
-          attack.moveCount > attack.par ? `The shortest attack takes ${attack.par}.` : 'No attack is shorter.'
+          attack.moveCount > attack.par
+            ? `The shortest attack takes ${attack.par}. Now choose a fix.`
+            : 'No attack is shorter. Now choose a fix.'
         }
       />
     );
@@ -140,7 +142,7 @@ function Lead({ view: { stage, story, call, attack, lastFix } }: Pick<PartProps,
     ? `That design was right, but it has just changed. ${call.change}`
     : isRight
       ? 'Now make it happen.'
-      : 'The one below can break.';
+      : 'The requirement below can break.';
   return <Outcome isRight={isRight} title={isRight ? 'Good call.' : 'Not quite.'} text={text} />;
 }
 
@@ -217,9 +219,7 @@ function FixPart({ view: { brief, design, attack, fixes = [], lastFix }, isBusy,
   return (
     <div className="halves">
       <div className="stack">
-        {attack?.verdict && (
-          <FailureReport brief={brief} text={design} verdict={attack.verdict} showsSteps={attack.isGivenUp} />
-        )}
+        {attack?.verdict && <FailureReport brief={brief} text={design} verdict={attack.verdict} />}
         <DesignListing brief={brief} text={design} />
       </div>
       <fieldset className="stack">
