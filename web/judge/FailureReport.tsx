@@ -29,8 +29,8 @@ export function FailureReport({
   const [isPlaying, setIsPlaying] = useState(false);
   const steps = verdict.counterexample.map((step) => ({ ...step, line: undefined }));
   return (
-    <div ref={scrollsIntoView ? reveal : undefined} className="verdict card stack">
-      <p>
+    <div className="verdict card stack">
+      <p ref={scrollsIntoView ? reveal : undefined}>
         {title && <strong>{title}</strong>} <InlineCode text={verdict.headline} />
       </p>
       {steps.length > 0 && (

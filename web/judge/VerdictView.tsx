@@ -121,7 +121,10 @@ export function Finding({
     <>
       <div>
         <p className="headline">
-          <InlineCode text={headline} />
+          {/* The headline names the fault, which would give the challenge away. */}
+          <InlineCode
+            text={challenge ? `${verdict.scenario} Some order of events breaks a requirement.` : headline}
+          />
         </p>
         {bounds && <p>{bounds}</p>}
         {requirement && (

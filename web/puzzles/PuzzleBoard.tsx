@@ -2,7 +2,7 @@
 import './puzzle.css';
 import type { PuzzleAction, PuzzleView } from '@quorum/judge/puzzle-play';
 import { Check, CircleCheck, CircleX, Pencil, X } from 'lucide-react';
-import { lazy, type ReactNode, Suspense, useLayoutEffect, useRef, useState } from 'react';
+import { lazy, type MouseEvent, type ReactNode, Suspense, useLayoutEffect, useRef, useState } from 'react';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
 import { AttackBoard, formatMoves } from '../judge/AttackBoard.tsx';
@@ -25,6 +25,11 @@ interface PuzzleBoardProps extends PartProps {
   readonly ending?: ReactNode;
 }
 
+/** The second half of a double click may land on an answer that has only just appeared, and that can't be undone. */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail > 1 && (event.target as Element).closest('.pick')) event.stopPropagation();
+}
+
 export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
   const { view, isBusy, onAction } = props;
   const { stage, brief, design, attack, result, lastFix } = view;
@@ -40,7 +45,7 @@ export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
   }, [stage]);
 
   return (
-    <div ref={board} className="puzzle-board stack" data-busy={isBusy}>
+    <div ref={board} className="puzzle-board stack" data-busy={isBusy} onClickCapture={ignoreSecondClick}>
       <Progress view={view} />
       <div key={stage} ref={lead} className="lead" tabIndex={-1}>
         <Lead view={view} />
