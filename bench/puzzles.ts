@@ -11,6 +11,8 @@ import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 const MEMBER_COUNT = 200;
 /** All members make each of their presses within this time. */
 const ROUND_MS = 2000;
+const POLL_MS = 500;
+const REPLY_TIMEOUT_MS = 15_000;
 
 /** Plays at par in a new game, which has cached no step, and returns the index and the CPU time of each press. */
 function playAtPar(puzzle: Puzzle) {
@@ -56,10 +58,13 @@ async function playTogether(puzzle: Puzzle): Promise<{ acksMs: number[]; finishe
       const member = discord.person(`Member${position}`);
       const readNextTurn = async (previousText?: string) => {
         await Promise.all([measureAck().then((ms) => acksMs.push(ms)), sleep(ROUND_MS)]);
-        return getElementOrThrow(
-          await member.waitForMessages((all) => all.some(({ text }) => text !== previousText)),
-          -1,
-        );
+        // Polling at the test client's own pace would take the CPU from the bot.
+        for (let waitedMs = 0; waitedMs < REPLY_TIMEOUT_MS; waitedMs += POLL_MS) {
+          const latest = (await member.waitForMessages(() => true)).at(-1);
+          if (latest && latest.text !== previousText) return latest;
+          await sleep(POLL_MS);
+        }
+        throw new Error('The bot did not reply.');
       };
       await sleep((position * ROUND_MS) / MEMBER_COUNT);
       await member.command(`/design review ${puzzle.id}`);

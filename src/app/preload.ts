@@ -1,4 +1,5 @@
 import { getProblemCatalog } from '../content/problems/index.ts';
+import { listPuzzles } from '../content/puzzles.ts';
 import { getGlossary } from '../features/course/index.ts';
 import { listBreakItTasks } from '../grader/break-tasks.ts';
 import { findCityTimeZones } from '../lib/time/index.ts';
@@ -11,6 +12,7 @@ import type { AppServices } from './services.ts';
 export function preloadContent(services: AppServices): void {
   getGlossary(services);
   listBreakItTasks(services.scenarios);
+  listPuzzles();
   findCityTimeZones('Lisbon');
   // The first rubric takes twice as long as the others, because it also compiles their parser.
   void getProblemCatalog().problems[0]?.rubric;

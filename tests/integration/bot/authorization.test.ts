@@ -44,7 +44,7 @@ const intruders = [bystander, otherChannelManager, directMessageUser, impostor, 
  * one user or group, and which of those other channel members may use.
  */
 const RESTRICTED_ACTIONS =
-  /^(quiz:(?!start|drill|flag)|daily:(?!later|messages|quiet)|round:(?!start)|assess:(tap|none|writ|rate|reset|revoke)|week:|exercise:trace|mock:(?!(again|solo|behavioral|pair|schedule|section|run|rubric|zone|hours|wait|unpair|plan|planned)$))/;
+  /^(quiz:(?!start|drill|flag)|daily:(?!later|messages|quiet)|round:(?!start)|assess:(tap|none|writ|rate|reset|revoke)|week:|design:(play|turn|result)$|exercise:trace|mock:(?!(again|solo|behavioral|pair|schedule|section|run|rubric|zone|hours|wait|unpair|plan|planned)$))/;
 const DAILY_ACTIONS = /^daily:(answer|choose|write|written|order|show|mine|play)$/;
 const CHANNEL_ACTIONS =
   /^(quiz:(read|judged?)|mock:(join|star-join|comes|design|reference)|round:(vote|ask|mine|leave)|week:\w+)$/;
@@ -162,6 +162,7 @@ it('gives a forged button no more access than a real one', async () => {
     '1:0:A',
     '1:dive',
     '1:show',
+    '1:shelter-adoption:notation:0:call:0',
   ];
   const neverParsed = guarded.filter(
     ({ definition }) => !forgeries.some((args) => definition.parse(args.split(':'))),
