@@ -76,6 +76,7 @@ function Ending({
     view: { id, title },
     score,
     isReplay,
+    credit,
   },
   result,
   onReplay,
@@ -105,6 +106,7 @@ function Ending({
           {isReplay && 'First attempt: '}
           {summary}
         </p>
+        {credit && <p className="hint">{credit}</p>}
         <CopyField
           label="Share your result, without spoilers"
           text={`Design review, “${title}”: ${summary} · Try it: ${invitation}`}
