@@ -9,8 +9,8 @@ import { BenchmarkBotProcess } from './bot-process.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 
 const MEMBER_COUNT = 200;
-/** All members make each of their presses within this time. */
-const ROUND_MS = 2000;
+/** All members make each of their presses within this time: a brisk pace for a three-minute puzzle, and a frantic one. */
+const ROUNDS_MS = [5000, 2000];
 const POLL_MS = 500;
 const REPLY_TIMEOUT_MS = 15_000;
 
@@ -33,7 +33,10 @@ function playAtPar(puzzle: Puzzle) {
 }
 
 /** Runs the bot in its own process, connected through discord.js to the local test server. */
-async function playTogether(puzzle: Puzzle): Promise<{ acksMs: number[]; finishedCount: number }> {
+async function playTogether(
+  puzzle: Puzzle,
+  roundMs: number,
+): Promise<{ acksMs: number[]; finishedCount: number }> {
   const indexes = playAtPar(puzzle).map(({ index }) => index);
   const discord = await startFakeDiscord();
   const bot = await BenchmarkBotProcess.start(undefined, {
@@ -57,7 +60,7 @@ async function playTogether(puzzle: Puzzle): Promise<{ acksMs: number[]; finishe
     const games = Array.from({ length: MEMBER_COUNT }, async (_, position) => {
       const member = discord.person(`Member${position}`);
       const readNextTurn = async (previousText?: string) => {
-        await Promise.all([measureAck().then((ms) => acksMs.push(ms)), sleep(ROUND_MS)]);
+        await Promise.all([measureAck().then((ms) => acksMs.push(ms)), sleep(roundMs)]);
         // Polling at the test client's own pace would take the CPU from the bot.
         for (let waitedMs = 0; waitedMs < REPLY_TIMEOUT_MS; waitedMs += POLL_MS) {
           const latest = (await member.waitForMessages(() => true)).at(-1);
@@ -66,7 +69,7 @@ async function playTogether(puzzle: Puzzle): Promise<{ acksMs: number[]; finishe
         }
         throw new Error('The bot did not reply.');
       };
-      await sleep((position * ROUND_MS) / MEMBER_COUNT);
+      await sleep((position * roundMs) / MEMBER_COUNT);
       await member.command(`/design review ${puzzle.id}`);
       let message = await readNextTurn();
       for (const index of indexes) {
@@ -98,7 +101,19 @@ export async function benchmarkPuzzles(): Promise<BenchmarkResult[]> {
   const listCpuTimes = (wanted: PuzzleAction['kind']) =>
     games.flat().flatMap(({ kind, cpuMs }) => (kind === wanted ? cpuMs : []));
   const pressCounts = games.map((presses) => presses.length);
-  const { acksMs, finishedCount } = await playTogether(getElementOrThrow(puzzles, puzzles.length >> 1));
+  const crowdResults: BenchmarkResult[] = [];
+  for (const roundMs of ROUNDS_MS) {
+    const { acksMs, finishedCount } = await playTogether(
+      getElementOrThrow(puzzles, puzzles.length >> 1),
+      roundMs,
+    );
+    const crowd = `${MEMBER_COUNT} players pressing every ${roundMs / 1000} s`;
+    crowdResults.push(
+      { name: `${crowd}, median acknowledgment`, value: computeUpperMedian(acksMs), unit: 'ms' },
+      withLimit(`${crowd}, slowest acknowledgment`, Math.max(...acksMs), 'ms', 1000),
+      withLimit(`${crowd}, refused or unanswered`, MEMBER_COUNT - finishedCount, 'players', 0),
+    );
+  }
   return [
     withLimit('CPU time of a move, median', computeUpperMedian(listCpuTimes('move')), 'ms', 20),
     withLimit('CPU time of a move, maximum', Math.max(...listCpuTimes('move')), 'ms', 20),
@@ -119,12 +134,6 @@ export async function benchmarkPuzzles(): Promise<BenchmarkResult[]> {
       10,
     ),
     { name: 'presses at par, maximum', value: Math.max(...pressCounts), unit: 'presses' },
-    {
-      name: `acknowledgment with ${MEMBER_COUNT} players, median`,
-      value: computeUpperMedian(acksMs),
-      unit: 'ms',
-    },
-    withLimit(`acknowledgment with ${MEMBER_COUNT} players, maximum`, Math.max(...acksMs), 'ms', 1000),
-    withLimit('players who were refused or got no reply', MEMBER_COUNT - finishedCount, 'players', 0),
+    ...crowdResults,
   ];
 }

@@ -20,4 +20,4 @@ export { shortestAttackJob } from './jobs.ts';
 export { openPuzzle } from './plays.ts';
 export { enterDailyPost, PUZZLE_DIFFICULTIES } from './scoring.ts';
 export type { PuzzleServices } from './services.ts';
-export type { PuzzlePlayRepository, StoredPuzzlePlay } from './store/plays.ts';
+export type { PuzzlePlayRepository } from './store/plays.ts';

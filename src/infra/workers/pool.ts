@@ -2,7 +2,12 @@ import { randomUUID } from 'node:crypto';
 import { InvalidInputError } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import { trackQueueDepth } from '../../chat/metrics.ts';
-import { getCurrentChatEvent, getCurrentRequester, type Requester } from '../../chat/request-context.ts';
+import {
+  getCurrentChatEvent,
+  getCurrentRequester,
+  getParkingListener,
+  type Requester,
+} from '../../chat/request-context.ts';
 import { JobTimeoutError, UserQueueFullError, WorkerQueueFullError } from './errors.ts';
 import { createFairSemaphore, type WaitingTasks } from './fair-sharing.ts';
 import type { JobOutcome, JobRunner, WorkerJobDescriptor } from './job.ts';
@@ -109,8 +114,11 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
     requester: Requester,
     execution: SharedJobExecution<unknown>,
   ): Promise<JobResponse> {
-    if (job.isInteractive && !hasLittleMemory)
+    if (job.isInteractive && !hasLittleMemory) {
+      // Players pile up while the thread starts, and turning others away would not make it start sooner.
+      getParkingListener()?.();
       return interactiveLane.run(createRequest(job, input, FAST_BUDGET_MS), requester, execution.signal);
+    }
     const workloadKey = job.getWorkloadKey?.(input);
     if (workloadKey === undefined || !slowWorkloads.get(workloadKey)) {
       const request = createRequest(job, input, FAST_BUDGET_MS);

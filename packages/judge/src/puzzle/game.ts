@@ -108,6 +108,11 @@ export class PuzzleGame {
 
   /** @throws IllegalMoveError if the moves were made in another version of the puzzle, and are impossible in this one. */
   show(play: PuzzlePlay): PuzzleView {
+    return this.#show(play);
+  }
+
+  /** @param played The attack after the player's moves, if that is known already. */
+  #show(play: PuzzlePlay, played?: AttackView): PuzzleView {
     const { original, answer, ...puzzle } = this.#puzzle;
     const stage = this.#getStage(play);
     const design = stage === 'call' && original ? original.design : puzzle.design;
@@ -129,7 +134,7 @@ export class PuzzleGame {
     };
     const isGivenUp = play.attack === 'given up';
     const attack = {
-      ...(isGivenUp ? this.getShortestAttack().view : this.#getAttack().play(play.moves)),
+      ...(isGivenUp ? this.getShortestAttack().view : (played ?? this.#getAttack().play(play.moves))),
       par: answer.par,
       isGivenUp,
     };
@@ -172,9 +177,9 @@ export class PuzzleGame {
       if (!isOffered)
         throw new IllegalMoveError('That isn’t one of the choices now. Choose one of those shown.');
     };
-    const update = (change: Partial<PuzzlePlay>) => {
+    const update = (change: Partial<PuzzlePlay>, played?: AttackView) => {
       const next = { ...play, ...change };
-      return { play: next, view: this.show(next) };
+      return { play: next, view: this.#show(next, played) };
     };
     assertOffered(ACTION_STAGES[action.kind] === this.#getStage(play));
     switch (action.kind) {
@@ -183,8 +188,8 @@ export class PuzzleGame {
         return update({ call: action.index });
       case 'move': {
         const moves = [...play.moves, action.index];
-        const moved = update({ moves });
-        return moved.view.attack?.status === 'broken' ? update({ moves, attack: 'won' }) : moved;
+        const played = this.#getAttack().play(moves);
+        return update(played.status === 'broken' ? { moves, attack: 'won' } : { moves }, played);
       }
       case 'undo':
       case 'restart':
