@@ -7,6 +7,7 @@
  *   workflows.ts   The start, cancellation, signals and waits of a workflow.
  *   values.ts      Values and conditions.
  *   data.ts        Components, tables and caches.
+ *   decisions.ts   What a design decides, as neutral questions for its author.
  */
 import type { FlowDesign } from '../notation/syntax.ts';
 import type { Brief } from '../problem/brief.ts';
@@ -14,6 +15,7 @@ import { describeData } from './data.ts';
 import { FlowNarrator } from './flows.ts';
 import type { AddNote, ReadbackSentence } from './sentence.ts';
 
+export { type DesignDecision, listDecisions } from './decisions.ts';
 export type { ReadbackSentence };
 
 export interface ReadbackSection {

@@ -1,0 +1,89 @@
+/**
+ * Lists the decisions that a design makes, which whoever writes down another person's design must not make for them.
+ *
+ * A question depends only on a flow's trigger, and never on how the flow deals with the matter. The same question is
+ * asked of a right design and a wrong one, so it gives no answer away.
+ */
+import { findCache } from '../notation/names.ts';
+import {
+  type Flow,
+  type FlowDesign,
+  flattenStatements,
+  isTableStatement,
+  STORE_TYPES,
+  type Statement,
+} from '../notation/syntax.ts';
+import { quote } from './sentence.ts';
+
+export interface DesignDecision {
+  /**
+   * `storage`, or a flow and a topic, as in `buy.retry`. A flow is named after its operation, its queue or the table whose
+   * changes it gets, or is `timer`. A second flow with the same name ends in `-2`. The topics are `order`, `atomicity`,
+   * `retry` and `source`.
+   */
+  readonly id: string;
+  /** A neutral question for the design's author. */
+  readonly question: string;
+  /** The lines that make the decision, starting at 1. */
+  readonly lines: readonly number[];
+}
+
+const isWrite = (statement: Statement) => isTableStatement(statement) && statement.verb !== 'select';
+const isEffect = (statement: Statement) => isWrite(statement) || ['call', 'send'].includes(statement.verb);
+
+function describeFlow({ trigger, workflow, forEachRow }: Flow): { name: string; subject: string } {
+  switch (trigger.kind) {
+    case 'operation':
+      return { name: trigger.operation, subject: quote(trigger.operation) };
+    case 'message':
+      return {
+        name: trigger.queue,
+        subject: `the ${workflow ? 'workflow' : 'background work for'} ${quote(trigger.queue)}`,
+      };
+    case 'change':
+      return { name: trigger.table, subject: `the background work for ${quote(trigger.table)}` };
+    case 'timer':
+      return {
+        name: 'timer',
+        subject: `the background work${forEachRow ? ` for ${quote(forEachRow.table)}` : ''}`,
+      };
+  }
+}
+
+/** Returns the question for each topic that a flow has to decide. */
+function listQuestions(design: FlowDesign, flow: Flow): Record<string, string | false> {
+  const { subject } = describeFlow(flow);
+  const statements = flattenStatements(flow.statements);
+  if (!statements.some(isEffect)) return { source: `Where does ${subject} get its result from?` };
+  return {
+    order:
+      flow.trigger.kind === 'operation'
+        ? `What does ${subject} do before it replies, and in which order?`
+        : `What starts ${subject}, and what does it do, in which order?`,
+    atomicity:
+      statements.some((one) => isWrite(one) && isTableStatement(one) && !findCache(design, one.table)) &&
+      `How exactly does ${subject} read and write its data? Which parts are one step, and which are separate?`,
+    retry: `If ${subject} runs again with the same input, what does each step do the second time?`,
+  };
+}
+
+/** @param design It must have no errors, but it need not pass any test. */
+export function listDecisions(design: FlowDesign): DesignDecision[] {
+  const stores = design.components.filter(({ type }) => STORE_TYPES.some((one) => one === type));
+  const storage = {
+    id: 'storage',
+    question: 'Where is the data kept, under which keys, and how is each store set up?',
+    lines: [...new Set([...stores, ...design.tables, ...design.caches].map(({ line }) => line))],
+  };
+  const names = design.flows.map((flow) => describeFlow(flow).name);
+  return [
+    ...(storage.lines.length > 0 ? [storage] : []),
+    ...design.flows.flatMap((flow, index) => {
+      const number = names.slice(0, index + 1).filter((name) => name === names[index]).length;
+      const lines = [...new Set([flow, ...flattenStatements(flow.statements)].map(({ line }) => line))];
+      return Object.entries(listQuestions(design, flow)).flatMap(([topic, question]) =>
+        question ? { id: `${names[index]}${number > 1 ? `-${number}` : ''}.${topic}`, question, lines } : [],
+      );
+    }),
+  ];
+}
