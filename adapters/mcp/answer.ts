@@ -19,7 +19,7 @@ import { UserError } from '../../src/chat/user-error.ts';
 import { createMcpEventBase, decodeMcpFormSubmission } from './decode.ts';
 import type { McpMessage } from './encode.ts';
 import { MCP_LIMITS } from './limits.ts';
-import { createMcpMailbox, createMcpMessageId, openThreadAsMcpMessages } from './outbox.ts';
+import { createMcpMailbox, createMcpMessageId, type McpMailbox, openThreadAsMcpMessages } from './outbox.ts';
 
 export interface ToolCallSignalAndProgress {
   /** Aborts when the client cancels the call or disconnects. */
@@ -33,8 +33,12 @@ interface PendingToolReply {
   blocks: readonly MessageBlock[];
 }
 
+/** Whom a conversation is with. */
+export type McpSender = Pick<ChatEvent, 'user' | 'channelRef' | 'timezone'>;
+
 export class McpConversation {
-  readonly mailbox = createMcpMailbox();
+  readonly sender: McpSender;
+  readonly mailbox: McpMailbox;
   readonly #forms = new LRUCache<string, { form: Form; message?: string }>({ max: MCP_LIMITS.storedItems });
   /** The replies that are still being prepared after their tool call returned. */
   readonly #overdue = new Map<PendingToolReply, Promise<void>>();
@@ -44,13 +48,16 @@ export class McpConversation {
   readonly #log: AppLogger;
   readonly #timeoutMs: number;
 
-  constructor(bot: Bot, log: AppLogger, timeoutMs: number) {
+  constructor(bot: Bot, log: AppLogger, timeoutMs: number, sender: McpSender = createMcpEventBase()) {
+    this.sender = { user: sender.user, channelRef: sender.channelRef, timezone: sender.timezone };
+    this.mailbox = createMcpMailbox(sender.channelRef);
     this.#bot = bot;
     this.#log = log;
     this.#timeoutMs = timeoutMs;
   }
 
-  async answer(event: ChatEvent, call: ToolCallSignalAndProgress): Promise<McpMessage[]> {
+  async answer(decoded: ChatEvent, call: ToolCallSignalAndProgress): Promise<McpMessage[]> {
+    const event = { ...decoded, ...this.sender };
     const ackMode = this.#bot.getAckMode(event);
     const message = 'message' in event ? event.message : undefined;
     if (ackMode.type === 'form') {
@@ -87,7 +94,7 @@ export class McpConversation {
    */
   async callEndpoint(endpoint: string, input: unknown): Promise<McpMessage[]> {
     const call = this.#lastEndpointCall.then(() =>
-      this.#bot.callEndpoint({ ...createMcpEventBase(), endpoint, input }),
+      this.#bot.callEndpoint({ ...createMcpEventBase(), ...this.sender, endpoint, input }),
     );
     this.#lastEndpointCall = call;
     const result = await call;
@@ -135,14 +142,20 @@ export class McpConversation {
       if (!reply) return [];
       const editedMessageId =
         ackMode.type === 'update' && !reply.private && 'message' in event && event.message;
-      return openThreadAsMcpMessages(reply, editedMessageId || pendingReply.id);
+      return openThreadAsMcpMessages(reply, editedMessageId || pendingReply.id, event.channelRef);
     });
   }
 
   /** Cancels the work by clicking the cancel button on its progress message. */
   #cancel({ blocks }: PendingToolReply): void {
     const [button] = blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []));
-    if (button) void this.#bot.handle({ ...createMcpEventBase(), kind: 'press', action: button.action });
+    if (button)
+      void this.#bot.handle({
+        ...createMcpEventBase(),
+        ...this.sender,
+        kind: 'press',
+        action: button.action,
+      });
   }
 
   #withTimeout<T>(promise: Promise<T>): Promise<T | undefined> {

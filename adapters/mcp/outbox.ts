@@ -5,8 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import type { Outbox, PostedMessage } from '../../src/chat/adapter.ts';
-import type { Reply } from '../../src/chat/index.ts';
-import { MCP_CHANNEL } from './decode.ts';
+import type { ChannelRef, Reply } from '../../src/chat/index.ts';
 import type { McpMessage } from './encode.ts';
 import { MCP_LIMITS } from './limits.ts';
 
@@ -16,8 +15,9 @@ export const createMcpMessageId = (): string => randomBytes(4).toString('hex');
 export async function openThreadAsMcpMessages(
   { blocks, isRejection, thread }: Reply,
   id: string,
+  channelRef: ChannelRef,
 ): Promise<McpMessage[]> {
-  await thread?.onOpened?.(MCP_CHANNEL);
+  await thread?.onOpened?.(channelRef);
   const all = [
     { id, blocks, isRejection },
     { id: createMcpMessageId(), blocks: thread?.firstMessage ?? [] },
@@ -32,7 +32,7 @@ export interface McpMailbox {
   drain(): McpMessage[];
 }
 
-export function createMcpMailbox(): McpMailbox {
+export function createMcpMailbox(channelRef: ChannelRef): McpMailbox {
   let queued: McpMessage[] = [];
   const postsByDedupeKey = new LRUCache<string, PostedMessage>({ max: MCP_LIMITS.storedItems });
   const enqueue = (messages: readonly McpMessage[]) => {
@@ -41,8 +41,8 @@ export function createMcpMailbox(): McpMailbox {
     );
   };
   const post = async (reply: Reply): Promise<PostedMessage> => {
-    const posted = { channelRef: MCP_CHANNEL, messageId: createMcpMessageId() };
-    enqueue(await openThreadAsMcpMessages(reply, posted.messageId));
+    const posted = { channelRef, messageId: createMcpMessageId() };
+    enqueue(await openThreadAsMcpMessages(reply, posted.messageId, channelRef));
     if (reply.dedupeKey) postsByDedupeKey.set(reply.dedupeKey, posted);
     return posted;
   };
@@ -52,12 +52,13 @@ export function createMcpMailbox(): McpMailbox {
     outbox: {
       platform: 'mcp',
       post: (_, reply) => post(reply),
-      edit: async ({ messageId }, reply) => enqueue(await openThreadAsMcpMessages(reply, messageId)),
+      edit: async ({ messageId }, reply) =>
+        enqueue(await openThreadAsMcpMessages(reply, messageId, channelRef)),
       sendDirect: async (_, reply, isRetry) =>
         (isRetry && postsByDedupeKey.get(reply.dedupeKey ?? '')) || post(reply),
       findByDedupeKey: async (_, dedupeKey) => postsByDedupeKey.get(dedupeKey),
       checkCanPost: async ({ channel }) =>
-        channel === MCP_CHANNEL.channel
+        channel === channelRef.channel
           ? undefined
           : 'In an AI assistant, I can only post to this conversation.',
     },
