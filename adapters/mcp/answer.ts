@@ -39,7 +39,9 @@ export type McpSender = Pick<ChatEvent, 'user' | 'channelRef' | 'timezone'>;
 export class McpConversation {
   readonly sender: McpSender;
   readonly mailbox: McpMailbox;
-  readonly #forms = new LRUCache<string, { form: Form; message?: string }>({ max: MCP_LIMITS.storedItems });
+  readonly #forms = new LRUCache<string, { form: Form; id: string; message?: string }>({
+    max: MCP_LIMITS.storedItems,
+  });
   /** The replies that are still being prepared after their tool call returned. */
   readonly #overdue = new Map<PendingToolReply, Promise<void>>();
   readonly #enqueue = createConversationQueue();
@@ -62,8 +64,9 @@ export class McpConversation {
     const message = 'message' in event ? event.message : undefined;
     if (ackMode.type === 'form') {
       const { form } = ackMode;
-      this.#forms.set(form.action, { form, message });
-      return [{ id: createMcpMessageId(), blocks: [heading(form.title), text(form.about ?? '')], form }];
+      const id = createMcpMessageId();
+      this.#forms.set(form.action, { form, id, message });
+      return [{ id, blocks: [heading(form.title), text(form.about ?? '')], form }];
     }
     const pendingReply: PendingToolReply = {
       id: createMcpMessageId(),
@@ -80,6 +83,11 @@ export class McpConversation {
     });
     this.#overdue.set(pendingReply, queued);
     return [{ ...pendingReply, pending: true }];
+  }
+
+  /** A form can have the same action as the button that opens it, so only the message tells them apart. */
+  isOpenForm(action: string, message: string | undefined): boolean {
+    return message !== undefined && this.#forms.get(action)?.id === message;
   }
 
   /** @throws UserError if the form is not open or the fields are invalid. */

@@ -27,6 +27,15 @@ export class OfferedControls {
     else this.#byMessage.delete(id);
   }
 
+  /** Checks whether an action belongs to one of a message's menus, and to none of its buttons. */
+  isMenu({ action, message = '' }: MessageControlActivation): boolean {
+    const blocks = this.#byMessage.peek(message) ?? [];
+    return (
+      blocks.some((block) => block.kind === 'select' && block.action === action) &&
+      !blocks.some((block) => isOfferedBy(block, { action }))
+    );
+  }
+
   /**
    * Returns the id of the message that offers the control. If the call names no message, it is the latest one.
    *

@@ -13,7 +13,7 @@ import {
   toPlainText,
 } from '../../src/chat/index.ts';
 import { MCP_LIMITS } from './limits.ts';
-import { createFormSchema, type MCP_INTERACTION_TOOLS } from './register.ts';
+import { createFormSchema } from './register.ts';
 
 export interface McpMessage extends Pick<Reply, 'blocks' | 'isRejection'> {
   /** A message replaces any earlier message with the same id. */
@@ -28,7 +28,7 @@ export interface McpMessage extends Pick<Reply, 'blocks' | 'isRejection'> {
 /** A tool call that the assistant can make next. */
 export interface SuggestedMcpToolCall {
   readonly label: string;
-  readonly tool: keyof typeof MCP_INTERACTION_TOOLS;
+  readonly tool: 'press' | 'wait';
   readonly arguments: { readonly action?: string; readonly message?: string };
   /** The choices for the `values` argument. */
   readonly options?: readonly SelectOption[];
@@ -110,7 +110,7 @@ function listFollowUpCalls({ id, blocks, form, pending }: McpMessage): Suggested
   if (form) {
     const { properties, required } = z.toJSONSchema(createFormSchema(form), { io: 'input' });
     const fields = { properties, required };
-    next.push({ label: form.title, tool: 'submit', arguments: { action: form.action }, fields });
+    next.push({ label: form.title, tool: 'press', arguments: { action: form.action, message: id }, fields });
   }
   if (pending) next.push({ label: 'Get the result', tool: 'wait', arguments: {} });
   return next;
@@ -120,7 +120,7 @@ function listBlockCalls(block: MessageBlock, message: string): SuggestedMcpToolC
   if (block.kind === 'select') {
     const { placeholder: label, action, options, min = 1, max = 1 } = block;
     const note = `values: ${min === max ? min : `${min} to ${max}`} of the options`;
-    return [{ label, tool: 'choose', arguments: { action, message }, options, note }];
+    return [{ label, tool: 'press', arguments: { action, message }, options, note }];
   }
   return (block.kind === 'buttons' ? block.buttons : [])
     .filter(({ disabled }) => !disabled)

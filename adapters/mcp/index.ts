@@ -32,7 +32,7 @@ import {
   MCP_SERVER_INSTRUCTIONS,
   type McpCommandTool,
 } from './register.ts';
-import { redirectRemovedTools } from './removed-tools.ts';
+import { COMMANDS_BY_REMOVED_TOOL, createToolAdder, type McpToolConfig } from './tool-list.ts';
 
 export interface McpAdapterOptions {
   readonly bot: Bot;
@@ -59,7 +59,6 @@ export function startMcpAdapter({
     transport,
     onerror: (error) => log.warn({ error: error.name }, 'MCP transport error'),
   });
-  redirectRemovedTools(transport);
   return {
     ...conversation.mailbox.outbox,
     isReady: () => true,
@@ -76,12 +75,13 @@ function createServer(
   controls: OfferedControls,
 ): McpServer {
   const server = new McpServer({ name: 'quorum', version }, { instructions: MCP_SERVER_INSTRUCTIONS });
+  const addTool = createToolAdder(server);
   const registerTool = <Input extends z.ZodObject>(
     name: string,
-    config: { description: string; inputSchema: Input; annotations?: object },
+    config: McpToolConfig<Input>,
     run: (args: z.infer<Input>, call: ToolCallSignalAndProgress) => Promise<McpMessage[]>,
   ) =>
-    server.registerTool(name, config as { inputSchema: z.ZodObject }, async (args, context) => {
+    addTool(name, config, async (args, context) => {
       const call = createCallContext(context);
       const replies = await run(args as z.infer<Input>, call).catch((error) =>
         conversation.toErrorMessages(error),
@@ -115,21 +115,26 @@ function createServer(
     );
     registerPrompt(server, prompt);
   }
-  registerTool('press', MCP_INTERACTION_TOOLS.press, async (args, call) =>
-    conversation.answer(
-      { ...createMcpEventBase(), kind: 'press', ...args, message: controls.findMessage(args) },
+  const useControl = async (
+    { fields, ...control }: z.infer<typeof MCP_INTERACTION_TOOLS.press.inputSchema>,
+    call: ToolCallSignalAndProgress,
+  ) => {
+    const { action, values = controls.isMenu(control) ? [] : undefined } = control;
+    if (fields || conversation.isOpenForm(action, control.message))
+      return conversation.submit(action, fields ?? {}, call);
+    const event = { ...createMcpEventBase(), action, message: controls.findMessage({ ...control, values }) };
+    return conversation.answer(
+      values ? { ...event, kind: 'choose', values } : { ...event, kind: 'press' },
       call,
-    ),
-  );
-  registerTool('choose', MCP_INTERACTION_TOOLS.choose, async (args, call) =>
-    conversation.answer(
-      { ...createMcpEventBase(), kind: 'choose', ...args, message: controls.findMessage(args) },
-      call,
-    ),
-  );
-  registerTool('submit', MCP_INTERACTION_TOOLS.submit, async ({ action, fields }, call) =>
-    conversation.submit(action, fields, call),
-  );
+    );
+  };
+  registerTool('press', MCP_INTERACTION_TOOLS.press, useControl);
+  registerTool('choose', MCP_INTERACTION_TOOLS.choose, useControl);
+  registerTool('submit', MCP_INTERACTION_TOOLS.submit, useControl);
+  for (const [name, line] of COMMANDS_BY_REMOVED_TOOL)
+    registerTool(name, { inputSchema: z.object({}) }, (_args, call) =>
+      conversation.answer(decodeMcpCommandLine({ line }), call),
+    );
   registerTool('say', MCP_INTERACTION_TOOLS.say, (args, call) =>
     conversation.answer({ ...createMcpEventBase(), kind: 'message', ...args }, call),
   );

@@ -7,10 +7,12 @@ import type { CommandOptionSpec, CommandSpec } from '../../src/chat/adapter.ts';
 import type { Form, FormField } from '../../src/chat/index.ts';
 import { formatFieldHint } from '../../src/chat/platforms.ts';
 import { MCP_LIMITS } from './limits.ts';
+import { UNLISTED_TOOLS } from './tool-list.ts';
 
 export const MCP_SERVER_INSTRUCTIONS = `Quorum helps one user prepare for distributed systems interviews. It runs real protocols, designs, and code in a deterministic simulator. Run them instead of guessing, and report check results, numbers, and seeds exactly as returned.
-When a result mentions a command such as /design submit, use the matching tool (design_submit) if there is one, and the command tool otherwise. Each result ends with the calls you can make next.
-Questions, interviews, and exams are for the user. Show them, pass along the user's own answer unchanged, and never answer on their behalf.`;
+To have a design judged that the user described or drew, call design_brief and then design_translate. Never submit a design that you wrote or edited in any other way. Show Quorum's readback, and wait for the user to agree before you press Confirm.
+When a result mentions a command such as /quiz, pass it to the command tool. Each result ends with the calls you can make next.
+Questions, puzzles, interviews, and exams are for the user. Show them, pass along the user's own answer unchanged, and never answer on their behalf.`;
 
 const strictObject = <S extends z.ZodRawShape>(shape: S) =>
   z.strictObject(shape, {
@@ -40,19 +42,20 @@ export interface McpCommandTool {
   readonly inputSchema: z.ZodObject;
 }
 
-/** Creates a tool for each command and subcommand that asks for one, the most useful first. */
+/** Creates a tool for each command and subcommand that asks for one or used to have one, the most useful first. */
 export const createMcpCommandTools = (commands: readonly CommandSpec[]): McpCommandTool[] =>
   commands
     .flatMap((command) =>
       (command.subcommands ?? [undefined]).flatMap((subcommand) => {
         const { summary, options, assistantTool } = subcommand ?? command;
-        if (!assistantTool) return [];
+        const tool = (subcommand ? `${command.name}_${subcommand.name}` : command.name).replaceAll('-', '_');
+        if (!assistantTool && !UNLISTED_TOOLS.has(tool)) return [];
         return {
-          rank: assistantTool.listOrder,
-          tool: (subcommand ? `${command.name}_${subcommand.name}` : command.name).replaceAll('-', '_'),
+          rank: assistantTool?.listOrder ?? 0,
+          tool,
           command: { name: command.name, subcommand: subcommand?.name },
-          description: `${summary.replace(/\.$/, '')}. ${assistantTool.usageGuide}`,
-          isReadOnly: command.readOnly === true && !assistantTool.writesData,
+          description: `${summary.replace(/\.$/, '')}. ${assistantTool?.usageGuide ?? ''}`,
+          isReadOnly: command.readOnly === true && !assistantTool?.writesData,
           inputSchema: createInputSchema(options),
         };
       }),
@@ -62,12 +65,10 @@ export const createMcpCommandTools = (commands: readonly CommandSpec[]): McpComm
 function createInputSchema(options: readonly CommandOptionSpec[]): z.ZodObject {
   const shape: Record<string, z.ZodType> = {};
   for (const option of options) {
-    const { name, type, required, summary, hasAutocomplete } = option;
+    const { name, type, required, summary } = option;
     // An MCP session has only one channel and one user, so these options do not apply.
     if (!required && (type === 'channel' || type === 'member')) continue;
-    const value = createOptionSchema(option).describe(
-      hasAutocomplete ? `${summary} (use suggest to list values)` : summary,
-    );
+    const value = createOptionSchema(option).describe(summary);
     shape[name] = required ? value : value.optional();
   }
   return strictObject(shape);
@@ -125,13 +126,19 @@ const messageIdSchema = z
   .max(40)
   .optional()
   .describe('The message ID that appeared with the action');
+const valuesSchema = z.array(z.string().max(100)).max(25);
+const fieldsSchema = z.record(z.string(), z.union([z.string(), z.array(z.string()), uploadSchema]));
 const READ_ONLY_ANNOTATIONS = { readOnlyHint: true, openWorldHint: false };
 
 /** The tools for everything else, such as clicking buttons and submitting forms. */
 export const MCP_INTERACTION_TOOLS = {
   command: {
-    description:
-      'Run any other command, written as in chat: "/design help", "/mock end", "/assess start" (the exam), "/daily now" or "/settings interview=2030-05-14". "/help" lists the commands, and "/help design" explains one.',
+    description: `Run any other command, written as in chat. "/help" lists them all, and "/help design" explains one.
+- Run a protocol under faults: "/simulate" lists the scenarios, and "/simulate raft preset=leader-crash seed=7" runs one.
+- Study: "/learn raft", "/quiz consensus", "/review" or "/progress".
+- Take a scored interview in which Quorum asks the questions: /mock start, and then the say tool.
+- Load-test the user’s design: /design stress payments 10x
+- Code a protocol: /exercise show raft, and then /exercise submit raft with the user’s file.`,
     inputSchema: strictObject({
       line: z
         .string()
@@ -142,26 +149,28 @@ export const MCP_INTERACTION_TOOLS = {
     }),
   },
   press: {
-    description: 'Press a button from an earlier result. Copy its arguments from that result’s Next list.',
-    inputSchema: strictObject({ action: actionSchema, message: messageIdSchema }),
-  },
-  choose: {
-    description: 'Select options from a menu in an earlier result. Pass the quoted values, not the labels.',
+    description:
+      'Press a button, choose from a menu or submit a form. Copy the arguments from an earlier result’s Next list. Answers, moves and confirmations are the user’s to choose.',
     inputSchema: strictObject({
       action: actionSchema,
       message: messageIdSchema,
-      values: z.array(z.string().max(100)).max(25),
+      values: valuesSchema
+        .optional()
+        .describe('For a menu, the values of the chosen options, not their labels'),
+      fields: fieldsSchema
+        .optional()
+        .describe('For a form, its fields as a JSON object, such as {"note":"…"}'),
     }),
+  },
+  choose: {
+    inputSchema: strictObject({ action: actionSchema, message: messageIdSchema, values: valuesSchema }),
   },
   submit: {
-    description: 'Submit a form that a button opened. That result has the JSON Schema of the fields.',
-    inputSchema: strictObject({
-      action: actionSchema,
-      fields: z.record(z.string(), z.union([z.string(), z.array(z.string()), uploadSchema])),
-    }),
+    inputSchema: strictObject({ action: actionSchema, message: messageIdSchema, fields: fieldsSchema }),
   },
   say: {
-    description: 'Send the user’s own words, either as their turn in a mock interview or as a question.',
+    description:
+      'Send the user’s own words: a question for Quorum’s lessons, such as "What is a fencing token?", or their turn in an interview that /mock start began.',
     inputSchema: strictObject({ text: z.string().trim().min(1).max(MCP_LIMITS.textLength) }),
   },
   wait: {
@@ -170,8 +179,6 @@ export const MCP_INTERACTION_TOOLS = {
     annotations: READ_ONLY_ANNOTATIONS,
   },
   suggest: {
-    description:
-      'List up to 25 values for a tool’s option, such as scenarios, presets, topics, exercises, or problems.',
     inputSchema: strictObject({
       tool: z.string(),
       option: z.string(),

@@ -21,7 +21,7 @@ export const consistencyCheckMcpTool = defineCommand({
   readOnly: true,
   summary: 'Check a history for linearizability or transaction isolation, and show any counterexample.',
   assistantTool: {
-    listOrder: 3,
+    listOrder: 4,
     usageGuide: 'Use it to test whether what clients saw could have come from a single copy of the data.',
   },
   policy: allowAll,

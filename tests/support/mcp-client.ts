@@ -15,13 +15,16 @@ export const getResultText = ({ content }: CallToolResult): string =>
 export const getResultImages = ({ content }: CallToolResult): Buffer[] =>
   content.flatMap((part) => (part.type === 'image' ? [Buffer.from(part.data, 'base64')] : []));
 
+const getCallKind = ({ tool, options, fields }: SuggestedMcpToolCall) =>
+  options ? 'choose' : fields ? 'submit' : tool;
+
 export function createToolCaller(client: Client) {
   const call = (name: string, args: object = {}) => client.callTool({ name, arguments: { ...args } });
-  const follow = (from: readonly StructuredMcpMessage[], labelOrTool: string, extraArgs: object = {}) => {
+  const follow = (from: readonly StructuredMcpMessage[], labelOrKind: string, extraArgs: object = {}) => {
     const next = from
       .flatMap((m) => m.next)
-      .find(({ label, tool }) => label === labelOrTool || tool === labelOrTool);
-    if (!next) throw new Error(`no ${labelOrTool} in ${JSON.stringify(from)}`);
+      .find((one) => one.label === labelOrKind || getCallKind(one) === labelOrKind);
+    if (!next) throw new Error(`no ${labelOrKind} in ${JSON.stringify(from)}`);
     return call(next.tool, { ...next.arguments, ...extraArgs });
   };
   return { call, follow };
@@ -56,11 +59,11 @@ export async function createMcpTestChat(bot: Bot): Promise<TestChat> {
           alt,
           bytes: bytes.shift()!,
         })),
-        buttons: message.next.filter(({ tool }) => tool === 'press').map(({ label }) => label),
+        buttons: message.next.filter((one) => getCallKind(one) === 'press').map(({ label }) => label),
         options: message.next.flatMap(({ options = [] }) => options.map(({ label }) => label)),
       });
   };
-  const findOpenForm = () => [...messages.values()].findLast(({ next }) => next[0]?.tool === 'submit')!;
+  const findOpenForm = () => [...messages.values()].findLast(({ next }) => next[0]?.fields)!;
   const person: TestChatUser = {
     command: (line) => call('command', { line }).then(recordResult),
     press: ({ id }, label) => follow([messages.get(id)!], label).then(recordResult),

@@ -51,12 +51,6 @@ const stressInput = z.object({
 
 export const stressSubcommand = defineSubcommand<DesignServices, typeof stressInput>({
   summary: 'Turn up the traffic on your design or kill a component, and find the bottleneck',
-  assistantTool: {
-    listOrder: 3,
-    writesData: true,
-    usageGuide:
-      'Shows utilization, the bottleneck, the operations that slow down or fail, and the bill. It gives no verdict and says nothing about races.',
-  },
   private: true,
   policy: allowAll,
   input: stressInput,

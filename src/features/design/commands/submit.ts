@@ -87,10 +87,10 @@ const submitInput = z.object({
 export const submitSubcommand = defineSubcommand<DesignServices, typeof submitInput>({
   summary: 'Submit a design for a problem to the judge, which accepts it or shows a counterexample',
   assistantTool: {
-    listOrder: 2,
+    listOrder: 1,
     writesData: true,
     usageGuide:
-      'Pass nothing to list the problems, only a problem to read it, or a problem and the user’s design to get a verdict, which is saved to their progress. For the notation, pass /design help to the command tool.',
+      'Use it only for text or a file that the user wrote, and pass that unchanged. If you wrote or edited any of the design, use design_translate instead.',
   },
   private: true,
   policy: allowAll,

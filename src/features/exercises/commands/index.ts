@@ -76,11 +76,6 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
     }),
     show: defineSubcommand({
       summary: 'Show an exercise with its starter code and hints, or open a failing run by its ID',
-      assistantTool: {
-        listOrder: 8,
-        usageGuide:
-          'Pass an ID such as leader-election. The result has the brief, the API and the starter code.',
-      },
       private: true,
       policy: allowAll,
       input: z.object({ id: exerciseIdOption }),
@@ -91,11 +86,6 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
     }),
     submit: defineSubcommand({
       summary: 'Submit your solution and see the test results',
-      assistantTool: {
-        listOrder: 9,
-        usageGuide:
-          'Pass the user’s code by content: {"id":"raft","file":{"name":"raft.ts","content":"…"}}. Grading can take minutes, so follow up with the wait tool.',
-      },
       private: true,
       policy: allowAll,
       input: z.object({

@@ -109,11 +109,6 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   subcommands: {
     start: defineSubcommand({
       summary: 'Start a mock interview in a new thread',
-      assistantTool: {
-        listOrder: 5,
-        usageGuide:
-          'Quorum asks the questions and gives a score. Show the problem to the user, and pass each of their answers to the say tool unchanged. To ask the questions yourself, use the interviewer tool.',
-      },
       policy: allowAll,
       input: z.object({
         format: z

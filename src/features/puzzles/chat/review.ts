@@ -45,6 +45,12 @@ const reviewInput = z.object({
 
 export const reviewSubcommand = defineSubcommand<PuzzleServices, typeof reviewInput>({
   summary: 'Play a three-minute puzzle: spot a design’s bug, trigger it and fix it',
+  assistantTool: {
+    listOrder: 2,
+    writesData: true,
+    usageGuide:
+      'The user plays. Show each position with all of its choices, press the one that they pick, and give no hints.',
+  },
   private: true,
   policy: allowAll,
   input: reviewInput,

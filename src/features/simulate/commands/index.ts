@@ -46,11 +46,6 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
   name: 'simulate',
   readOnly: true,
   summary: 'Simulate a protocol or AWS service and see what happens, step by step.',
-  assistantTool: {
-    listOrder: 1,
-    usageGuide:
-      'Call it without arguments to list the scenarios. Example: {"scenario":"raft","preset":"leader-crash","set":"nodes=3 faults=crash:n1:430,restart:n1:800"}. Times are in ms.',
-  },
   policy: allowAll,
   input: z.object({
     scenario: z

@@ -42,10 +42,6 @@ const MAX_PREVIEW_LENGTH = 120;
 const askCommand: Command<CourseServices> = defineCommand({
   name: 'ask',
   summary: 'Ask a question or look up a term, and get an answer from the lessons.',
-  assistantTool: {
-    listOrder: 4,
-    usageGuide: 'Pass one question in plain English, such as "What is a fencing token?"',
-  },
   readOnly: true,
   policy: allowAll,
   input: z.object({

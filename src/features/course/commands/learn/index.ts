@@ -43,10 +43,6 @@ const learnCommand: Command<CourseServices> = defineCommand({
   name: 'learn',
   synonyms: ['lesson', 'course', 'placement'],
   summary: 'Browse the lessons, track your progress and see what to study next.',
-  assistantTool: {
-    listOrder: 7,
-    usageGuide: 'Pass a topic such as raft to open its lesson, or nothing to list the lessons.',
-  },
   private: true,
   readOnly: true,
   policy: allowAll,

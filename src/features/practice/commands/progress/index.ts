@@ -57,11 +57,6 @@ const progressCommand: Command<PracticeServices> = defineCommandGroup({
   subcommands: {
     me: defineSubcommand({
       summary: 'View your progress or another member’s',
-      assistantTool: {
-        listOrder: 13,
-        usageGuide:
-          'Use it to decide what the user should study next. Readiness is not a prediction of passing.',
-      },
       private: true,
       policy: allowAll,
       input: z.object({

@@ -42,10 +42,6 @@ const quizCommand: Command<PracticeServices> = defineCommand({
   name: 'quiz',
   readOnly: true,
   summary: 'Take a quiz. New questions come first, from easiest to hardest.',
-  assistantTool: {
-    listOrder: 6,
-    usageGuide: 'Show each question to the user, and press the button for the answer that they give.',
-  },
   private: true,
   policy: allowAll,
   input: quizOptionsSchema,

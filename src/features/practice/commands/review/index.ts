@@ -16,10 +16,6 @@ const reviewCommand: Command<PracticeServices> = defineCommand({
   name: 'review',
   readOnly: true,
   summary: 'Review the questions you’re most likely to forget.',
-  assistantTool: {
-    listOrder: 12,
-    usageGuide: 'It asks the questions that are due, in the same way as quiz.',
-  },
   private: true,
   policy: allowAll,
   input: z.object({
