@@ -43,6 +43,8 @@ export interface SimulatedCandidate {
 
 /** An interview that takes more messages than this is going in circles. */
 const MAX_MESSAGES = 120;
+/** The interviewer never gives up on a question, so a candidate skips it after this many messages that don't answer it. */
+const MAX_TRIES = 2;
 
 /** Plays a whole interview. `earlier` makes it a retake. */
 export async function playInterview(
@@ -77,7 +79,9 @@ export async function playInterview(
     const question = getChoiceQuestion(interview, problem);
     const message = question
       ? (OPTION_LETTERS[candidate.choose(question)] ?? 'Not sure.')
-      : candidate.speak(interview, problem);
+      : (interview.reminderCount ?? 0) < MAX_TRIES
+        ? candidate.speak(interview, problem)
+        : 'Let’s skip this one.';
     const startMs = performance.now();
     const reading = await readCandidateMessage(message, interview, problem, { ...models, workers });
     const transition = applyInterviewMove(interview, problem, { type: 'answer', message, reading }, 0);

@@ -12,6 +12,9 @@ export type InterviewEffect =
   /** Announces a stage by its title and length. */
   | { readonly type: 'start-stage'; readonly stage: InterviewStageId }
   | { readonly type: 'show-design-brief' }
+  | { readonly type: 'show-notation-help' }
+  /** Shows the buttons that lead to the menus and to an example. */
+  | { readonly type: 'offer-design-help' }
   /** Shows a protocol's run up to the fault, or the whole run once the candidate has predicted the rest. */
   | { readonly type: 'show-fault-run'; readonly stopAtFault: boolean }
   /** Submits the design whose verdict was held. The judge keeps nothing before this. */
@@ -20,6 +23,12 @@ export type InterviewEffect =
 /** Returns an effect for each text that is not empty. */
 export const say = (...texts: readonly string[]): InterviewEffect[] =>
   texts.filter((text) => text !== '').map((text) => ({ type: 'say', text }));
+
+/** The transcript has only words, so the help comes with a sentence. */
+export const NOTATION_HELP_EFFECTS: readonly InterviewEffect[] = [
+  ...say('Here is how to write a design down. Standard SQL works too.'),
+  { type: 'show-notation-help' },
+];
 
 export const shouldJudgeDesign = (effects: readonly InterviewEffect[]): boolean =>
   effects.some(({ type }) => type === 'judge-design');

@@ -64,6 +64,8 @@ export interface InterviewState {
   readonly openQuestion?: OpenInterviewQuestion;
   /** The number of messages that the interviewer has not understood since it asked the open question. */
   readonly reminderCount?: number;
+  /** True once the interviewer has said that it scores only a written design, and how to write one. */
+  readonly hasOfferedDesignHelp?: true;
   /** The ids of the facts that the interviewer has stated. */
   readonly statedFacts?: readonly string[];
   /** The stages in which the interviewer asked every question that it had. */
@@ -220,6 +222,8 @@ export interface UnansweredCandidateMessages {
   readonly answers: readonly string[];
   /** True if they consist of clarifying questions and do not answer the open question. */
   readonly isOnlyQuestions: boolean;
+  /** True if one of them asks how to write a design down. */
+  readonly asksAboutNotation?: true;
   /** The key of the latest message. `at` is its arrival time in epoch milliseconds. */
   readonly lastEventKey: string;
   readonly at: number;

@@ -4,11 +4,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { formatThousands, InvalidInputError, truncateAtWord } from '@quorum/util';
 import { type ThreadMessage, UserError } from '../../bot/command.ts';
 import { refreshFormDraft } from '../../bot/form-drafts.ts';
+import { buildBrowserBlocks } from '../../bot/links.ts';
 import {
   buildTextIfNotEmpty,
+  buttons,
   EMPTY_REPLY,
   footnote,
   type MessageBlock,
+  markChatOnly,
   privateReply,
   type Reply,
   reply,
@@ -16,6 +19,7 @@ import {
 } from '../../chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import { getInterviewDraftName } from '../../lib/drafts.ts';
+import { buildNotationReply } from '../design/index.ts';
 import { formatBlockquote } from '../practice/index.ts';
 import {
   createInterviewNotFoundError,
@@ -31,6 +35,7 @@ import {
   type DesignEntry,
   findDesignInMessage,
   findRevealedTask,
+  NOTATION_BUTTON,
   rebuildDesignBlocks,
 } from './design/task.ts';
 import { formatReplyText, type InterviewEffect, shouldJudgeDesign } from './effects.ts';
@@ -204,6 +209,12 @@ async function showExhibit(
     case 'show-design-brief': {
       const task = await findRevealedTask(record.state, problem);
       return { record, blocks: task ? buildDesignTaskBlocks(task) : [] };
+    }
+    case 'show-notation-help':
+      return { record, blocks: buildNotationReply().blocks };
+    case 'offer-design-help': {
+      const roomLinks = buildBrowserBlocks(`interviews/${record.id}`, context).map(markChatOnly);
+      return { record, blocks: [buttons(NOTATION_BUTTON), ...roomLinks] };
     }
     case 'show-fault-run':
       return showFaultRun(record, problem, effect.stopAtFault, context);

@@ -20,11 +20,11 @@ import {
   stressActions,
 } from '../actions.ts';
 import { saveDesign } from '../design-cache.ts';
+import { buildNotationReply } from '../notation-help.ts';
 import type { DesignServices } from '../services.ts';
 import { attackActionHandlers, attackEndpoints } from './attack.ts';
 import { designEndpoints } from './endpoints.ts';
 import { judgeEndpoints } from './judge-endpoints.ts';
-import { buildNotationReply } from './judge-replies.ts';
 import { ownProblemEndpoints } from './own-problem-endpoints.ts';
 import { ownProblemActionHandlers, problemSubcommand } from './own-problems.ts';
 import { offerToUsePastedDesign } from './pasted-design.ts';

@@ -1,8 +1,7 @@
 /** The private replies of `/design submit` and its buttons. */
 
-import { NOTATION_HELP } from '@quorum/judge/notation';
 import { describeDeepCheck, formatVerdictTitle } from '@quorum/judge/report';
-import { capitalize, getElementOrThrow, truncateAtWord } from '@quorum/util';
+import { capitalize, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import {
   cacheFormText,
@@ -522,15 +521,4 @@ export async function buildAnswerReply(
     ]),
     buttons(createBriefButton(target)),
   );
-}
-
-/** Explains one topic of the notation, which is the first if `title` names none. */
-export function buildNotationReply(title?: string): Reply {
-  const shown = NOTATION_HELP.find((topic) => topic.title === title) ?? getElementOrThrow(NOTATION_HELP, 0);
-  return privateReply(heading(`Design notation: ${shown.title}`), ...splitCodeBlocks(shown.markdown), {
-    kind: 'select',
-    action: judgeActions.notation.id(),
-    placeholder: 'Choose a topic',
-    options: NOTATION_HELP.map((topic) => ({ value: topic.title, label: topic.title })),
-  });
 }

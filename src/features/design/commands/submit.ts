@@ -40,6 +40,7 @@ import {
   submitDesign,
 } from '../judge/submissions.ts';
 import type { TargetRequest } from '../judge/targets.ts';
+import { buildNotationReply } from '../notation-help.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
 import {
   buildAnswerReply,
@@ -48,7 +49,6 @@ import {
   buildHintReply,
   buildHistoryReply,
   buildImportReply,
-  buildNotationReply,
   buildProblemListReply,
   buildRecallReply,
   buildSubmissionReply,

@@ -53,19 +53,39 @@ export function detectIntent(message: string): CandidateIntent | undefined {
   if (/^\W*(?:i|that|this|you)/i.test(firstClause) && PUSHBACK.test(normalizeRequest(firstClause)))
     return 'pushback';
   if (countWords(message) > MAX_REQUEST_WORDS) return undefined;
-  // "No" ends the questions only if it is all that the candidate says.
-  if (/^\W*(?:no|nope|that['’]?s it)\W*$/i.test(message)) return 'done';
   const sentences = message.split(/[.;!?\n]/).map(normalizeRequest);
   return INTENT_PATTERNS.find(([, pattern]) => sentences.some((sentence) => pattern.test(sentence)))?.[0];
 }
 
+const LEAVING_WORD = /\b(?:skip|pass|next|mov(?:e|ing) on|go on|proceed|continue|back|park)\b/i;
+const PROPOSAL = /\b(?:let['’]?s|(?:can|could|shall) (?:we|i)|like to|want to|ready to|please)\b/i;
+
+/** Checks for an outright request to leave a question. Among other sentences, a bare “Skip it” may be a step of a design. */
+export function asksToLeave(message: string): boolean {
+  const sentences = message.split(/[.;!?\n]/).filter((sentence) => normalizeRequest(sentence) !== '');
+  const requests = sentences.filter(detectIntent);
+  return requests.some(
+    (request) =>
+      LEAVING_WORD.test(request) && (requests.length === sentences.length || PROPOSAL.test(request)),
+  );
+}
+
+const READY_TO_ESTIMATE = [
+  /^\W*(?:no|nope|that['’]?s it)\W*$/i,
+  /(?:^|[.,!] |\bi think )(?:i(?:['’]?ve| have)?(?: got)?|that['’]?s) (?:what|all|everything) i need(?: for now)?(?:[.,!]|$)/im,
+  /\b(?:let me|let['’]?s|i['’]ll|time to) (?:do|run|move on to|go to|get to) (?:[\w-]+ ){0,3}(?:numbers|math|estimat\w+)(?: now)?\W*$/i,
+  /\blet['’]?s move on\W*$/i,
+];
+
+/** Checks whether the candidate has finished asking about the requirements, even if they also recap them at length. */
+export const isReadyToEstimate = (message: string): boolean =>
+  READY_TO_ESTIMATE.some((pattern) => pattern.test(message));
+
+const LEAD_IN = String.raw`^\W*(?:(?:hmm+|um+|ok|okay|well|so|probably|maybe|definitely|obviously|clearly|i think|i guess|i believe|i'd say|it's|it is|that's|easy)\W+)*`;
 /** A letter must stand apart from what follows, because "A cache in front…" does not choose option A. */
 const LETTER = String.raw`[*("]*([a-e])[*)"]*(?=\s*(?:$|[.,:;!?)(\n–—]|-\s|(?:because|since|as|i think|i guess|probably|is (?:right|correct))\b))`;
 const CHOICE_PATTERNS = [
-  new RegExp(
-    String.raw`^\W*(?:(?:hmm+|um+|ok|okay|well|so|probably|maybe|definitely|obviously|clearly|i think|i guess|i believe|it's|it is|that's|easy)\W+)*${LETTER}`,
-    'i',
-  ),
+  new RegExp(`${LEAD_IN}${LETTER}`, 'i'),
   new RegExp(
     String.raw`(?<!(?:n't|not|never) (?:\w+ ){0,2})\b(?:option|answer(?: is|:)?|go with|going with|pick|choose|say|guess)\s+${LETTER}`,
     'i',
@@ -76,9 +96,33 @@ const CHOICE_PATTERNS = [
 
 const normalize = (text: string): string => splitIntoLowercaseWords(text).join(' ');
 
+const CLAUSE_BREAK =
+  /[.,;:!](?:\s|$)|[\n–—]| - |\b(?:because|since)\b|(?<=^(?:yes|yeah|yep|no|nope)) (?=(?:it|the)\b)/i;
+/** With one of these, a message may take its first words back, or be about the previous result. */
+const SECOND_THOUGHT = /\?|, or\b|\b(?:but|unless|wait|actually|depends|makes sense|thanks)\b/i;
+
+const normalizeName = (text: string): string =>
+  normalize(text.replace(/\b(?:the|about|always)\b/gi, ''))
+    .replace(/^(?:yeah|yep)$/, 'yes')
+    .replace(/^nope$/, 'no');
+
+/** An option such as “Yes, it recovers” or “`db` (postgres)” also goes by either of its halves. */
+const listOptionNames = (text: string): string[] =>
+  (/^(Yes|No), (.+)$/.exec(text) ?? /^(`.+`) \((.+)\)$/.exec(text) ?? [text]).map(normalizeName);
+
+/** Returns the index of the option that a message opens with, unless the message also names another. */
+function findNamedOption(message: string, options: readonly { readonly text: string }[]): number | undefined {
+  if (SECOND_THOUGHT.test(message) || detectIntent(message)) return undefined;
+  const clauses = message.replace(new RegExp(LEAD_IN, 'i'), '').split(CLAUSE_BREAK).map(normalizeName);
+  const [named, ...others] = options
+    .map(({ text }, index) => ({ index, names: listOptionNames(text).filter(Boolean) }))
+    .filter(({ names }) => names.some((name) => clauses.includes(name)));
+  return others.length === 0 && named?.names.includes(clauses[0] ?? '') ? named.index : undefined;
+}
+
 /**
- * Returns the index of the option that a message chooses, by its letter or by repeating its text. A paraphrase
- * does not count, because a misread answer would be a wrong verdict.
+ * Returns the index of the option that a message chooses, by its letter or by name. A paraphrase does not count,
+ * because a misread answer would be a wrong verdict.
  */
 export function parseChoice(
   message: string,
@@ -90,5 +134,5 @@ export function parseChoice(
   const index = letter && !isHedged ? OPTION_LETTERS.indexOf(letter.toUpperCase()) : -1;
   if (index >= 0 && index < options.length) return index;
   const repeated = options.findIndex((option) => normalize(option.text) === normalize(text));
-  return repeated >= 0 ? repeated : undefined;
+  return repeated >= 0 ? repeated : findNamedOption(text, options);
 }

@@ -2,8 +2,15 @@
 
 import { joinWithOr, stripMarkdown, truncateAtWord } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
-import { getQuestionKey, type InterviewState, isNewQuestion, recordCheck } from '../interview.ts';
+import {
+  asksForDesign,
+  getQuestionKey,
+  type InterviewState,
+  isNewQuestion,
+  recordCheck,
+} from '../interview.ts';
 import { findCorrectEstimates } from '../reading/estimates.ts';
+import { containsNotationQuestion } from '../reading/fact-requests.ts';
 import type { MessageReading } from '../reading/index.ts';
 import { countWords } from './intents.ts';
 
@@ -49,9 +56,14 @@ export function recordCandidateMessage(
   if (interview.format) return interview;
 
   const { pendingMessages } = interview;
-  const { questions } = reading;
+  const isAboutNotation = (text: string) =>
+    containsNotationQuestion(text, asksForDesign(interview.openQuestion));
+  const asksAboutNotation = isAboutNotation(message);
+  const questions = reading.questions.filter(
+    ({ quote, factIds }) => !asksAboutNotation || (factIds.length > 0 && !isAboutNotation(quote)),
+  );
   const questionWords = countWords(questions.map(({ quote }) => quote).join(' '));
-  const { answers, statedFacts } = answerQuestions(interview, problem, reading);
+  const { answers, statedFacts } = answerQuestions(interview, problem, { ...reading, questions });
   return {
     ...interview,
     // A conductor answers in its own words, so these may never be said.
@@ -63,6 +75,7 @@ export function recordCandidateMessage(
         (pendingMessages?.isOnlyQuestions ?? true) &&
         questions.length > 0 &&
         countWords(message) - questionWords < MIN_ANSWER_WORDS,
+      ...((asksAboutNotation || pendingMessages?.asksAboutNotation) && { asksAboutNotation: true }),
       lastEventKey: debounceKey,
       at: now,
     },

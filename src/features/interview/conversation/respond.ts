@@ -2,7 +2,7 @@
 
 import { joinWithAnd } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
-import { say } from '../effects.ts';
+import { NOTATION_HELP_EFFECTS, say } from '../effects.ts';
 import {
   asksForDesign,
   canDeferQuestion,
@@ -23,7 +23,7 @@ import {
   revealFaultRun,
 } from '../transitions.ts';
 import { getOpenCheck } from './grade-answer.ts';
-import { type CandidateIntent, countWords, detectIntent } from './intents.ts';
+import { asksToLeave, type CandidateIntent, countWords, detectIntent, isReadyToEstimate } from './intents.ts';
 import { chooseNextQuestion, hasRunOutOfChecks } from './next-question.ts';
 import { formatOpenQuestion } from './questions.ts';
 import { cleanQuote, UNKNOWN_QUESTION_REPLY } from './record-message.ts';
@@ -33,10 +33,13 @@ const MIN_OPENING_ANSWER_WORDS = 6;
 
 /** A longer message with a question in it is an answer that thinks aloud. */
 const MAX_QUESTION_WORDS = 25;
-/** After this many reminders of what a question needs, the interviewer goes on without an answer. */
-const MAX_REMINDERS = 2;
 
 const ASK_MORE_TEXT = 'Ask me anything else you need, or tell me when you’re ready to move on.';
+
+const WRITE_IT_DOWN_TEXT = `I’m keeping what you say in your transcript, but I can score only a design that is written down. These are the quickest ways:
+- **Menus.** Build it in the web app’s interview room, with no syntax to learn.
+- **SQL.** Write \`CREATE TABLE\` for each table, and ordinary statements below the starter’s \`on\` lines.
+- **An example.** Press *Notation help* for a short design that you can adapt.`;
 
 /** Asks for the repair of a rejected design. A conversation with an MCP assistant has no buttons. */
 export function formatRevisionRequest(interview: InterviewState): string {
@@ -53,7 +56,16 @@ export function respondToCandidateMessages(
   now: number,
 ): InterviewTransition {
   if (!pendingMessages) return { interview, effects: [] };
-  const detected = detectIntent(pendingMessages.text);
+  if (pendingMessages.asksAboutNotation)
+    return {
+      interview,
+      effects: [
+        ...say(formatFactAnswers(pendingMessages)),
+        ...NOTATION_HELP_EFFECTS,
+        ...say(formatPendingQuestion(interview, problem)),
+      ],
+    };
+  const detected = readIntent(interview, pendingMessages.text);
   // "I don't know the scale. How many users are there?" asks for a fact instead of giving up.
   const intent = detected === 'unsure' && pendingMessages.answers.length > 0 ? undefined : detected;
   // A letter or a number is not an answer in "What do you mean by option B?" or in an objection to the last result.
@@ -79,6 +91,14 @@ export function respondToCandidateMessages(
   );
 }
 
+/** “That’s all” ends the questions about the requirements, but after a spoken design it only ends the description. */
+function readIntent({ stage, openQuestion }: InterviewState, text: string): CandidateIntent | undefined {
+  if (stage === 'clarify' && isReadyToEstimate(text) && !containsQuestion(text)) return 'done';
+  const intent = detectIntent(text);
+  const staysOnQuestion = intent === 'rephrase' || intent === 'pushback';
+  return staysOnQuestion || !asksForDesign(openQuestion) || asksToLeave(text) ? intent : undefined;
+}
+
 export const formatFactAnswers = ({ answers }: UnansweredCandidateMessages): string =>
   answers.length === 1 ? answers.join('') : answers.map((answer) => `- ${answer}`).join('\n');
 
@@ -99,7 +119,7 @@ function handleAnswer(
     return { interview, effects: say(`${credited} ${ASK_MORE_TEXT}`) };
   if (isOnlyQuestions) return repeatQuestion(interview, problem, 'Let’s get back to where we were.');
   if (answers.length === 0 && countWords(text) <= MAX_QUESTION_WORDS && containsQuestion(text))
-    return remind(interview, problem, now, UNKNOWN_QUESTION_REPLY);
+    return remind(interview, UNKNOWN_QUESTION_REPLY);
   if (openQuestion?.kind === 'principle' && behavioralAnswer)
     return markInterviewOver(
       { ...interview, behavioralAnswer: { ...behavioralAnswer, quote: cleanQuote(text) } },
@@ -107,12 +127,24 @@ function handleAnswer(
       'done',
     );
 
+  if (asksForDesign(openQuestion))
+    return continueWith(acknowledgeSpokenDesign(interview), (state) => remind(state, ''));
   const reminder = getOpenCheck(interview, problem)?.reminder ?? describeNeededAnswer(interview, text);
-  if (reminder !== undefined) return remind(interview, problem, now, reminder);
-  // The interviewer can't judge prose, so it neither agrees nor disagrees.
+  if (reminder !== undefined) return remind(interview, reminder);
   const isAboutDesign = canEnterDesign(interview, problem) && interview.isDesignLed;
-  const replyText = isAboutDesign ? 'To have that tested, put it into your design.' : credited;
-  return skipQuestion(interview, problem, now, replyText);
+  return continueWith(
+    isAboutDesign ? acknowledgeSpokenDesign(interview) : { interview, effects: say(credited) },
+    (state) => askNextQuestion(state, problem, now),
+  );
+}
+
+/** The interviewer can't judge prose, so it neither agrees nor disagrees, and it explains that only once. */
+function acknowledgeSpokenDesign(interview: InterviewState): InterviewTransition {
+  if (interview.hasOfferedDesignHelp) return { interview, effects: say('Noted. That’s in your transcript.') };
+  return {
+    interview: { ...interview, hasOfferedDesignHelp: true },
+    effects: [...say(WRITE_IT_DOWN_TEXT), { type: 'offer-design-help' }],
+  };
 }
 
 /** Names the estimates that the candidate has got right in their own account, which are therefore not asked for. */
@@ -126,11 +158,9 @@ function listCreditedEstimates({ stage, checks }: InterviewState): string {
 }
 
 /** Says what the open question needs, unless it takes prose and the message is long enough to be an answer. */
-function describeNeededAnswer({ stage, openQuestion, design }: InterviewState, text: string) {
-  if (asksForDesign(openQuestion))
-    return `Put that into your ${openQuestion?.kind === 'tables' ? 'tables' : 'design'}, so that the judge can test it. Press *${design === undefined ? 'Enter' : 'Edit'} design*.`;
+function describeNeededAnswer({ stage, openQuestion }: InterviewState, text: string) {
   if (stage === 'clarify')
-    return 'I found no question in that. Ask about a requirement, or press *Next section* when you’re ready.';
+    return 'Noted. Ask about a requirement, or press *Next section* when you’re ready.';
   const isRemark = countWords(text) < MIN_OPENING_ANSWER_WORDS && !/\d/.test(text);
   return isRemark && !openQuestion
     ? 'I didn’t understand that. Go on with your answer, or use a button.'
@@ -138,21 +168,10 @@ function describeNeededAnswer({ stage, openQuestion, design }: InterviewState, t
 }
 
 /** Leaves the question open. The reply gets buttons for what the candidate may have meant. */
-function remind(
-  interview: InterviewState,
-  problem: Problem,
-  now: number,
-  reminder: string,
-): InterviewTransition {
-  const reminderCount = (interview.reminderCount ?? 0) + 1;
-  if (reminderCount > MAX_REMINDERS)
-    return continueWith({ interview, effects: say('I can’t use that here, so let’s go on.') }, (state) =>
-      skipQuestion(state, problem, now, ''),
-    );
-  const warning =
-    reminderCount === MAX_REMINDERS ? ' If I can’t use your next message either, I’ll move on.' : '';
-  return { interview: { ...interview, reminderCount }, effects: say(`${reminder}${warning}`) };
-}
+const remind = (interview: InterviewState, reminder: string): InterviewTransition => ({
+  interview: { ...interview, reminderCount: (interview.reminderCount ?? 0) + 1 },
+  effects: say(reminder),
+});
 
 function handleIntent(
   interview: InterviewState,

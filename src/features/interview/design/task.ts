@@ -55,7 +55,10 @@ export interface DesignEntry {
   readonly shouldSubmit: boolean;
 }
 
-const NOTATION_BUTTON: Button = { action: crossFeatureActions.judge.notation.id(), label: 'Notation help' };
+export const NOTATION_BUTTON: Button = {
+  action: crossFeatureActions.judge.notation.id(),
+  label: 'Notation help',
+};
 
 /** A form must open at once, with no time to load a specification. */
 const loadedTasks = new Map<string, DesignTask>();
@@ -107,6 +110,8 @@ export function buildDesignTaskBlocks({ brief, starter, isSizingOnly }: DesignTa
   ];
 }
 
+const TABLE_DECLARATION = /^(?:table \w+ in \w+, key\b|create table (?:if not exists )?[\w."]+ ?(?:\(|$))/i;
+
 /**
  * Returns the design in a message, so that it can be typed as well as entered. A message is a design if one of its
  * lines does nothing but start the flow of one of the problem's operations or, in the data model stage, declares a table.
@@ -120,7 +125,7 @@ export async function findDesignInMessage(
   const { operations } = (await loadDesignTask(interview, problem)).brief;
   const flowHeaders = Object.keys(operations).map((name) => `on ${name}:`);
   const isDesignLine = (line: string) =>
-    flowHeaders.includes(line) || (interview.stage === 'data' && /^table \w+ in \w+, key\b/.test(line));
+    flowHeaders.includes(line) || (interview.stage === 'data' && TABLE_DECLARATION.test(line));
   const design = extractDesign(message);
   return design.split('\n').some((line) => isDesignLine(line.trim())) ? design : undefined;
 }

@@ -14,7 +14,13 @@ import { chooseNextQuestion } from '../conversation/next-question.ts';
 import { cleanQuote } from '../conversation/record-message.ts';
 import { askNextQuestion } from '../conversation/respond.ts';
 import type { InterviewEffect } from '../effects.ts';
-import { getInterviewTimeLeft, type InterviewState, isPointChecked, isPractice } from '../interview.ts';
+import {
+  asksForDesign,
+  getInterviewTimeLeft,
+  type InterviewState,
+  isPointChecked,
+  isPractice,
+} from '../interview.ts';
 import { checkEstimateJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
 import { findRubricPoint } from '../stages.ts';
@@ -169,8 +175,13 @@ const moveOn = {
   run(_input, session, { now }) {
     assertCanAnnounce(session);
     const { interview: before, problem } = session;
-    // A check that is never asked earns nothing, so the model may not skip one while there is time for it.
-    if (!isPractice(before) && hasCheckLeft(session) && getInterviewTimeLeft(before, now()).stageMs > 0)
+    // A design or a check that is skipped earns nothing, so the model may not skip one while there is time for it.
+    const mustFinish = !isPractice(before) && getInterviewTimeLeft(before, now()).stageMs > 0;
+    if (mustFinish && asksForDesign(before.openQuestion))
+      throw new InvalidInputError(
+        'The candidate still has time to work on their design. They can leave it by pressing Next section.',
+      );
+    if (mustFinish && hasCheckLeft(session))
       throw new InvalidInputError(
         'This section still has a check that counts toward the score. Use draw_check. The candidate can skip it by pressing Next section.',
       );

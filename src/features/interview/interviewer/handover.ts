@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { omit, pick } from 'es-toolkit/object';
 import type { Problem } from '../../../content/problems/index.ts';
 import { getOpenCheck } from '../conversation/grade-answer.ts';
+import { NOTATION_HELP_EFFECTS } from '../effects.ts';
 import { asksForDesign, type InterviewState, isInterviewOver } from '../interview.ts';
 import { applyMoveJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
@@ -43,7 +44,10 @@ export async function applyCandidateTurn(
     const interview =
       move.type === 'answer' ? (await apply(before, { ...move, type: 'partial-answer' })).interview : before;
     const openQuestion = asksForDesign(interview.openQuestion) ? interview.openQuestion : undefined;
-    return { interview: { ...interview, openQuestion, pendingMessages: undefined }, effects: [] };
+    return {
+      interview: { ...interview, openQuestion, pendingMessages: undefined },
+      effects: interview.pendingMessages?.asksAboutNotation ? NOTATION_HELP_EFFECTS : [],
+    };
   }
   const result = await apply({ ...before, isHandingOver: true }, move);
   return { ...result, interview: omit(result.interview, ['isHandingOver']) };

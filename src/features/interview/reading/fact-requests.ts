@@ -18,6 +18,9 @@ const ENDS_AS_QUESTION = /\?[?!)"”*_]{0,5}$/;
 /** These introduce an assumption or an indirect question. */
 const REMARK_CUE =
   /\b(?:assum|presum|suppos|guess|wonder|curious|let['’]?s say|tell me|give me|to (?:know|understand|confirm|clarify))/i;
+/** What follows one of these is a question in any stage, although it has no question mark. */
+const INDIRECT_QUESTION =
+  /\b(?:you (?:(?:did|have)(?:n['’]?t| not)|never) (?:say|said|mention(?:ed)?|(?:tell|told|give|given|gave) me)|remind me|i(?: still)?(?: need|['’]d like) to know(?= how (?:many|much))) (.+)/i;
 const FIRST_PERSON = /^(?:i|we|let)\b/i;
 /** A candidate who asks this wants reassurance rather than a fact. */
 const CONFIRMATION =
@@ -37,11 +40,18 @@ const MAX_REQUESTS = 30;
 
 /**
  * In the `clarify` stage, questions need no question mark, and notes and stated assumptions count as remarks. In
- * later stages, only a direct question to the interviewer counts.
+ * later stages, only a question to the interviewer counts.
  */
 export function findFactRequests(message: string, stage: InterviewStageId): FactRequest[] {
   const sentences = splitSentences(message).map(({ text }) => text);
-  const requests = (stage === 'clarify' ? sentences.flatMap(toRequest) : listDirectQuestions(sentences))
+  const indirect = sentences
+    .flatMap((text) => INDIRECT_QUESTION.exec(text)?.[1] ?? [])
+    .map((quote) => ({ quote, isQuestion: true }));
+  const others = sentences.filter((text) => !INDIRECT_QUESTION.test(text));
+  const requests = [
+    ...indirect,
+    ...(stage === 'clarify' ? others.flatMap(toRequest) : listDirectQuestions(others)),
+  ]
     .flatMap(splitCompoundQuestion)
     .filter(({ quote }) => !CONFIRMATION.test(quote) && detectIntent(quote) !== 'done');
   // A long preamble must not crowd out the questions that follow it.
@@ -51,15 +61,34 @@ export function findFactRequests(message: string, stage: InterviewStageId): Fact
   return requests.filter((request) => kept.includes(request));
 }
 
+/** The period tells “When a guest pays, I capture the charge.” from a question that lacks its mark. */
+const isWordedAsQuestion = (sentence: string): boolean =>
+  ENDS_AS_QUESTION.test(sentence) || (STARTS_AS_QUESTION.test(sentence) && !sentence.endsWith('.'));
+
 /** Checks whether a message asks something, in any stage and with or without a question mark. */
 export const containsQuestion = (message: string): boolean =>
   splitSentences(message).some(
-    ({ text }) => !CONFIRMATION.test(text) && (ENDS_AS_QUESTION.test(text) || STARTS_AS_QUESTION.test(text)),
+    ({ text }) => !CONFIRMATION.test(text) && (isWordedAsQuestion(text) || INDIRECT_QUESTION.test(text)),
+  );
+
+const NOTATION = /\b(?:your|the|this|that|what|which|design) notation\b|\byour (?:syntax|dsl|format)\b/i;
+/** These words are about the notation only while the candidate is being asked to write in it. */
+const HOW_TO_WRITE =
+  /\b(?:notation|syntax|format(?! of)|an example|(?:use|write|in|plain) sql|(?:how|where) (?:to|\w+ i) (?:write|enter|type|declare|express|submit))\b/i;
+const NEEDS_HELP =
+  /\b(?:never (?:used|seen)|(?:don['’]?t|not) (?:know|understand|sure|familiar)|help|(?:show|give) me)\b/i;
+
+/** Checks whether a message asks how to write a design down. */
+export const containsNotationQuestion = (message: string, isDesignRequested: boolean): boolean =>
+  splitSentences(message).some(
+    ({ text }) =>
+      (NOTATION.test(text) || (isDesignRequested && HOW_TO_WRITE.test(text))) &&
+      (isWordedAsQuestion(text) || NEEDS_HELP.test(text)),
   );
 
 function toRequest(quote: string): FactRequest | [] {
   const startsAsQuestion = STARTS_AS_QUESTION.test(quote);
-  const isQuestion = ENDS_AS_QUESTION.test(quote) || (startsAsQuestion && !quote.endsWith('.'));
+  const isQuestion = isWordedAsQuestion(quote);
   // A note with a figure in it uses a fact instead of asking for one.
   const isNote = countWords(quote) <= MAX_NOTE_WORDS && !FIRST_PERSON.test(quote) && !/\b\d/.test(quote);
   return isQuestion || isNote || startsAsQuestion || REMARK_CUE.test(quote) ? { quote, isQuestion } : [];

@@ -106,7 +106,7 @@ it('starts the design from the tables, and asks only the stock checks that fit t
   await startMockInterview(ana, PROBLEM_ID);
   await skipToStage(ana, 'data');
   expect(await writeInThread(ana, 'I would keep the purchases in a table of their own.')).toContain(
-    'Put that into your tables',
+    'only a design that is written down',
   );
   const tables = 'table payments in dynamodb, key (purchase_id)';
   expect(await ana.fill('Answer', { words: tables })).toContain('Your design now has `payments`');

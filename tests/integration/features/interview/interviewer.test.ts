@@ -138,6 +138,15 @@ describe('an interview that a language model conducts', () => {
     expect([scorecard?.score, state.modelReview]).toMatchObject([100, { failures: 0, debrief: 'I see.' }]);
   });
 
+  it('cannot leave the design while there is time for it, or withhold the notation help', async () => {
+    const { model } = await startModel(({ messages }) =>
+      messages.at(-1)!.role === 'tool' ? 'I see.' : { move_on: {} },
+    );
+    const ana = await startAt('design', model);
+    expect(await writeInThread(ana, 'What is the syntax?')).toContain('Design notation: Overview');
+    expect(await loadState(ana)).toMatchObject({ stage: 'design', openQuestion: { kind: 'design' } });
+  });
+
   it('checks an estimate without revealing or scoring it', async () => {
     const { name } = problem.rubric.points.flatMap(({ estimates }) => estimates)[0]!;
     const { model, listToolResults } = await startModel([

@@ -103,8 +103,10 @@ const getOpenPoint = ({ openQuestion }: InterviewState) =>
 /** Answers every question of the current stage, and returns the state after it. */
 function finishStage(initial: InterviewState, openAnswer: Step = VAGUE_ANSWER): InterviewState {
   let interview = initial;
-  while (interview.stage === initial.stage)
-    ({ interview } = play(interview, getChoiceQuestion(interview, problem) ? answerRight : openAnswer));
+  while (interview.stage === initial.stage) {
+    const otherAnswer = interview.reminderCount ? 'Skip.' : openAnswer;
+    ({ interview } = play(interview, getChoiceQuestion(interview, problem) ? answerRight : otherAnswer));
+  }
   return interview;
 }
 
@@ -165,15 +167,16 @@ describe('a check', () => {
     expect(scoreStage(interview, problem, 'api').scoreFraction).toBeCloseTo(credit);
   });
 
-  it('asks twice for a letter, and never guesses which option was meant', () => {
+  it('keeps asking for a letter, and never guesses which option was meant', () => {
     const reminded = play(startAtCheck(), VAGUE_ANSWER);
     expect(reminded).toMatchObject({
       replyText: expect.stringMatching(/^Which option/),
       interview: { checks: [] },
     });
-    expect(play(reminded.interview, VAGUE_ANSWER, VAGUE_ANSWER).interview.checks).toMatchObject([
-      { outcome: 'skipped' },
-    ]);
+    expect(play(reminded.interview, VAGUE_ANSWER, VAGUE_ANSWER, 'No.').interview).toMatchObject({
+      openQuestion: reminded.interview.openQuestion,
+      checks: [],
+    });
   });
 
   it('loses a quarter of its credit for each of at most three hints', () => {
@@ -216,6 +219,32 @@ describe('a check', () => {
       isCorrect: false,
     }));
     expect(parseChoice(message, { options })).toBe(index);
+  });
+});
+
+describe('an option that is named', () => {
+  const RECOVERY = ['Yes, it recovers', 'No, requests or background work keep failing'];
+  const RULES = ['Both always hold', 'Only 1 can break', 'Only 2 can break', 'Both can break'];
+  const COSTS = ['`db` (postgres)', '`memory` (redis)'];
+
+  it.each([
+    ["Yes, the standby takes over and it's the same size.", RECOVERY, 0],
+    ['yeah the standby takes over', RECOVERY, 0],
+    ['I think it recovers, since there is a standby.', RECOVERY, 0],
+    ['No.', RECOVERY, 1],
+    ['No, it recovers.', RECOVERY, undefined],
+    ['No idea.', RECOVERY, undefined],
+    ['No requests are lost.', RECOVERY, undefined],
+    ['Yes and no.', RECOVERY, undefined],
+    ['Yeah, I’m not sure.', RECOVERY, undefined],
+    ['Yes, that makes sense.', RECOVERY, undefined],
+    ['Yes.', ['Yes, because it is fast', 'Yes, because it is cheap', 'No, never'], undefined],
+    ['Both hold, because it is one transaction.', RULES, 0],
+    ['I don’t think both can break.', RULES, undefined],
+    ['Probably Redis.', COSTS, 1],
+    ['Redis, or maybe Postgres', COSTS, undefined],
+  ])('in “%s” among %j is %s', (message, texts, index) => {
+    expect(parseChoice(message, { options: texts.map((text) => ({ text })) })).toBe(index);
   });
 });
 
