@@ -245,6 +245,14 @@ it('goes from a problem to a solo interview, submits a design and survives a rel
     await page.getByRole('log').getByText(stage, { exact: true }).first().waitFor();
   }
   await expect.poll(() => page.getByRole('button', { name: 'End interview' }).count()).toBe(1);
+  await page
+    .getByRole('region', { name: 'Conversation' })
+    .locator('textarea')
+    .fill('I save it, then charge.');
+  await page.keyboard.press('Enter');
+  await waitForText(page, 'only a design that is written down');
+  await getButton(page, 'Notation help').click();
+  await waitForText(page, 'Design notation: Overview');
   await getDiagramNode(page, 'Never charge twice').waitFor();
   await getButton(page, 'Text').click();
   await getPanel(page, 'Requirements').getByRole('heading', { name: 'Operations' }).waitFor();
