@@ -107,7 +107,8 @@ export class McpConversation {
     this.#lastEndpointCall = call;
     const result = await call;
     if ('failure' in result) throw new UserError(result.message);
-    return [{ id: createMcpMessageId(), blocks: [text((result.output as { text: string }).text)] }];
+    const output = result.output as { text: string } | Pick<McpMessage, 'blocks'>;
+    return [{ id: createMcpMessageId(), blocks: 'blocks' in output ? output.blocks : [text(output.text)] }];
   }
 
   async wait(): Promise<McpMessage[]> {

@@ -113,7 +113,7 @@ function createServer(
     registerTool(name, { description, inputSchema: input as z.ZodObject, annotations }, (args) =>
       conversation.callEndpoint(endpoint, args),
     );
-    registerPrompt(server, prompt);
+    if (prompt) registerPrompt(server, prompt);
   }
   const useControl = async (
     { fields, ...control }: z.infer<typeof MCP_INTERACTION_TOOLS.press.inputSchema>,
@@ -146,7 +146,7 @@ function createServer(
   return server;
 }
 
-function registerPrompt(server: McpServer, prompt: AssistantEndpointSpec['prompt']): void {
+function registerPrompt(server: McpServer, prompt: NonNullable<AssistantEndpointSpec['prompt']>): void {
   const argsSchema = z.object(
     mapValues(prompt.arguments, (summary) => z.string().max(100).optional().describe(summary)),
   );

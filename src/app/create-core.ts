@@ -44,6 +44,7 @@ export interface AppCore {
  * @param databaseUrl The value of `DATABASE_URL`.
  * @param model The optional language model, from `MODEL_URL`, `MODEL_NAME` and `MODEL_KEY`.
  * @param interviewer Present if the operator lets the model conduct interviews.
+ * @param translator The same model's limits for writing down a design that a learner describes.
  * @throws ConfigError if the database cannot be opened.
  */
 export async function createAppCore(
@@ -63,6 +64,7 @@ export async function createAppCore(
   },
   model?: LanguageModelEndpoint,
   interviewer?: { readonly endpoint: LanguageModelEndpoint; readonly caps: TokenCaps },
+  translator?: typeof interviewer,
 ): Promise<AppCore> {
   const workers = startWorkers();
   const [store, scenarios, commands] = await Promise.all([
@@ -85,6 +87,8 @@ export async function createAppCore(
   });
   const logModelFailure = (why: string) =>
     log.warn({ model: model?.modelName, why }, 'the language model request failed');
+  const createTurnModel = ({ endpoint, caps }: NonNullable<typeof interviewer>) =>
+    createInterviewerModel(endpoint, createTokenBudget(store.modelUsage, caps, now), now, logModelFailure);
   const services: AppServices = {
     cluster,
     store,
@@ -96,14 +100,8 @@ export async function createAppCore(
     planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning }),
     onDesignSubmitted: createWeekSubmissionListener({ store, workers }),
     ...(model && { model: createLanguageModelClient(model, now, logModelFailure) }),
-    ...(interviewer && {
-      interviewerModel: createInterviewerModel(
-        interviewer.endpoint,
-        createTokenBudget(store.modelUsage, interviewer.caps, now),
-        now,
-        logModelFailure,
-      ),
-    }),
+    ...(interviewer && { interviewerModel: createTurnModel(interviewer) }),
+    ...(translator && { translatorModel: createTurnModel(translator) }),
     ...(publicUrl &&
       accessToken && {
         guestSessions: createGuestSessions({ publicUrl, accessToken }, { store, now, outbox }),

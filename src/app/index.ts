@@ -24,6 +24,7 @@ import {
   getEmbeddingModelFolder,
   getInterviewerModelSettings,
   getLanguageModelEndpoint,
+  getModelTurnSettings,
 } from '../lib/config.ts';
 import { restrictDataFilesToOwner } from '../lib/file-permissions.ts';
 import { createAppCore } from './create-core.ts';
@@ -85,6 +86,7 @@ export async function startApp(
     },
     getLanguageModelEndpoint(config),
     getInterviewerModelSettings(config),
+    getModelTurnSettings(config),
   );
   const [{ bot, services, commands, cluster }] = await Promise.all([loadingCore, checkImageRendering()]);
   const { store, scenarios } = services;

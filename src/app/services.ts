@@ -55,6 +55,8 @@ export interface AppServices {
   readonly readiness: ReadinessSource;
   /** An optional language model. Its judgments are always shown apart from verified results. */
   readonly model?: LanguageModel;
+  /** The same model, with the time and tools to write down a design that a learner describes. */
+  readonly translatorModel?: InterviewerModel;
   /** The language model that conducts solo interviews. It is absent unless the operator has turned that on. */
   readonly interviewerModel?: InterviewerModel;
   /** The local model that matches text by meaning. It is absent unless the operator has installed it. */

@@ -48,13 +48,13 @@ export interface AssistantToolSpec {
   readonly writesData?: true;
 }
 
-/** Offers an endpoint to MCP assistants, for work that has no chat command. The endpoint must return `{ text }`. */
+/** Offers an endpoint to MCP assistants, for work that has no chat command. The endpoint must return `{ text }` or `{ blocks }`. */
 export interface AssistantEndpointSpec {
   /** The tool's name. */
   readonly name: string;
   readonly description: string;
   /** The MCP prompt that teaches an assistant to use the tool. */
-  readonly prompt: {
+  readonly prompt?: {
     readonly name: string;
     readonly description: string;
     readonly text: string;

@@ -151,9 +151,13 @@ export function getLanguageModelEndpoint(config: AppConfig) {
 }
 
 /** Returns the settings of the model that conducts interviews, or undefined unless the operator has turned that on. */
-export function getInterviewerModelSettings(config: AppConfig) {
+export const getInterviewerModelSettings = (config: AppConfig) =>
+  config.MODEL_INTERVIEWS === 'on' ? getModelTurnSettings(config) : undefined;
+
+/** Returns the limits of a turn with tool calls, such as a translation, or undefined if there is no language model. */
+export function getModelTurnSettings(config: AppConfig) {
   const endpoint = getLanguageModelEndpoint(config);
-  if (!endpoint || config.MODEL_INTERVIEWS === 'off') return undefined;
+  if (!endpoint) return undefined;
   return {
     endpoint: { ...endpoint, timeoutMs: config.MODEL_TURN_TIMEOUT_MS },
     caps: { perInterview: config.MODEL_TOKENS_PER_INTERVIEW, perDay: config.MODEL_TOKENS_PER_DAY },

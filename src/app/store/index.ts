@@ -15,6 +15,7 @@ import { createScheduleRepository } from '../../features/daily/store/schedules.t
 import { createDesignRepository } from '../../features/design/store/designs.ts';
 import { createOwnProblemRepository } from '../../features/design/store/own-problems.ts';
 import { createDesignSubmissionRepository } from '../../features/design/store/submissions.ts';
+import { createDesignTranslationRepository } from '../../features/design/store/translations.ts';
 import { createCertificateRepository } from '../../features/exam/store/certificates.ts';
 import { createExamRepository } from '../../features/exam/store/exams.ts';
 import { createBugHuntSolutionRepository } from '../../features/exercises/store/bug-hunt-solutions.ts';
@@ -70,6 +71,7 @@ export function createStore(database: Database) {
     designs: createDesignRepository(database),
     ownProblems: createOwnProblemRepository(database),
     designSubmissions: createDesignSubmissionRepository(database),
+    designTranslations: createDesignTranslationRepository(database),
     puzzlePlays: createPuzzlePlayRepository(database),
     drafts: createDraftRepository(database),
     threads: createThreadBindingRepository(database),

@@ -7,6 +7,7 @@ import { scheduleTables } from '../../features/daily/store/schedules.ts';
 import { designTables } from '../../features/design/store/designs.ts';
 import { ownProblemTables } from '../../features/design/store/own-problems.ts';
 import { designSubmissionTables } from '../../features/design/store/submissions.ts';
+import { designTranslationTables } from '../../features/design/store/translations.ts';
 import { certificateTables } from '../../features/exam/store/certificates.ts';
 import { examTables } from '../../features/exam/store/exams.ts';
 import { examNoticeTables } from '../../features/exam/store/notices.ts';
@@ -54,6 +55,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   dailyAnswerTables,
   designTables,
   designSubmissionTables,
+  designTranslationTables,
   ownProblemTables,
   puzzlePlayTables,
   draftTables,

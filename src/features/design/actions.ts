@@ -90,3 +90,11 @@ export const ownProblemActions = defineActions('design', {
   delete: ownProblemArgs,
   deleted: ownProblemArgs,
 });
+
+export const translationActions = defineActions('design', {
+  /** With a `step`, the form adds to the last description instead of starting a new one. */
+  describe: judgedProblemArgs.extend({ step: z.enum(['answer', 'change']).optional() }),
+  /** `confirm` submits a translation that was read back, and `correct` withdraws it. */
+  confirm: z.object({ id: integerArg }),
+  correct: z.object({ id: integerArg }),
+});

@@ -1,12 +1,41 @@
 /** The JSON API of the judge and of saved designs. This file has only types, so that the browser can import it. */
+
 import type { Brief, BriefSection } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import type { ProblemMessage } from '@quorum/judge/problem-text';
 import type { AttackView } from '@quorum/judge/puzzle-play';
+import type { ReadbackSection } from '@quorum/judge/readback';
 import type { StressResult, StressSettings } from '@quorum/judge/stress-report';
 import type { DeepCheck, ProblemAudit, Verdict } from '@quorum/judge/verdict';
 
-export type DesignApi = SavedDesignsApi & JudgeApi & OwnProblemsApi & AttackApi;
+export type DesignApi = SavedDesignsApi & JudgeApi & OwnProblemsApi & AttackApi & TranslationApi;
+
+/** Describing a design in words, which is offered if the problem has a `translationNotice`. */
+export type TranslationApi = {
+  /** With `continues`, the message adds to the last description for this problem. If the model fails, nothing changes. */
+  'design/describe': {
+    input: JudgeTarget & { message: string; continues: boolean };
+    output: PendingTranslation;
+  };
+  /** Submits the design that was read back, once. It is refused if a later translation has replaced it. */
+  'design/confirm': { input: { id: number }; output: SubmissionDetails };
+};
+
+/** All that the candidate sees of a translation before they confirm it. */
+export type TranslationReview =
+  | { readonly kind: 'questions'; readonly questions: readonly string[] }
+  | {
+      readonly kind: 'readback';
+      readonly sections: readonly ReadbackSection[];
+      /** It leaves out what the candidate's previous design already decided. */
+      readonly decisions: readonly { readonly question: string; readonly quotes: readonly string[] }[];
+      readonly areQuotesVerified: boolean;
+    };
+
+export interface PendingTranslation {
+  readonly id: number;
+  readonly review: TranslationReview;
+}
 
 /** Try to break it yourself: the user looks for the run that got their own submission rejected by Races. */
 export type AttackApi = {
@@ -182,6 +211,8 @@ export interface JudgedProblemDetails extends JudgeTarget {
   /** Which deep dives are judged. A tutorial or a follow-up has no such list. */
   readonly deepDives?: BriefSection;
   readonly hintCount: number;
+  /** Says where a description in words is sent. It is absent if the server has no language model. */
+  readonly translationNotice?: string;
   /** Whether to offer `design/deep-check` for an accepted submission. */
   readonly hasDeepCheck: boolean;
   /**
@@ -219,6 +250,8 @@ export interface DesignSubmission extends JudgeTarget {
   readonly recheck?: Verdict;
   /** Whether it was written with the help of the answer. */
   readonly isAssisted: boolean;
+  /** Set if a model wrote it down from the learner's words, or else if it came over MCP. Neither kind is ranked. */
+  readonly origin?: 'translated' | 'assistant';
   readonly isDisputed: boolean;
 }
 

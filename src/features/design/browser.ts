@@ -52,3 +52,16 @@ export const MAX_DISPUTE_NOTE_LENGTH = 1000;
 
 export const FROM_MEMORY_EXPLANATION =
   'Write the design again without looking, and explain each choice aloud. A copy of an earlier design doesn’t count, and your earlier submissions are kept.';
+
+/** This many characters fit in a form on every platform. */
+export const MAX_DESCRIPTION_LENGTH = 3000;
+export const DESCRIPTION_PROMPT =
+  'Say where the data is kept and what each operation does, step by step. You’ll confirm a readback before anything is judged.';
+export const CORRECTION_PROMPT = 'What should be different? Say it in your own words.';
+export const TRANSLATION_QUESTIONS_TITLE = 'Before I read your design back, tell me more';
+export const READBACK_EXPLANATION =
+  'This says what was written down, and not whether it is right. Confirm it only if every step is what you meant. A translated design never counts toward a ranking or a certificate.';
+export const ORIGIN_LABELS = {
+  translated: 'Translated from words',
+  assistant: 'Sent by an assistant',
+} as const;

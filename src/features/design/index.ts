@@ -12,16 +12,18 @@
  * 5. `api.ts` describes the web app's views, which `commands/judge-endpoints.ts` serves.
  * 6. `own-problems/library.ts` keeps the problems that users write, and `judge/targets.ts` lets all of the above use them.
  * 7. `judge/attack.ts` lets a learner break their own rejected design. `/design review` is in the `puzzles` feature.
+ * 8. `translation/` takes a design that was described in words. Start with `rules.ts` and `review.ts`.
  */
 
-export type { DesignSubmission } from './api.ts';
+export type { DesignSubmission, TranslationReview } from './api.ts';
+export { CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
 export {
   createDesignRunConfig,
   getCachedDesign,
   saveDesign,
   subscribeToDesignCacheUpdates,
 } from './design-cache.ts';
-export { designJob, outlineJob } from './jobs.ts';
+export { designJob, outlineJob, reviewTranslationJob } from './jobs.ts';
 export { presentListedDesign } from './judge/listed-designs.ts';
 export { normalizeDesign } from './judge/rules.ts';
 export { assertNotInterviewedOn, requireUnlockedTarget, submitDesign } from './judge/submissions.ts';
@@ -34,3 +36,13 @@ export type { DesignServices, SubmissionListener } from './services.ts';
 export type { DesignRepository } from './store/designs.ts';
 export type { OwnProblemRepository } from './store/own-problems.ts';
 export type { DesignSubmissionRepository, ProblemProgress } from './store/submissions.ts';
+export { requestTranslation } from './translation/model.ts';
+export { receiveTranslation } from './translation/practice.ts';
+export type { ReviewedTranslation } from './translation/review.ts';
+export { TRANSLATION_RULES, type Translation, translationSchema } from './translation/rules.ts';
+export {
+  buildAssistantTranslationBlocks,
+  buildConfirmationButtons,
+  buildTranslationBlocks,
+  formatTranslationQuestions,
+} from './translation/views.ts';

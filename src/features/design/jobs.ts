@@ -13,6 +13,8 @@ import type { DesignReport } from '../../load-simulator/analysis/evaluate.ts';
 import type { DesignRunConfig } from '../../load-simulator/model/run-config.ts';
 import type { JudgeTarget } from './api.ts';
 import type { SpecificationSummary } from './judge/rules.ts';
+import type { ReviewedTranslation, TranslationSource } from './translation/review.ts';
+import type { Translation } from './translation/rules.ts';
 
 /** The load simulator's report, together with the rendered diagram. */
 export interface DesignJobResult extends ImageWithAltText {
@@ -75,6 +77,10 @@ export const auditJob: WorkerJobDescriptor<DesignJobInput, ProblemAudit> = {
 export const readbackJob: WorkerJobDescriptor<DesignJobInput, readonly ReadbackSection[] | undefined> = {
   name: 'design-readback',
 };
+
+/** Runs `reviewTranslation`, and rejects with its errors. */
+export const reviewTranslationJob: WorkerJobDescriptor<Translation & TranslationSource, ReviewedTranslation> =
+  { name: 'design-review-translation', skipsCache: true };
 
 /** Judges a design. Call it through `judgeInWorker`, which turns a timeout into a verdict. */
 export const judgeJob: WorkerJobDescriptor<DesignJobInput, Verdict> = {

@@ -3,12 +3,14 @@ import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { MessageBlock } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { DeliveryRepository, DraftRepository, LearnerRepository } from '../../infra/db/index.ts';
+import type { InterviewerModel } from '../../infra/llm/interviewer-model.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { PuzzleServices } from '../puzzles/index.ts';
 import type { DesignSubmission } from './api.ts';
 import type { DesignRepository } from './store/designs.ts';
 import type { OwnProblemRepository } from './store/own-problems.ts';
 import type { DesignSubmissionRepository } from './store/submissions.ts';
+import type { DesignTranslationRepository } from './store/translations.ts';
 
 /** The repositories that this feature uses. */
 interface DesignStore {
@@ -17,6 +19,7 @@ interface DesignStore {
   readonly drafts: DraftRepository;
   readonly learners: LearnerRepository;
   readonly designSubmissions: DesignSubmissionRepository;
+  readonly designTranslations: DesignTranslationRepository;
   readonly ownProblems: OwnProblemRepository;
   /** Interviews, exams and weeks build on this feature, so these describe the few queries that are needed from them. */
   readonly interviews: {
@@ -44,6 +47,8 @@ export interface DesignServices extends PuzzleServices {
   readonly store: DesignStore & PuzzleServices['store'];
   readonly workers: WorkerPool;
   readonly learning: { readonly bank: QuestionBank } & PuzzleServices['learning'];
+  /** Writes down a design that a learner describes. It is absent unless the operator has set up a language model. */
+  readonly translatorModel?: InterviewerModel;
   readonly onDesignSubmitted?: SubmissionListener;
   /** The other processes. It is absent when this is the only one. */
   readonly cluster?: ClusterCoordination;
@@ -57,7 +62,7 @@ export type DesignContext = RequestContext & DesignServices;
 /** What submitting to the judge needs, which another feature's handlers can provide too. */
 export type JudgeContext = Pick<
   DesignContext,
-  'learner' | 'user' | 'channelRef' | 'eventKey' | 'workers' | 'now' | 'onDesignSubmitted'
+  'learner' | 'user' | 'channelRef' | 'eventKey' | 'workers' | 'now' | 'onDesignSubmitted' | 'translatorModel'
 > & {
   readonly store: Omit<DesignStore, 'deliveries' | 'designs' | 'exams'>;
 };

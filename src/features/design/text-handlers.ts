@@ -32,10 +32,12 @@ import {
   readbackJob,
   readProblemJob,
   recognizeDesignJob,
+  reviewTranslationJob,
   stressJob,
 } from './jobs.ts';
 import { summarizeSpecification } from './judge/rules.ts';
 import { recognizeDesign } from './recognize.ts';
+import { reviewTranslation } from './translation/review.ts';
 
 /** Opening an attack takes a search, which its later moves need not repeat. */
 const attacks = new LRUCache<string, Attack>({ max: 8 });
@@ -92,6 +94,7 @@ export const designTextJobHandlers: readonly JobHandler[] = [
     auditProblem(await loadSpecification(target, readText), text, { shouldStop: isExhausted }),
   ),
   defineTextJobHandler(readProblemJob, readProblem),
+  defineTextJobHandler(reviewTranslationJob, reviewTranslation),
 ];
 
 function readProblem(text: string): ProblemReading {

@@ -45,6 +45,9 @@ const ownActions = defineActions('mock', {
   drawing: interviewArgs,
   /** `draftHash` identifies the draft that the form opened with, if any. */
   drawn: interviewArgs.extend({ draftHash: z.string().optional() }),
+  /** `adopt` submits a translation that was read back, and `correct` withdraws it. */
+  adopt: interviewArgs.extend({ readbackId: z.string() }),
+  correct: interviewArgs.extend({ readbackId: z.string() }),
   brief: interviewArgs,
   hint: interviewArgs,
   next: nextStageArgs,

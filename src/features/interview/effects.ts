@@ -12,6 +12,8 @@ export type InterviewEffect =
   /** Announces a stage by its title and length. */
   | { readonly type: 'start-stage'; readonly stage: InterviewStageId }
   | { readonly type: 'show-design-brief' }
+  /** Shows the translation that awaits the candidate's confirmation. */
+  | { readonly type: 'show-readback' }
   | { readonly type: 'show-notation-help' }
   /** Shows the buttons that lead to the menus and to an example. */
   | { readonly type: 'offer-design-help' }

@@ -9,6 +9,7 @@ import {
   type InterviewLevel,
   type InterviewStageId,
 } from '../../content/problems/index.ts';
+import type { TranslationReview } from '../design/index.ts';
 import type { SubmissionResult } from './api.ts';
 import type { DesignFeature } from './design/features.ts';
 import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES } from './stages.ts';
@@ -103,6 +104,12 @@ export interface InterviewState {
   readonly design?: string;
   /** The id under which that design is saved, whose cache lets the form open without a database query. */
   readonly designId?: string;
+  /** The `messageCount` when that design was first entered. */
+  readonly designMessageCount?: number;
+  /** A translation that the candidate has yet to confirm. Read it through `findOpenReadback`. */
+  readonly readback?: InterviewReadback;
+  /** True once the candidate has confirmed a translation. Later designs build on it, so they count as translated too. */
+  readonly isTranslated?: true;
   /** What the last design without mistakes is made of, which decides whether a stock check fits. */
   readonly designFeatures?: readonly DesignFeature[];
   /** The questions that were computed from the design. They include their answers, so a candidate must not see this. */
@@ -117,6 +124,15 @@ export interface InterviewState {
   readonly faultRun?: { readonly isRevealed: boolean; readonly question?: ChoiceQuestion };
   /** The Leadership Principle question and its answer, which the bot does not score. */
   readonly behavioralAnswer?: BehavioralAnswer;
+}
+
+export interface InterviewReadback {
+  /** The Confirm button carries this, so that it can submit no other text. */
+  readonly id: string;
+  /** See `getDesignTaskKey`. */
+  readonly taskKey: string;
+  readonly design: string;
+  readonly review: TranslationReview;
 }
 
 /** What the learner has seen of the problem in earlier interviews. See `retakes.ts`. */

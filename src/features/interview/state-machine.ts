@@ -22,13 +22,19 @@ import {
   asksForDesign,
   getInterviewElapsedMs,
   hasUnhandledBotDowntime,
+  type InterviewReadback,
   type InterviewState,
   type InterviewSubmission,
   isInterviewOver,
   isNewQuestion,
 } from './interview.ts';
 import { INTERVIEW_STAGES } from './stages.ts';
-import { describeSubmissions, hasPassedDesign, recordSubmission } from './submissions.ts';
+import {
+  assertReadbackIsOpen,
+  describeSubmissions,
+  hasPassedDesign,
+  recordSubmission,
+} from './submissions.ts';
 import {
   advanceStage,
   continueWith,
@@ -50,6 +56,13 @@ export type InterviewMove =
   /** A human interviewer's message, which is only recorded. */
   | { readonly type: 'interviewer-message'; readonly message: string }
   | ({ readonly type: 'enter-design' } & EnteredDesign)
+  /** Replaces the open readback with another, or with none. `readbackId` is set if the candidate withdraws that one. */
+  | {
+      readonly type: 'translate';
+      readonly prompt: string;
+      readonly readback?: InterviewReadback;
+      readonly readbackId?: string;
+    }
   /** `stage` is set if the move came from a button, which leaves only that stage. */
   | { readonly type: 'next'; readonly stage?: InterviewStageId }
   | { readonly type: Exclude<InterviewControlAction, 'next'> };
@@ -57,6 +70,8 @@ export type InterviewMove =
 interface EnteredDesign {
   readonly design: string;
   readonly designId: string;
+  /** Present if the design is a translation that the candidate has confirmed. */
+  readonly readbackId?: string;
   /** Summarizes the verdict, or says why there is none. */
   readonly note: string;
   /** Present if the judge has tested the design. */
@@ -160,7 +175,14 @@ function dispatchMove(
         effects: [{ type: 'start-stage', stage: interview.stage }],
       };
     case 'enter-design':
-      return enterDesign(resumeIfPaused(interview, now), problem, move, now);
+      assertReadbackIsOpen(interview, problem, move.readbackId);
+      return enterDesign(closeReadback(resumeIfPaused(interview, now), move), problem, move, now);
+    case 'translate':
+      assertReadbackIsOpen(interview, problem, move.readbackId);
+      return {
+        interview: { ...resumeIfPaused(interview, now), readback: move.readback },
+        effects: [...say(move.prompt), ...(move.readback ? [{ type: 'show-readback' as const }] : [])],
+      };
     case 'interviewer-message':
       return { interview: resumeIfPaused(interview, now), effects: [] };
     case 'answer':
@@ -233,6 +255,16 @@ function resumeIfPaused(interview: InterviewState, now: number): InterviewState 
     ? { ...interview, clock: { status: 'running', elapsedMs: clock.elapsedMs, since: now } }
     : interview;
 }
+
+/** Any design that is entered makes an open readback obsolete. */
+const closeReadback = (
+  { readback: _closed, ...interview }: InterviewState,
+  { design, readbackId }: EnteredDesign,
+): InterviewState => ({
+  ...interview,
+  ...(readbackId !== undefined && { isTranslated: true }),
+  ...(design !== interview.design && { designMessageCount: interview.messageCount }),
+});
 
 function enterDesign(
   before: InterviewState,

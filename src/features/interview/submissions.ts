@@ -48,6 +48,27 @@ export function assertCanEnterDesign(interview: InterviewState, problem: Problem
     );
 }
 
+/** Identifies what a design is submitted as, so that a readback of the tables can't be confirmed as the whole design. */
+export const getDesignTaskKey = (interview: InterviewState): string =>
+  interview.stage === 'data' ? 'tables' : isOnFollowUp(interview) ? 'follow-up' : 'design';
+
+export const findOpenReadback = (interview: InterviewState, problem: Problem): InterviewState['readback'] =>
+  canEnterDesign(interview, problem) && interview.readback?.taskKey === getDesignTaskKey(interview)
+    ? interview.readback
+    : undefined;
+
+/** @throws InvalidInputError if a move answers a readback that has been confirmed, withdrawn or replaced. */
+export function assertReadbackIsOpen(
+  interview: InterviewState,
+  problem: Problem,
+  readbackId: string | undefined,
+): void {
+  if (readbackId !== undefined && findOpenReadback(interview, problem)?.id !== readbackId)
+    throw new InvalidInputError(
+      'That readback is no longer current, so nothing changed. Use `/mock status` to see where we are.',
+    );
+}
+
 const findDesignCheck = ({ checks }: InterviewState) => checks.find(({ kind }) => kind === 'design');
 
 export const hasPassedDesign = (interview: InterviewState): boolean =>

@@ -19,7 +19,7 @@ import {
 } from '../../chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import { getInterviewDraftName } from '../../lib/drafts.ts';
-import { buildNotationReply } from '../design/index.ts';
+import { buildNotationReply, buildTranslationBlocks } from '../design/index.ts';
 import { formatBlockquote } from '../practice/index.ts';
 import {
   createInterviewNotFoundError,
@@ -60,7 +60,7 @@ import {
   type TranscriptLine,
   toReplyLines,
 } from './store/interviews.ts';
-import { assertCanEnterDesign, canEnterDesign } from './submissions.ts';
+import { assertCanEnterDesign, assertReadbackIsOpen, canEnterDesign } from './submissions.ts';
 import type { InterviewTransition } from './transitions.ts';
 import { buildInterviewEndBlocks, buildInterviewStatusBlocks } from './views/interview.ts';
 
@@ -216,6 +216,13 @@ async function showExhibit(
       const roomLinks = buildBrowserBlocks(`interviews/${record.id}`, context).map(markChatOnly);
       return { record, blocks: [buttons(NOTATION_BUTTON), ...roomLinks] };
     }
+    case 'show-readback': {
+      const { readback } = record.state;
+      return {
+        record,
+        blocks: readback ? buildTranslationBlocks(readback.review, context.channelRef.platform) : [],
+      };
+    }
     case 'show-fault-run':
       return showFaultRun(record, problem, effect.stopAtFault, context);
     case 'say':
@@ -252,6 +259,7 @@ async function prepareMove(
       };
     case 'enter-design':
       assertCanMove(state, move.type);
+      assertReadbackIsOpen(state, problem, move.readbackId);
       assertCanEnterDesign(state, problem);
       return checkCandidateDesign(move, state, problem, context);
     default:

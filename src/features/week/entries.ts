@@ -81,7 +81,7 @@ async function enterSubmission(
 async function toEnteredDesign(
   week: Week,
   learner: number,
-  { problem, text, verdict, isAssisted, at }: DesignSubmission,
+  { problem, text, verdict, isAssisted, origin, at }: DesignSubmission,
   { store, workers }: EntryServices,
 ): Promise<EnteredDesign> {
   const own = isOwnProblemId(problem) ? await store.ownProblems.get(problem) : undefined;
@@ -90,6 +90,15 @@ async function toEnteredDesign(
   if (!(await describeWeeklyProblem(problem, { store })).hasLoad)
     return { ...design, unrankedReason: 'no-load' };
   if (own?.learner === learner) return { ...design, unrankedReason: 'author' };
+  if (origin) return { ...design, unrankedReason: origin };
+  // Renaming or resizing a translation doesn't make it the learner's own text.
+  for (const earlier of await store.designSubmissions.list(learner, { problem, followUp: 0 })) {
+    if (earlier.origin !== 'translated' || earlier.verdict.verdict !== 'accepted' || earlier.at > at)
+      continue;
+    const input = { problem, followUp: 0, text: earlier.text, problemText: own?.text };
+    if (isCopyOf(outline, await workers.run(outlineJob, input)))
+      return { ...design, unrankedReason: 'translated' };
+  }
   const published = [...(await store.weekEntries.listShownOutlines(week, learner, at))];
   // A design for a follow-up often solves the original problem too.
   const answers = (await loadJudgedProblem(problem))?.designs.filter(({ isRejected }) => !isRejected) ?? [];

@@ -24,6 +24,8 @@ export const describeRanking = (hasLoad: boolean): string =>
     : 'This problem has no load, so designs have no cost and aren’t ranked.';
 
 const UNRANKED_REASONS = {
+  translated: 'translated from words',
+  assistant: 'sent by an assistant',
   copy: 'same steps as a published design',
   help: 'written after seeing an answer',
   author: 'by the problem’s author',
@@ -44,6 +46,8 @@ export function describeEntry(entry: WeekEntry | undefined): string {
   if (unrankedReason === 'no-load') return 'Your entry is accepted.';
   const cost = `Your entry costs ${formatDollars(monthlyCost)} a month.`;
   if (unrankedReason === 'author') return `${cost} It has no rank, because you wrote the problem.`;
+  if (unrankedReason === 'translated' || unrankedReason === 'assistant')
+    return `${cost} It has no rank, because it was ${UNRANKED_REASONS[unrankedReason]}.`;
   if (unrankedReason === 'copy')
     return `${cost} It counts as solved, but has the same steps as a published design. Good designs often do. To be ranked, try another approach.`;
   return unrankedReason

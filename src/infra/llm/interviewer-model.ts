@@ -38,6 +38,9 @@ export interface ModelTurnRequest {
   /** The conversation so far, in which the candidate is `user`. It should end with a `user` message. */
   readonly messages: readonly { readonly role: 'user' | 'assistant'; readonly content: string }[];
   readonly tools?: readonly ModelTool[];
+  readonly maxOutputTokens?: number;
+  /** Ends the turn with an empty text once the tools have done all that the caller needs. */
+  isFinished?(): boolean;
 }
 
 /** `unavailable` covers a slow, failing or malformed reply, and `looping` a model that never stops calling tools. */
@@ -52,6 +55,8 @@ export interface InterviewerModel {
   readonly name: string;
   /** Tells a candidate where their transcript goes. Show it before they write anything. */
   readonly notice: string;
+  /** Says the same of a design that is described outside an interview. */
+  readonly translationNotice: string;
   /** Tools may have run even if the turn fails, so keep their effects in memory until it succeeds. */
   takeTurn(request: ModelTurnRequest): Promise<ModelTurnResult>;
 }
@@ -81,10 +86,14 @@ export function createInterviewerModel(
   /** Some servers accept only the older name of the output limit and some only the newer, so the one that worked is kept. */
   let limitNames = ['max_tokens', 'max_completion_tokens'];
 
-  async function send(request: ChatCompletionRequest, signal: AbortSignal): Promise<unknown> {
+  async function send(
+    request: ChatCompletionRequest,
+    maxOutputTokens: number,
+    signal: AbortSignal,
+  ): Promise<unknown> {
     const [preferred, other] = limitNames as [string, string];
     const sendWith = (limitName: string) =>
-      requestChatCompletion({ url, key: apiKey }, { ...request, [limitName]: MAX_OUTPUT_TOKENS }, signal);
+      requestChatCompletion({ url, key: apiKey }, { ...request, [limitName]: maxOutputTokens }, signal);
     try {
       return await sendWith(preferred);
     } catch (error) {
@@ -97,15 +106,15 @@ export function createInterviewerModel(
 
   async function requestReply(
     request: ChatCompletionRequest,
-    interviewKey: string,
+    { interviewKey, maxOutputTokens = MAX_OUTPUT_TOKENS }: ModelTurnRequest,
     signal: AbortSignal,
   ): Promise<AssistantReply | ModelTurnFailure> {
     const inputTokens = estimateTokens(request);
-    const settle = await budget.reserve(interviewKey, inputTokens + MAX_OUTPUT_TOKENS);
+    const settle = await budget.reserve(interviewKey, inputTokens + maxOutputTokens);
     if (!settle) return 'over-budget';
     let response: unknown;
     try {
-      response = await send(request, signal);
+      response = await send(request, maxOutputTokens, signal);
     } catch (error) {
       // A request that timed out may still be billed in full, so its reservation stands.
       if (error instanceof HttpStatusError || !signal.aborted) await settle(0);
@@ -124,7 +133,9 @@ export function createInterviewerModel(
   return {
     name: modelName,
     notice: `A language model (${modelName}) conducts this interview, so everything that you enter in it is sent to ${describeHost(url)}.`,
-    async takeTurn({ interviewKey, instructions, messages, tools = [] }) {
+    translationNotice: `A language model (${modelName}) writes it down, so your words, the problem and any design that you are changing are sent to ${describeHost(url)}.`,
+    async takeTurn(turn) {
+      const { instructions, messages, tools = [] } = turn;
       if (breaker.isOpen()) return { failure: 'unavailable' };
       const signal = AbortSignal.timeout(timeoutMs);
       const history: ChatMessage[] = [{ role: 'system', content: instructions }, ...alternateRoles(messages)];
@@ -135,7 +146,7 @@ export function createInterviewerModel(
           tool_choice: isLast ? 'none' : 'auto',
         } as const;
         const request = { model: modelName, messages: history, ...(tools.length > 0 && toolOptions) };
-        const reply = await requestReply(request, interviewKey, signal);
+        const reply = await requestReply(request, turn, signal);
         if (typeof reply === 'string') return { failure: reply };
         if (reply.toolCalls.length === 0) {
           const text = sanitizeTurnText(reply.text);
@@ -151,6 +162,10 @@ export function createInterviewerModel(
         history.push({ role: 'assistant', content: reply.text, tool_calls: reply.toolCalls });
         for (const call of reply.toolCalls)
           history.push({ role: 'tool', tool_call_id: call.id, content: await runToolCall(call, tools) });
+        if (turn.isFinished?.()) {
+          breaker.recordSuccess();
+          return { text: '' };
+        }
       }
       onFailure('the response had no text');
       return { failure: 'unavailable' };

@@ -10,7 +10,6 @@ import {
   type FlowDesign,
   flattenStatements,
   isTableStatement,
-  STORE_TYPES,
   type Statement,
 } from '../notation/syntax.ts';
 import { quote } from './sentence.ts';
@@ -26,7 +25,13 @@ export interface DesignDecision {
   readonly question: string;
   /** The lines that make the decision, starting at 1. */
   readonly lines: readonly number[];
+  /** True for a flow that the design adds to the problem's operations. */
+  readonly isBackground?: boolean;
 }
+
+const STORAGE_QUESTION = 'Where is the data kept, under which keys, and how is each store set up and sized?';
+const askForOrder = (operation: string) =>
+  `What does ${quote(operation)} do before it replies, and in which order?`;
 
 const isWrite = (statement: Statement) => isTableStatement(statement) && statement.verb !== 'select';
 const isEffect = (statement: Statement) => isWrite(statement) || ['call', 'send'].includes(statement.verb);
@@ -58,7 +63,7 @@ function listQuestions(design: FlowDesign, flow: Flow): Record<string, string | 
   return {
     order:
       flow.trigger.kind === 'operation'
-        ? `What does ${subject} do before it replies, and in which order?`
+        ? askForOrder(flow.trigger.operation)
         : `What starts ${subject}, and what does it do, in which order?`,
     atomicity:
       statements.some((one) => isWrite(one) && isTableStatement(one) && !findCache(design, one.table)) &&
@@ -69,11 +74,10 @@ function listQuestions(design: FlowDesign, flow: Flow): Record<string, string | 
 
 /** @param design It must have no errors, but it need not pass any test. */
 export function listDecisions(design: FlowDesign): DesignDecision[] {
-  const stores = design.components.filter(({ type }) => STORE_TYPES.some((one) => one === type));
   const storage = {
     id: 'storage',
-    question: 'Where is the data kept, under which keys, and how is each store set up?',
-    lines: [...new Set([...stores, ...design.tables, ...design.caches].map(({ line }) => line))],
+    question: STORAGE_QUESTION,
+    lines: [...new Set([...design.components, ...design.tables, ...design.caches].map(({ line }) => line))],
   };
   const names = design.flows.map((flow) => describeFlow(flow).name);
   return [
@@ -81,9 +85,22 @@ export function listDecisions(design: FlowDesign): DesignDecision[] {
     ...design.flows.flatMap((flow, index) => {
       const number = names.slice(0, index + 1).filter((name) => name === names[index]).length;
       const lines = [...new Set([flow, ...flattenStatements(flow.statements)].map(({ line }) => line))];
+      const isBackground = flow.trigger.kind !== 'operation';
       return Object.entries(listQuestions(design, flow)).flatMap(([topic, question]) =>
-        question ? { id: `${names[index]}${number > 1 ? `-${number}` : ''}.${topic}`, question, lines } : [],
+        question
+          ? { id: `${names[index]}${number > 1 ? `-${number}` : ''}.${topic}`, question, lines, isBackground }
+          : [],
       );
     }),
   ];
 }
+
+/** Returns a neutral question for each of the operations that has no flow, and for the data if the design is empty. */
+export const listOmissions = ({ tables, flows }: FlowDesign, operations: readonly string[]): string[] => [
+  ...(tables.length + flows.length === 0 ? [STORAGE_QUESTION] : []),
+  ...operations
+    .filter(
+      (name) => !flows.some(({ trigger }) => trigger.kind === 'operation' && trigger.operation === name),
+    )
+    .map(askForOrder),
+];

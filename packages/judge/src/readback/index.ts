@@ -15,7 +15,7 @@ import { describeData } from './data.ts';
 import { FlowNarrator } from './flows.ts';
 import type { AddNote, ReadbackSentence } from './sentence.ts';
 
-export { type DesignDecision, listDecisions } from './decisions.ts';
+export { type DesignDecision, listDecisions, listOmissions } from './decisions.ts';
 export type { ReadbackSentence };
 
 export interface ReadbackSection {

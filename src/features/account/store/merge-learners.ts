@@ -22,6 +22,7 @@ import { scheduleTables } from '../../daily/store/schedules.ts';
 import { designTables } from '../../design/store/designs.ts';
 import { ownProblemTables } from '../../design/store/own-problems.ts';
 import { designSubmissionTables, mergeDesignAnswerViews } from '../../design/store/submissions.ts';
+import { designTranslationTables } from '../../design/store/translations.ts';
 import { certificateTables } from '../../exam/store/certificates.ts';
 import { examTables } from '../../exam/store/exams.ts';
 import { examNoticeTables } from '../../exam/store/notices.ts';
@@ -135,6 +136,7 @@ function listReassignedTables(tx: Transaction): PgTable[] {
     notices,
     exerciseAttemptTables(tx).exerciseAttempts,
     designSubmissionTables(tx).designSubmissions,
+    designTranslationTables(tx).designTranslations,
     ownProblemTables(tx).ownProblems,
     puzzlePlayTables(tx).puzzlePlays,
     draftTables(tx).drafts,

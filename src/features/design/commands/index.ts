@@ -18,6 +18,7 @@ import {
   ownProblemActions,
   readbackActions,
   stressActions,
+  translationActions,
 } from '../actions.ts';
 import { saveDesign } from '../design-cache.ts';
 import { buildNotationReply } from '../notation-help.ts';
@@ -34,6 +35,7 @@ import { buildRunReply } from './run-reply.ts';
 import { buildSavedDesignReply, savedSubcommand } from './saved.ts';
 import { stressActionHandlers, stressSubcommand } from './stress.ts';
 import { completeJudgedProblem, judgeActionHandlers, submitSubcommand } from './submit.ts';
+import { translationActionHandlers, translationEndpoints } from './translate.ts';
 
 const listHelpTitles = (query: string): string[] =>
   NOTATION_HELP.map(({ title }) => title).filter((title) =>
@@ -88,6 +90,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     ...ownProblemEndpoints,
     ...puzzleEndpoints,
     ...attackEndpoints,
+    ...translationEndpoints,
   },
   onFreeText: offerToUsePastedDesign,
   complete: (option, query) =>
@@ -104,6 +107,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       ...readbackActions,
       ...stressActions,
       ...attackActions,
+      ...translationActions,
       ...puzzleActions,
     },
     {
@@ -112,6 +116,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       ...readbackActionHandlers,
       ...stressActionHandlers,
       ...attackActionHandlers,
+      ...translationActionHandlers,
       ...puzzleActionHandlers,
       open: {
         policy: allowAll,

@@ -29,7 +29,7 @@ import { toJobInput } from '../judge/targets.ts';
 import { renderCounterexample } from '../judge/verdicts.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
 
-const targetSchema = z.object({ problem: z.string().max(200), followUp: z.int().min(0) });
+export const targetSchema = z.object({ problem: z.string().max(200), followUp: z.int().min(0) });
 const idSchema = z.object({ id: z.int().min(0) });
 
 export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
@@ -130,7 +130,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
   },
 });
 
-async function describeSubmission(
+export async function describeSubmission(
   submission: DesignSubmission,
   context: DesignContext,
 ): Promise<SubmissionDetails> {

@@ -33,6 +33,7 @@ import {
   ownProblemActions,
   readbackActions,
   stressActions,
+  translationActions,
 } from '../actions.ts';
 import type { DesignSubmission, JudgedProblemSummary, JudgeTarget, RecheckState } from '../api.ts';
 import {
@@ -47,6 +48,7 @@ import {
   isSolved,
   NO_LONGER_PASSES_EXPLANATION,
   NO_LONGER_PASSES_LABEL,
+  ORIGIN_LABELS,
   OWN_PROBLEM_EXPLANATION,
   OWN_PROBLEM_STATE_LABELS,
   PROBLEM_STATUS_LABELS,
@@ -113,6 +115,21 @@ const createHintButtons = (target: ResolvedTarget, index = 0): Button[] =>
         {
           action: judgeActions.hint.id({ ...toActionArgs(target), index }),
           label: index === 0 ? 'Hint' : 'Next hint',
+        },
+      ]
+    : [];
+
+/** An assistant translates for itself, so nothing that comes over MCP is sent to the operator's model. */
+const createDescribeButtons = (
+  target: JudgeTarget,
+  { translatorModel, channelRef }: DesignContext,
+  step?: 'change',
+): Button[] =>
+  translatorModel && channelRef.platform !== 'mcp'
+    ? [
+        {
+          action: translationActions.describe.id({ ...toActionArgs(target), step }),
+          label: step ? 'Describe a change' : 'Describe in words',
         },
       ]
     : [];
@@ -249,6 +266,7 @@ export async function buildBriefReply(target: ResolvedTarget, context: DesignCon
     ),
     buttons(
       writeButton,
+      ...createDescribeButtons(target, context),
       ...(latestSubmission || hasDraft(target, context)
         ? [{ action: createWriteButton(target, undefined, context).action, label: 'Start over' }]
         : []),
@@ -372,7 +390,13 @@ export async function buildSubmissionReply(
   const isAccepted = verdict.verdict === 'accepted';
   const hasMistakes = verdict.errors.length > 0;
   const fitsInForm = submission.text.length < PLATFORM_TRAITS[context.channelRef.platform].maxFieldLength;
-  const editButton = await (showsText ? createWriteButton : createDraftButton)(target, submission, context);
+  // A translation doesn't replace the learner's draft.
+  const isTranslated = submission.origin === 'translated';
+  const editButton = await (showsText || isTranslated ? createWriteButton : createDraftButton)(
+    target,
+    submission,
+    context,
+  );
   const isProof = isAccepted && own?.isGroupCopy === false && !isOutdated && target.followUp === 0;
   const nextSteps = isAccepted
     ? [
@@ -388,6 +412,7 @@ export async function buildSubmissionReply(
         own ? createBriefButton(target) : PROBLEMS_BUTTON,
       ]
     : [
+        ...(isTranslated ? createDescribeButtons(target, context, 'change') : []),
         editButton,
         ...(hasMistakes ? [] : createHintButtons(target)),
         NOTATION_BUTTON,
@@ -402,6 +427,7 @@ export async function buildSubmissionReply(
     ...(isProof
       ? [text('**Your problem is proven.** Audit it to see what its rules catch and what they miss.')]
       : []),
+    ...(submission.origin ? [footnote(`${ORIGIN_LABELS[submission.origin]}, so it is never ranked.`)] : []),
     ...(isOutdated ? [text('**The problem has changed since this verdict.**')] : []),
     ...(showsText && fitsInForm ? [code(submission.text)] : []),
     ...(fitsInForm
@@ -470,7 +496,14 @@ export async function buildHistoryReply(
     `${index + 1}. ${formatVerdictTitle(one.verdict)}${isNoLongerPassing(one) ? formatRecheckState('failing') : ''}${one.isDisputed ? ' (disputed)' : ''}`;
   return privateReply(
     heading(`${formatTargetTitle(target)}: your submissions`),
-    text(submissions.map((one, index) => `${formatEntry(one, index)}, ${formatTimeTag(one.at)}`).join('\n')),
+    text(
+      submissions
+        .map(
+          (one, index) =>
+            `${formatEntry(one, index)}, ${formatTimeTag(one.at)}${one.origin ? ` · ${ORIGIN_LABELS[one.origin]}` : ''}`,
+        )
+        .join('\n'),
+    ),
     {
       kind: 'select',
       action: judgeActions.submission.id(),

@@ -4,7 +4,15 @@ import { formatReadback, type ReadbackSection } from '@quorum/judge/readback';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, footnote, heading, type MessageBlock, privateReply, text } from '../../../chat/index.ts';
+import {
+  buttons,
+  footnote,
+  heading,
+  type MessageBlock,
+  type Platform,
+  privateReply,
+  text,
+} from '../../../chat/index.ts';
 import type { readbackActions } from '../actions.ts';
 import { readbackJob } from '../jobs.ts';
 import { requireSubmission } from '../judge/submissions.ts';
@@ -19,9 +27,14 @@ const formatSection = ({ title, sentences }: ReadbackSection): string =>
     '\n',
   );
 
-function buildReadbackBlocks(sections: readonly ReadbackSection[]): MessageBlock[] {
+export function buildReadbackBlocks(
+  sections: readonly ReadbackSection[],
+  platform: Platform,
+): MessageBlock[] {
   const paragraphs = sections.map(formatSection);
-  if (paragraphs.join('').length <= MAX_INLINE_LENGTH) return paragraphs.map(buildJudgeText);
+  const hasLengthLimit = platform === 'discord' || platform === 'slack';
+  if (!hasLengthLimit || paragraphs.join('').length <= MAX_INLINE_LENGTH)
+    return paragraphs.map(buildJudgeText);
   const bytes = new TextEncoder().encode(formatReadback(sections));
   return [
     text('It is too long for a message, so here it is as a file.'),
@@ -41,7 +54,7 @@ export const readbackActionHandlers: ActionHandlers<typeof readbackActions, Desi
         throw new UserError('That design has mistakes in its text. Submit it again to see them.');
       return privateReply(
         heading('Your design in plain English'),
-        ...buildReadbackBlocks(sections),
+        ...buildReadbackBlocks(sections, context.channelRef.platform),
         footnote(
           `${escapeDisplayName(target.title)}. This says what the design does, and not whether it is right.`,
         ),

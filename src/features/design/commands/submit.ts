@@ -158,7 +158,13 @@ async function judgeAndReply(
   const target = await requireUnlockedTarget(request, context);
   if (looksLikeDrawing(source)) return buildImportReply(target, source, context);
   const designText = await saveAsDraft(target, source, context, openedHash);
-  const { submission, notice } = await submitDesign(target, designText, context);
+  return replyWithVerdict(await submitDesign(target, designText, context), context);
+}
+
+export async function replyWithVerdict(
+  { submission, notice }: Awaited<ReturnType<typeof submitDesign>>,
+  context: DesignContext,
+): Promise<Reply> {
   // An assistant needs the steps to explain the verdict.
   const offersAttack =
     context.channelRef.platform !== 'mcp' && (await attackSubmission(submission, [], context)) !== undefined;

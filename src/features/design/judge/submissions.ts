@@ -92,11 +92,14 @@ export async function assertNotInterviewedOn(
 
 export async function describeJudgedProblem(
   target: ResolvedTarget,
-  { store, learner }: JudgeContext,
+  { store, learner, translatorModel }: JudgeContext,
 ): Promise<JudgedProblemDetails> {
   const progress = await store.designSubmissions.listProgress(learner.id);
   const submissions = await store.designSubmissions.list(learner.id, target);
-  const details = buildProblemDetails(target, submissions, (part) => getProblemStatus(progress, part));
+  const details = {
+    ...buildProblemDetails(target, submissions, (part) => getProblemStatus(progress, part)),
+    translationNotice: translatorModel?.translationNotice,
+  };
   if (!target.own) return details;
   const { version, isGroupCopy } = target.own;
   const isProven = isGroupCopy || (await store.ownProblems.findProof(target.own)) !== undefined;
@@ -113,6 +116,7 @@ export async function submitDesign(
   request: JudgeTarget,
   text: string,
   context: JudgeContext,
+  { isTranslated = false } = {},
 ): Promise<{ submission: DesignSubmission; notice: readonly MessageBlock[] }> {
   const { store, learner, eventKey, now } = context;
   const startedAt = now();
@@ -126,8 +130,21 @@ export async function submitDesign(
     verdict,
     problemVersion: target.own?.version,
     isAssisted: await checkIsAssisted(target, text, context),
+    origin: isTranslated ? 'translated' : await findOrigin(target, text, context),
   });
   return { submission, notice: (await context.onDesignSubmitted?.(submission, context, startedAt)) ?? [] };
+}
+
+/** A translation stays one if it is submitted again as text. */
+async function findOrigin(
+  target: JudgeTarget,
+  text: string,
+  { store, learner, channelRef }: JudgeContext,
+): Promise<DesignSubmission['origin']> {
+  const earlier = await store.designSubmissions.list(learner.id, target);
+  if (earlier.some((one) => one.origin === 'translated' && hashDesign(one.text) === hashDesign(text)))
+    return 'translated';
+  return channelRef.platform === 'mcp' ? 'assistant' : undefined;
 }
 
 async function checkIsAssisted(target: ResolvedTarget, text: string, { store, learner, now }: JudgeContext) {

@@ -42,6 +42,7 @@ export const designSubmissionTables = defineTables((schema) => {
       verdict: json<Verdict>().notNull(),
       recheck: json<Verdict>(),
       problemVersion: text(),
+      origin: text().$type<NonNullable<DesignSubmission['origin']>>(),
     },
     (t) => [
       uniqueIndex('design_submissions_event').on(t.event),
@@ -85,6 +86,7 @@ function toSubmission(row: RowOf<typeof designSubmissionTables, 'designSubmissio
     verdict,
     ...(recheck && { recheck }),
     ...(problemVersion && { problemVersion }),
+    ...(row.origin && { origin: row.origin }),
     isAssisted,
     isDisputed,
   };

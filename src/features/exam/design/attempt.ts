@@ -57,6 +57,10 @@ export async function submitExamDesign(
   context: ExamContext,
 ): Promise<DesignExam> {
   const { store, learner, now } = context;
+  if (context.channelRef.platform === 'mcp')
+    throw new UserError(
+      'The design exam counts toward a certificate, so it takes no design from an assistant. Submit yours in the web app, Discord or Slack. This didn’t use up your attempt.',
+    );
   let attempt = findCurrentDesignAttempt(await store.exams.listDesignAttempts(learner.id), now());
   if (attempt?.task && attempt.seed === taskId && attempt.passed === null) {
     const verdict = await judgeInWorker(attempt.task, text, context);

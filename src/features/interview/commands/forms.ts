@@ -105,6 +105,22 @@ export async function handleInterviewDesignForm(
   return response;
 }
 
+export async function confirmReadback(
+  { args: { interviewId, readbackId } }: ActionInteraction<MockInterviewActionArgs<'adopt'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { readback, design = '' } = (await loadInterview(interviewId, context)).state;
+  // If an earlier attempt at this request entered the design, the readback is gone. Otherwise the move checks its id.
+  const text = readback?.design ?? design;
+  const response = await playMove(
+    interviewId,
+    { type: 'enter-design', text, shouldSubmit: true, readbackId },
+    context,
+  );
+  await saveEnteredDesign(interviewId, text, undefined, context);
+  return response;
+}
+
 /**
  * A form must open without a database query. This shows and caches the design first, so that the next button
  * can open the form.

@@ -5,6 +5,7 @@ import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
 import { privateReply, type Reply, reply } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
+import { CORRECTION_PROMPT } from '../../design/index.ts';
 import {
   interviewAnswerPolicy,
   interviewCandidatePolicy,
@@ -51,10 +52,12 @@ import {
 import { debriefWithoutRemainingVotes } from './debrief.ts';
 import { assistantInterviewerEndpoint } from './endpoints/assistant.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
+import { translateEndpoint } from './endpoints/translate.ts';
 import { buildSelfAssessmentForm, saveInterviewSelfAssessment, saveInterviewStarRating } from './feedback.ts';
 import {
   buildInterviewAnswerForm,
   buildInterviewDesignForm,
+  confirmReadback,
   handleInterviewDesignForm,
   showAndCacheInterviewDesign,
   showDesignBrief,
@@ -182,7 +185,11 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       run: (_input, context) => showInterviewHistory(context),
     }),
   },
-  endpoints: { ...interviewEndpoints, 'mock/interviewer': assistantInterviewerEndpoint },
+  endpoints: {
+    ...interviewEndpoints,
+    'mock/interviewer': assistantInterviewerEndpoint,
+    'mock/translate': translateEndpoint,
+  },
   onThreadMessage: (message, context) =>
     parseThreadSubject(message.threadSubject) === undefined
       ? handleInterviewThreadMessage(message, context)
@@ -248,6 +255,13 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       policy: interviewAnswerPolicy,
       ackMode: 'reply',
       run: handleInterviewDesignForm,
+    },
+    adopt: { policy: interviewAnswerPolicy, ackMode: 'reply', run: confirmReadback },
+    correct: {
+      policy: interviewAnswerPolicy,
+      ackMode: 'reply',
+      run: ({ args: { interviewId, readbackId } }, context) =>
+        playMove(interviewId, { type: 'translate', prompt: CORRECTION_PROMPT, readbackId }, context),
     },
     brief: { policy: interviewRoomPolicy, ackMode: 'private', run: showDesignBrief },
     hint: createMoveHandler('hint'),

@@ -14,7 +14,15 @@ import type { Verdict } from '@quorum/judge/verdict';
 import { formatThousands, joinWithAnd } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
-import { type Button, buttons, code, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
+import {
+  type Button,
+  buttons,
+  code,
+  footnote,
+  type MessageBlock,
+  markChatOnly,
+  text,
+} from '../../../chat/index.ts';
 import { INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/index.ts';
 import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
@@ -23,6 +31,7 @@ import {
   buildVerdictBlocks,
   createDesignRunConfig,
   type DesignSubmission,
+  ORIGIN_LABELS,
   saveDesign,
   submitDesign,
 } from '../../design/index.ts';
@@ -53,6 +62,8 @@ export interface DesignTask {
 export interface DesignEntry {
   readonly text: string;
   readonly shouldSubmit: boolean;
+  /** Present if the design is a translation that the candidate has confirmed. */
+  readonly readbackId?: string;
 }
 
 export const NOTATION_BUTTON: Button = {
@@ -70,7 +81,7 @@ export const getTaskId = (interview: InterviewState, { id }: Problem): string =>
 export const getLoadedStarter = (taskId: string): string | undefined => loadedTasks.get(taskId)?.starter;
 
 /** @throws InvalidInputError if the judge doesn't have the problem. */
-async function loadDesignTask(interview: InterviewState, problem: Problem): Promise<DesignTask> {
+export async function loadDesignTask(interview: InterviewState, problem: Problem): Promise<DesignTask> {
   const taskId = getTaskId(interview, problem);
   const loaded = loadedTasks.get(taskId);
   if (loaded) return loaded;
@@ -140,7 +151,7 @@ export async function findDesignInMessage(
  * @throws UserError if the text is empty or too long, or InvalidInputError if the worker pool turns it down.
  */
 export async function checkCandidateDesign(
-  { text: designText, shouldSubmit }: DesignEntry,
+  { text: designText, shouldSubmit, readbackId }: DesignEntry,
   interview: InterviewState,
   problem: Problem,
   context: InterviewContext,
@@ -154,7 +165,7 @@ export async function checkCandidateDesign(
     text: designText,
   });
   const designId = await saveDesign(createDesignRunConfig(designText), context);
-  const entered = { type: 'enter-design', design: designText, designId } as const;
+  const entered = { type: 'enter-design', design: designText, designId, readbackId } as const;
   if (mistakes.length > 0)
     return {
       move: { ...entered, note: 'The text has mistakes, so I didn’t submit it, and it cost you nothing.' },
@@ -179,7 +190,9 @@ export async function checkCandidateDesign(
     return { move: { ...entered, features, probes, note }, buildDesignBlocks: echoDesign };
   }
   const target = { problem: problem.id, followUp: getFollowUpNumber(interview) };
-  const { submission } = await submitDesign(target, designText, context);
+  const { submission } = await submitDesign(target, designText, context, {
+    isTranslated: readbackId !== undefined || interview.isTranslated,
+  });
   const { id, verdict } = submission;
   return {
     move: {
@@ -201,11 +214,12 @@ const buildMistakeBlocks = (designText: string, mistakes: readonly NotationError
 ];
 
 const buildJudgedDesignBlocks = async (
-  { id, text: designText, verdict }: DesignSubmission,
+  { id, text: designText, verdict, origin }: DesignSubmission,
   context: InterviewContext,
 ): Promise<MessageBlock[]> => [
   code(designText),
   ...(await buildVerdictBlocks(verdict, context)),
+  ...(origin ? [footnote(ORIGIN_LABELS[origin])] : []),
   buttons({ action: crossFeatureActions.judge.dispute.id({ submissionId: id }), label: 'Dispute' }),
 ];
 

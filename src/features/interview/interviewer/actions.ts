@@ -26,7 +26,7 @@ import type { InterviewContext } from '../services.ts';
 import { findRubricPoint } from '../stages.ts';
 import { applyInterviewMove } from '../state-machine.ts';
 import type { TranscriptLine } from '../store/interviews.ts';
-import { describeSubmissions, hasDesignTask } from '../submissions.ts';
+import { assertCanEnterDesign, describeSubmissions, hasDesignTask } from '../submissions.ts';
 import type { InterviewTransition } from '../transitions.ts';
 import { formatBrief, formatFacts, formatSectionGuide } from './brief.ts';
 
@@ -35,6 +35,8 @@ export interface RefereeSession {
   interview: InterviewState;
   /** What Quorum itself has to tell the candidate, such as a check's question. */
   announcement?: readonly InterviewEffect[];
+  /** Set once the operator's model has asked for a translation, which ends its turn. */
+  needsTranslation?: true;
   readonly problem: Problem;
   readonly transcript: readonly TranscriptLine[];
 }
@@ -199,8 +201,21 @@ const moveOn = {
   },
 } satisfies InterviewerAction;
 
-function assertCanAnnounce({ interview, problem, announcement }: RefereeSession): void {
-  if (announcement !== undefined || getOpenCheck(interview, problem))
+/** Only the operator's model has this action, because an assistant writes its own translations. */
+export const translateDesign = {
+  description:
+    'Have the candidate’s words written down for the judge. Use this as soon as they have described their tables, their design or a change to it, answered Quorum’s questions about it, or corrected a readback, and before you challenge any of it. It ends your turn.',
+  input: noInput,
+  run(_input, session) {
+    assertCanAnnounce(session);
+    assertCanEnterDesign(session.interview, session.problem);
+    session.needsTranslation = true;
+    return 'Quorum will reply to the candidate.';
+  },
+} satisfies InterviewerAction;
+
+function assertCanAnnounce({ interview, problem, announcement, needsTranslation }: RefereeSession): void {
+  if (announcement !== undefined || needsTranslation || getOpenCheck(interview, problem))
     throw new InvalidInputError(
       'The candidate has to answer the last question first. They may say “not sure.”',
     );

@@ -10,15 +10,17 @@ import type {
   ModelTurnFailure,
   ModelTurnResult,
 } from '../../../infra/llm/interviewer-model.ts';
+import { requestTranslation } from '../../design/index.ts';
 import { buildDesignTaskBlocks, findRevealedTask } from '../design/task.ts';
+import { createTranslationMove, loadTranslationSource } from '../design/translation.ts';
 import { formatReplyText, say, shouldJudgeDesign } from '../effects.ts';
 import { type InterviewState, isInterviewOver, isPractice } from '../interview.ts';
 import { applyMoveJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
-import type { InterviewMove } from '../state-machine.ts';
+import { applyInterviewMove, type InterviewMove } from '../state-machine.ts';
 import type { InterviewRecord, TranscriptLine } from '../store/interviews.ts';
 import type { InterviewTransition } from '../transitions.ts';
-import { INTERVIEWER_ACTIONS, type RefereeSession } from './actions.ts';
+import { INTERVIEWER_ACTIONS, type RefereeSession, translateDesign } from './actions.ts';
 import {
   DEBRIEF_INSTRUCTIONS,
   formatBrief,
@@ -27,6 +29,14 @@ import {
   listVerifiedResults,
 } from './brief.ts';
 import { applyCandidateTurn, canInterviewerSpeak, isCandidateTurn } from './handover.ts';
+
+const MODEL_ACTIONS: typeof INTERVIEWER_ACTIONS = {
+  ...INTERVIEWER_ACTIONS,
+  translate_design: translateDesign,
+};
+
+const TRANSLATION_FAILURE_TEXT =
+  'The language model couldn’t write that down. Everything that you said is kept, so ask me to try again, or enter the design yourself.';
 
 const MESSAGE_FORMAT =
   'User messages are JSON. `candidate` holds the candidate’s words, and `quorum` holds the referee’s report, in which `design` is the candidate’s text. Your reply goes to the candidate as it is, so write plain text. Some of the earlier interviewer turns are Quorum’s.';
@@ -76,7 +86,7 @@ export async function conductTurn(
       ? `The candidate submitted a design. ${move.note} ${gradedText}`
       : gradedText;
   // The brief is already in the instructions.
-  const actionNames = Object.keys(INTERVIEWER_ACTIONS).filter((name) => name !== 'get_brief');
+  const actionNames = Object.keys(MODEL_ACTIONS).filter((name) => name !== 'get_brief');
   const { text, failure } = await requestTurn(
     model,
     id,
@@ -89,10 +99,30 @@ export async function conductTurn(
       await context.workers.run(applyMoveJob, { state, problemId: problem.id, move, now }),
       failure,
     );
+  if (session.needsTranslation) {
+    const { interview, effects } = await translate(model, id, session, now, context);
+    return { interview, effects: [...graded.effects, ...effects] };
+  }
   return {
     interview: session.interview,
     effects: [...graded.effects, ...say(text), ...(session.announcement ?? [])],
   };
+}
+
+/** The translator gets a request of its own, because the interviewer has seen the rubric's topics and any verdict. */
+async function translate(
+  model: InterviewerModel,
+  id: number,
+  { interview, problem, transcript }: RefereeSession,
+  now: number,
+  context: InterviewContext,
+): Promise<InterviewTransition> {
+  const source = await loadTranslationSource(interview, problem, transcript);
+  const reviewed = await requestTranslation(model, `interview:${id}`, source, context);
+  const move: InterviewMove = reviewed
+    ? createTranslationMove(reviewed, interview, context.eventKey)
+    : { type: 'translate', prompt: TRANSLATION_FAILURE_TEXT };
+  return applyInterviewMove(interview, problem, move, now);
 }
 
 function recordFailure(fallback: InterviewTransition, failure: ModelTurnFailure): InterviewTransition {
@@ -177,7 +207,8 @@ async function requestTurn(
       ),
       { role: 'user', content: JSON.stringify({ quorum }) },
     ],
-    tools: Object.entries(INTERVIEWER_ACTIONS)
+    isFinished: () => session.needsTranslation === true,
+    tools: Object.entries(MODEL_ACTIONS)
       .filter(([name]) => actionNames.includes(name))
       .map(([name, action]) => ({ ...action, name, run: (input) => action.run(input, session, context) })),
   });

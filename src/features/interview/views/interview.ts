@@ -12,6 +12,7 @@ import {
 } from '../../../chat/index.ts';
 import { INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/index.ts';
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
+import { buildConfirmationButtons } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getChoiceQuestion, type QuestionContext } from '../conversation/questions.ts';
 import { getTaskId } from '../design/task.ts';
@@ -25,7 +26,7 @@ import {
 } from '../interview.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { canEnterDesign } from '../submissions.ts';
+import { canEnterDesign, findOpenReadback } from '../submissions.ts';
 import { isFaultRunHidden } from '../transitions.ts';
 
 /** Builds the buttons for the open question's options, the time left, and the buttons for every other move. */
@@ -35,9 +36,19 @@ export function buildInterviewStatusBlocks(
   now: number,
 ): MessageBlock[] {
   return [
+    ...buildReadbackButtons(record, problem),
     ...buildOptionButtons(record, problem),
     markChatOnly(footnote(formatInterviewTimeLeft(record.state, now))),
     buildInterviewControls(record, problem),
+  ];
+}
+
+export function buildReadbackButtons({ id, state }: InterviewRecord, problem: Problem): MessageBlock[] {
+  const readback = findOpenReadback(state, problem);
+  if (!readback) return [];
+  const args = { interviewId: id, readbackId: readback.id };
+  return [
+    buildConfirmationButtons(mockInterviewActions.adopt.id(args), mockInterviewActions.correct.id(args)),
   ];
 }
 

@@ -13,9 +13,9 @@ export interface EnteredDesign {
   readonly outline: readonly string[];
   /**
    * `copy` means that it matches a published design, `help` that its author had seen the answer, `author` that they wrote
-   * the problem, and `no-load` that the problem has no load, so that no design has a cost.
+   * the problem, and `no-load` that the problem has no load, so that no design has a cost. The others are the submission's `origin`.
    */
-  readonly unrankedReason?: 'copy' | 'help' | 'author' | 'no-load';
+  readonly unrankedReason?: 'copy' | 'help' | 'author' | 'no-load' | 'translated' | 'assistant';
 }
 
 /** A way in which a design was rejected, in the problem's own words. It has nothing from the design. */

@@ -9,6 +9,7 @@ import { z } from 'zod';
 import { type Endpoint, PermissionError, UserError } from '../../../../bot/command.ts';
 import { type MessageBlock, toPlainText } from '../../../../chat/index.ts';
 import { sanitizeTurnText } from '../../../../infra/llm/interviewer-model.ts';
+import { TRANSLATION_RULES } from '../../../design/index.ts';
 import { buildDesignTaskBlocks, findDesignInMessage, findRevealedTask } from '../../design/task.ts';
 import { isInterviewOver, isPractice } from '../../interview.ts';
 import {
@@ -45,7 +46,7 @@ const ASSISTANT_INSTRUCTIONS = `${INTERVIEWER_INSTRUCTIONS}
 The user is the candidate. Reach Quorum through the actions of the ${TOOL_NAME} tool:
 1. Call start. Tell the user once that this is practice with no verified score, and that opening the tool's results will spoil it.
 2. After every message from the user, call record_message before anything else, with their exact words and your previous turn. It grades an answer to a check, and submits a design that the message contains. Never answer for them or repair their design.
-3. When the user is asked for tables or a design, call get_design_brief, and explain the notation from it. They submit a design by sending its whole text. There are no buttons.
+3. When the user is asked for tables or a design, call get_design_brief. They may send its whole text in the notation, or just describe it. Once they have described their tables, their design or a change to it, write it down with the design_translate tool, following the translation rules in that brief, before you challenge any of it. Pass on Quorum's questions or its readback, and press Confirm only when they agree with the readback. Call get_brief if that starts a new section.
 4. The first design that they submit gets no verdict at once. Quorum first asks them for several predictions about it, one at a time. Pass each one on, record the answer, and don't comment on the design until the verdict comes with the reply to the last one.
 5. At the end, call end with your debrief, and show them both the debrief and the results. ${DEBRIEF_INSTRUCTIONS}
 If you lose track, or Quorum restarts, call resume.`;
@@ -94,13 +95,13 @@ const resume = {
 
 const getDesignBrief = {
   description:
-    'Get what the judge now requires of the design, including a changed requirement, and the whole guide to its notation. The user may see both.',
+    'Get what the judge now requires of the design, including a changed requirement, the rules for translating the user’s words, and the whole guide to the notation. The user may see all of it.',
   input: z.object({}),
   async run(_input, context) {
     const record = await requirePracticeInterview(context);
     const task = await findRevealedTask(record.state, requireInterviewProblem(record));
     const brief = task ? formatBlocks(buildDesignTaskBlocks(task)) : 'There is no design task at this point.';
-    return `${brief}\n\n# The design notation\n\n${formatJudgeNotationHelp()}`;
+    return `${brief}\n\n# Translation rules\n\n${TRANSLATION_RULES}\n\n# The design notation\n\n${formatJudgeNotationHelp()}`;
   },
 } satisfies AssistantAction;
 
@@ -229,15 +230,17 @@ const toolInput = z.strictObject({
 const describeAction = ([name, { input, description }]: [string, AssistantAction]) =>
   `- ${name}(${Object.keys(input.shape).join(', ')}): ${description}`;
 
+export const assistantPolicy: Endpoint['policy'] = {
+  audienceDescription: 'an MCP assistant',
+  check(_input, { channelRef }) {
+    if (channelRef.platform !== 'mcp')
+      throw new PermissionError('This is available only to an MCP assistant.');
+  },
+};
+
 export const assistantInterviewerEndpoint: Endpoint<InterviewServices> = {
   input: toolInput,
-  policy: {
-    audienceDescription: 'an MCP assistant',
-    check(_input, { channelRef }) {
-      if (channelRef.platform !== 'mcp')
-        throw new PermissionError('This is available only to an MCP assistant.');
-    },
-  },
+  policy: assistantPolicy,
   assistantTool: {
     name: TOOL_NAME,
     description: `Conduct a practice system design interview yourself, with Quorum as the referee. Its actions are:\n${Object.entries(ASSISTANT_ACTIONS).map(describeAction).join('\n')}`,

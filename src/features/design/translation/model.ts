@@ -1,0 +1,56 @@
+/** Has the operator's language model translate. It is shown no verdict, hint or rubric, and nobody is shown its prose. */
+import { createStarter, formatJudgeNotationHelp, listBriefSections } from '@quorum/judge/notation';
+import { InvalidInputError } from '@quorum/util';
+import type { InterviewerModel } from '../../../infra/llm/interviewer-model.ts';
+import { reviewTranslationJob } from '../jobs.ts';
+import type { DesignServices } from '../services.ts';
+import type { ReviewedTranslation, TranslationSource } from './review.ts';
+import { TRANSLATION_RULES, type Translation, translationSchema } from './rules.ts';
+
+const TASK =
+  'The user message is JSON. Translate `candidateMessages` by calling write_design, even if they describe little or nothing. Where they don’t change `previousDesign`, copy its lines exactly, and those need no quotes. If `isDataModel` is true, write only stores and tables.';
+
+/** A design and its quotes are much longer than an interviewer's turn. */
+const MAX_OUTPUT_TOKENS = 4000;
+
+/**
+ * @param budgetKey What the tokens are charged to.
+ * @returns Undefined if the model fails, reaches its usage limit or writes nothing that can be read.
+ */
+export async function requestTranslation(
+  model: InterviewerModel,
+  budgetKey: string,
+  source: TranslationSource & { readonly messages: readonly string[] },
+  { workers }: Pick<DesignServices, 'workers'>,
+): Promise<ReviewedTranslation | undefined> {
+  const { brief, messages, previousDesign, isDataModel } = source;
+  let result: ReviewedTranslation | undefined;
+  let isFinished = false;
+  async function run(translation: Translation) {
+    const isFirstTry = result === undefined;
+    result = await workers.run(reviewTranslationJob, { ...translation, ...source });
+    // The candidate shouldn't have to repeat themselves because the model miscopied their words.
+    if (isFirstTry && result.hasRefusedQuotes)
+      throw new InvalidInputError(
+        `${result.notes.join(' ')} Send it again, and leave out what no words settle.`,
+      );
+    isFinished = true;
+  }
+  // A user may have written the problem, so the brief is data too.
+  const data = {
+    brief: listBriefSections(brief),
+    starter: createStarter(brief),
+    isDataModel,
+    previousDesign,
+    candidateMessages: messages,
+  };
+  await model.takeTurn({
+    interviewKey: budgetKey,
+    instructions: [TRANSLATION_RULES, TASK, formatJudgeNotationHelp()].join('\n\n'),
+    messages: [{ role: 'user', content: JSON.stringify(data) }],
+    tools: [{ name: 'write_design', description: 'Hand in the translation.', input: translationSchema, run }],
+    maxOutputTokens: MAX_OUTPUT_TOKENS,
+    isFinished: () => isFinished,
+  });
+  return result;
+}

@@ -1,0 +1,142 @@
+/** Translations outside an interview. Chat, the web app and MCP all call these functions. */
+import { DAY_MS, formatThousands } from '@quorum/util';
+import { UserError } from '../../../bot/command.ts';
+import type { JudgeTarget, PendingTranslation } from '../api.ts';
+import { reviewTranslationJob } from '../jobs.ts';
+import { findSolution, isSameTarget } from '../judge/rules.ts';
+import { requireUnlockedTarget, submitDesign } from '../judge/submissions.ts';
+import type { TargetRequest } from '../judge/targets.ts';
+import type { DesignContext, JudgeContext } from '../services.ts';
+import type { TranslationContent } from '../store/translations.ts';
+import { requestTranslation } from './model.ts';
+import type { ReviewedTranslation } from './review.ts';
+import type { Translation } from './rules.ts';
+
+/** This limits a description together with its answers and corrections. */
+const MAX_CONVERSATION_LENGTH = 30_000;
+
+const STALE_READBACK_TEXT =
+  'That readback is no longer current, so nothing was submitted. Use the latest one, or describe your design again.';
+
+/** Every confirmation of a readback has the same key, so they make one submission. */
+const getConfirmationKey = (id: number) => `translation:${id}`;
+
+/** A follow-up starts from the solution to the original problem. */
+const findStartingDesign = async ({ problem, followUp }: JudgeTarget, { store, learner }: JudgeContext) =>
+  followUp > 0
+    ? findSolution(await store.designSubmissions.list(learner.id, { problem, followUp: 0 }))?.text
+    : undefined;
+
+async function save(
+  target: JudgeTarget,
+  { design, review }: ReviewedTranslation,
+  content: TranslationContent,
+  { store, learner }: JudgeContext,
+): Promise<PendingTranslation> {
+  // A guess is not kept, so that it can be neither confirmed nor exported.
+  const id = await store.designTranslations.replace(learner.id, target, {
+    ...content,
+    design: review.kind === 'readback' ? design : undefined,
+  });
+  return { id, review };
+}
+
+/**
+ * Reviews what an assistant wrote. Quorum can't see its conversation, so the quotes remain unverified.
+ *
+ * @throws UserError or InvalidInputError if the problem is unavailable or the text has mistakes.
+ */
+export async function receiveTranslation(
+  request: TargetRequest,
+  translation: Translation,
+  context: JudgeContext,
+) {
+  const target = await requireUnlockedTarget(request, context);
+  const source = { brief: target.summary.brief, previousDesign: await findStartingDesign(target, context) };
+  const reviewed = await context.workers.run(reviewTranslationJob, { ...translation, ...source });
+  return { ...(await save(target, reviewed, {}, context)), notes: reviewed.notes };
+}
+
+/**
+ * Has the operator's model translate a description.
+ *
+ * @param continues Whether the message adds to the learner's last description for this problem.
+ * @throws UserError if there is no model or it fails. The earlier messages stay as they were.
+ */
+export async function describeDesign(
+  request: JudgeTarget,
+  message: string,
+  continues: boolean,
+  context: DesignContext,
+): Promise<PendingTranslation> {
+  const { translatorModel, store, learner, now } = context;
+  if (!translatorModel)
+    throw new UserError('This server has no language model, so write the design in the notation.');
+  if (message.trim() === '') throw new UserError('The description was empty. Write a few sentences.');
+  if (await store.exams.isTakingExam(learner.id, now()))
+    throw new UserError('Describing a design in words is unavailable during an exam.');
+  const target = await requireUnlockedTarget(request, context);
+  const earlier = (continues && (await loadConversation(target, context))) || {
+    previousDesign: await findStartingDesign(target, context),
+  };
+  const content = { ...earlier, messages: [...(earlier.messages ?? []), message] };
+  if (content.messages.join('').length > MAX_CONVERSATION_LENGTH)
+    throw new UserError(
+      `A description and its corrections can have ${formatThousands(MAX_CONVERSATION_LENGTH)} characters in all. Start a new one.`,
+    );
+  const budgetKey = `translation:${learner.id}:${Math.floor(now() / DAY_MS)}`;
+  const reviewed = await requestTranslation(
+    translatorModel,
+    budgetKey,
+    { ...content, brief: target.summary.brief },
+    context,
+  );
+  if (!reviewed)
+    throw new UserError(
+      'The language model couldn’t write that down, so nothing was submitted. Try again, or write the design in the notation.',
+    );
+  return save(target, reviewed, content, context);
+}
+
+async function loadConversation(
+  target: JudgeTarget,
+  { store, learner }: JudgeContext,
+): Promise<Omit<TranslationContent, 'design'> | undefined> {
+  const latest = (await store.designTranslations.list(learner.id)).find((one) => isSameTarget(one, target));
+  if (!latest) return undefined;
+  const { design, ...content } = latest.content;
+  return (await store.designSubmissions.findByEvent(getConfirmationKey(latest.id)))
+    ? { ...content, previousDesign: design, judgedMessageCount: content.messages?.length }
+    : content;
+}
+
+async function requireReadback(id: number, { store, learner }: JudgeContext) {
+  const stored = (await store.designTranslations.list(learner.id)).find((one) => one.id === id);
+  if (stored?.content.design === undefined) throw new UserError(STALE_READBACK_TEXT);
+  return { ...stored, design: stored.content.design };
+}
+
+/**
+ * Submits exactly the text that was read back. It is safe to repeat.
+ *
+ * @throws UserError if the readback is someone else's, or has been replaced or withdrawn.
+ */
+export async function confirmTranslation(id: number, context: JudgeContext) {
+  const stored = await requireReadback(id, context);
+  const target = await requireUnlockedTarget(stored, context);
+  return submitDesign(
+    target,
+    stored.design,
+    { ...context, eventKey: getConfirmationKey(id) },
+    { isTranslated: true },
+  );
+}
+
+/** Keeps a readback that the learner has called wrong from being confirmed. */
+export async function withdrawTranslation(id: number, context: JudgeContext): Promise<void> {
+  const stored = await requireReadback(id, context);
+  await context.store.designTranslations.replace(context.learner.id, stored, {
+    ...stored.content,
+    design: undefined,
+  });
+}

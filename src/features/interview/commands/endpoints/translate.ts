@@ -1,0 +1,81 @@
+/** The MCP tool that takes a translation. It serves practice too, but lives here because interviews build on designs. */
+import { z } from 'zod';
+import { type Endpoint, UserError } from '../../../../bot/command.ts';
+import { footnote, type MessageBlock } from '../../../../chat/index.ts';
+import { getProblemCatalog } from '../../../../content/problems/index.ts';
+import { parseTargetName } from '../../../../content/problems/judged-targets.ts';
+import {
+  buildAssistantTranslationBlocks,
+  receiveTranslation,
+  reviewTranslationJob,
+  type Translation,
+  type TranslationReview,
+  translationSchema,
+} from '../../../design/index.ts';
+import { createTranslationMove, loadTranslationSource } from '../../design/translation.ts';
+import type { InterviewContext, InterviewServices } from '../../services.ts';
+import type { InterviewRecord } from '../../store/interviews.ts';
+import { applyAndSaveMove, buildReplyContent, requireInterviewProblem } from '../../turn.ts';
+import { buildReadbackButtons } from '../../views/interview.ts';
+import { assistantPolicy } from './assistant.ts';
+
+const input = z.object({
+  problem: z
+    .string()
+    .max(200)
+    .optional()
+    .describe('Such as payments or payments:follow-up. Omit it in an interview.'),
+  ...translationSchema.shape,
+});
+
+const NEXT_STEPS: Readonly<Record<TranslationReview['kind'], string>> = {
+  questions:
+    'Ask the user these questions without suggesting answers or showing your design. Then send the whole translation again.',
+  readback:
+    'Show the user this readback unchanged. Press Confirm only once they say that it is what they meant.',
+};
+
+const buildAssistantNote = ({ review, notes }: { review: TranslationReview; notes: readonly string[] }) =>
+  footnote(['For the assistant only:', ...notes, NEXT_STEPS[review.kind]].join(' '));
+
+async function translateInInterview(
+  record: InterviewRecord,
+  translation: Translation,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  const { id, state } = record;
+  const problem = requireInterviewProblem(record);
+  const source = await loadTranslationSource(
+    state,
+    problem,
+    await context.store.interviews.getTranscript(id),
+  );
+  const reviewed = await context.workers.run(reviewTranslationJob, { ...translation, ...source });
+  const result = await applyAndSaveMove(
+    id,
+    createTranslationMove(reviewed, state, context.eventKey),
+    context,
+  );
+  const { blocks } = await buildReplyContent(result, context);
+  return [...blocks, ...buildReadbackButtons(result.record, problem), buildAssistantNote(reviewed)];
+}
+
+export const translateEndpoint: Endpoint<InterviewServices> = {
+  input,
+  policy: assistantPolicy,
+  assistantTool: {
+    name: 'design_translate',
+    description:
+      'Write down a design that the user described in words or drew, bugs included, and quote their words for each decision. Read the translation rules that come with the brief first. Returns either questions for the user or a readback for them to confirm. Nothing is judged until they do. In an interview, record their messages first.',
+  },
+  async run({ problem, ...translation }: z.infer<typeof input>, context) {
+    const request = problem ? parseTargetName(problem) : undefined;
+    const record = await context.store.interviews.findActive(context.learner.id);
+    if (record && (!request || getProblemCatalog().find(request.problem)?.id === record.state.problem))
+      return { blocks: await translateInInterview(record, translation, context) };
+    if (!request)
+      throw new UserError('No interview is in progress, so name the problem, such as `payments`.');
+    const received = await receiveTranslation(request, translation, context);
+    return { blocks: [...buildAssistantTranslationBlocks(received), buildAssistantNote(received)] };
+  },
+};
