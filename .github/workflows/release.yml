@@ -1,4 +1,5 @@
-# Builds and tests the package and the container image. It publishes neither: they are only attached to the workflow's run.
+# Builds and tests the package, the assistant bundles and plugins, and the container image. It publishes nothing:
+# they are only attached to the workflow's run.
 name: Release
 
 on:
@@ -32,6 +33,29 @@ jobs:
         with:
           name: package
           path: quorum-*.tgz
+          if-no-files-found: error
+
+  assistant:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    strategy:
+      matrix:
+        # Every target is built and validated here, but only linux-x64 can be started.
+        target: [darwin-arm64, darwin-x64, linux-arm64, linux-x64, win32-x64]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm run package:assistant -- ${{ matrix.target }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: assistant-${{ matrix.target }}
+          path: |
+            dist/assistant/*.mcpb
+            dist/assistant/*.zip
           if-no-files-found: error
 
   image:

@@ -21,6 +21,10 @@ const EXCUSES: readonly (readonly [command: RegExp, reason: string])[] = [
     /^npm (run package$|install (-g|--global) )/,
     'It builds or installs the package, as `npm run task -- try-package` does.',
   ],
+  [
+    /^(npm run package:assistant|claude plugin install)\b/,
+    'It downloads packages. The release workflow builds the plugin and installs it.',
+  ],
   [/^npm run build$/, 'It would replace the build that is being tested. Every test run starts with it.'],
   [/^npm run build:demo\b/, 'It builds a whole site. tests/e2e/web/demo.test.ts runs its script.'],
   [/quorum model install\b/, 'It downloads a model. .ci/run runs it.'],

@@ -64,9 +64,9 @@ function createManifest(target: Target): object {
   };
 }
 
-/** Extracts a package, or only its `paths`, into a new folder. Returns the tarball's hash in a lock file's format. */
+/** Extracts a package, or only its `paths`, into a folder. Returns the tarball's hash in a lock file's format. */
 function extractPackage(specifier: string, folder: string, paths: string[] = []): string {
-  fs.mkdirSync(folder);
+  fs.mkdirSync(folder, { recursive: true });
   const name = runNpm(PROJECT_ROOT, ['pack', specifier, '--pack-destination', folder]).trim();
   run(folder, 'tar', ['-xzf', name, '--strip-components=1', ...paths.map((path) => `package/${path}`)]);
   const digest = hash('sha512', fs.readFileSync(join(folder, name)), 'base64');
@@ -74,10 +74,10 @@ function extractPackage(specifier: string, folder: string, paths: string[] = [])
   return `sha512-${digest}`;
 }
 
-function addNode(target: Target, folder: string): void {
+function addNodeFile(target: Target, path: string, folder: string): void {
   const name = NODE_PACKAGES[target];
   const { version, integrity } = readProjectJson('package-lock.json').packages[`node_modules/${name}`];
-  const actual = extractPackage(`${name}@${version}`, join(folder, 'node'), [getNodePath(target), 'LICENSE']);
+  const actual = extractPackage(`${name}@${version}`, join(folder, 'node'), [path]);
   assert.equal(actual, integrity, `${name} differs from the lock file.`);
 }
 
@@ -118,7 +118,9 @@ function addDependencies(target: Target, folder: string): void {
 /** Writes the npm package's files to a new folder, with everything that they need to run on `target`. */
 export function stageBundle(target: Target, folder: string): void {
   extractPackage('.', folder);
-  addNode(target, folder);
+  addNodeFile(target, getNodePath(target), folder);
+  // The Windows package leaves out Node's license.
+  addNodeFile(target === 'win32-x64' ? 'linux-x64' : target, 'LICENSE', folder);
   addDependencies(target, folder);
   fs.copyFileSync(join(import.meta.dirname, 'start.sh'), join(folder, 'start.sh'));
   writeJson(join(folder, 'manifest.json'), createManifest(target));
