@@ -54,7 +54,7 @@ function coerce(value: unknown, schema: JsonSchema): unknown {
 
 function coerceString(value: unknown, schema: JsonSchema): unknown {
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
-  if (typeof value !== 'string') return value;
+  if (typeof value !== 'string') return value ?? '';
   const parsed = parseJson(value);
   // A name or a whole file in quotation marks was encoded twice, but a sentence may be a real quotation.
   const text = typeof parsed === 'string' && /^\S*$|^\/|\n/.test(parsed) ? parsed : value;

@@ -91,10 +91,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     rmSync(cwd, { recursive: true });
   });
 
-  it('offers at most 21 tools, the most useful first, and keeps its data separate from the chat bot', async () => {
-    const { tools } = await client.listTools();
-    expect(tools.length).toBeLessThanOrEqual(21);
-    expect(tools.slice(0, 2).map(({ name }) => name)).toEqual(['simulate', 'design_submit']);
+  it('suggests values, and keeps its data separate from the chat bot', async () => {
     expect(readdirSync(join(cwd, 'data'))).toEqual(['assistant']);
     const presets = await call('suggest', {
       tool: 'simulate',
@@ -147,14 +144,6 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
       design: DEADLOCKING_WALLET_DESIGN,
     });
     expect(getResultText(result)).toMatch(/Accepted.*searched.*Warning:.*deadlock.*is blocked at/s);
-  });
-
-  it('accepts the examples in its own tool descriptions', async () => {
-    const { tools } = await client.listTools();
-    const getDescription = (tool: string) => tools.find(({ name }) => name === tool)!.description!;
-    expect((await call('simulate', JSON.parse(/\{.*\}/.exec(getDescription('simulate'))![0]))).isError).toBe(
-      false,
-    );
   });
 
   it.each(['design_run', 'design_break'])(

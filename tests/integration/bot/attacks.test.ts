@@ -56,6 +56,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'assess/rate': { attemptId: 1, stars: 1 },
     'design/attack': { id: 1, moves: [] },
     'design/audit-problem': ownProblem,
+    'design/brief': { problem: '<ownProblem>' },
     'design/deep-check': { id: 1 },
     'design/delete-problem': ownProblem,
     'design/own-problem': ownProblem,

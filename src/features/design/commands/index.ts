@@ -23,6 +23,7 @@ import {
 import { saveDesign } from '../design-cache.ts';
 import { buildNotationReply } from '../notation-help.ts';
 import type { DesignServices } from '../services.ts';
+import { assistantBriefEndpoint } from './assistant-brief.ts';
 import { attackActionHandlers, attackEndpoints } from './attack.ts';
 import { designEndpoints } from './endpoints.ts';
 import { judgeEndpoints } from './judge-endpoints.ts';
@@ -85,6 +86,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
   },
   removed: removedDesignInputs,
   endpoints: {
+    'design/brief': assistantBriefEndpoint,
     ...designEndpoints,
     ...judgeEndpoints,
     ...ownProblemEndpoints,

@@ -1,0 +1,49 @@
+/** The MCP tool that gives an assistant everything that it needs to write a design down. */
+import { formatJudgeNotationHelp } from '@quorum/judge/notation';
+import { z } from 'zod';
+import { allowAll, type Endpoint } from '../../../bot/command.ts';
+import { code, heading, type Reply, text } from '../../../chat/index.ts';
+import { parseTargetName } from '../../../content/problems/judged-targets.ts';
+import { requireUnlockedTarget } from '../judge/submissions.ts';
+import type { DesignServices } from '../services.ts';
+import { TRANSLATION_RULES } from '../translation/rules.ts';
+import { buildBriefReply, buildProblemListReply } from './judge-replies.ts';
+
+const input = z.strictObject({
+  problem: z
+    .string()
+    .max(200)
+    .optional()
+    .describe(
+      'Such as payments, payments:follow-up or the ID of the user’s own problem (default: list them)',
+    ),
+});
+
+/** The controls lead to the answer and to a form that skips the readback, and a translator should use neither. */
+const listReadableBlocks = ({ blocks }: Reply) =>
+  blocks.filter(({ kind }) => !['buttons', 'select', 'image'].includes(kind));
+
+export const assistantBriefEndpoint: Endpoint<DesignServices> = {
+  input,
+  policy: allowAll,
+  assistantTool: {
+    name: 'design_brief',
+    description:
+      'Start here to practice a system design or have one checked. Returns a problem’s requirements, a starter, the rules for design_translate and the whole notation. Without a problem, it lists them. If the user asks for a hint or the answer, pass /design submit and the problem to the command tool.',
+  },
+  async run({ problem }: z.infer<typeof input>, context) {
+    if (!problem) return { blocks: listReadableBlocks(await buildProblemListReply(context)) };
+    const target = await requireUnlockedTarget(parseTargetName(problem), context);
+    return {
+      blocks: [
+        ...listReadableBlocks(await buildBriefReply(target, context)),
+        heading('Starter'),
+        code(target.summary.starter),
+        heading('Translation rules'),
+        text(TRANSLATION_RULES),
+        heading('The design notation'),
+        text(formatJudgeNotationHelp()),
+      ],
+    };
+  },
+};
