@@ -34,6 +34,9 @@ export function ScoresPanel({ scores }: { readonly scores: readonly RecentScore[
           );
         })}
       </ul>
+      {scores.some(({ kind }) => kind === 'interview') && (
+        <p className="hint">An interview’s score covers only the judged parts, which its scorecard lists.</p>
+      )}
     </Panel>
   );
 }

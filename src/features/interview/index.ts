@@ -11,7 +11,7 @@
  *    and `thread.ts` checks what the bot can hear.
  * 5. `design/` takes the candidate's design to the judge and gets the questions about it, and `fault-run.ts` injects a
  *    fault into a protocol. `submissions.ts` has the rules for what a design earns, and `retakes.ts` for what a retake asks.
- * 6. `rubric.ts` and `score.ts` turn verified results into a scorecard, which `scorecard/` draws.
+ * 6. `rubric.ts` and `score.ts` turn verified results into a scorecard, which `scorecard/` draws. `scope.ts` says what it covers.
  * 7. `participants.ts` and `kit.ts` cover pairs and panels, `access.ts` says who may do what, and `scheduling/`
  *    arranges meetings.
  * 8. `commands/` is the chat interface, and `store/` holds interviews and meetings. `commands/endpoints/` serves
@@ -28,6 +28,7 @@ export {
   listToldStories,
   RETELLING_DAYS,
 } from './behavioral/round.ts';
+export { computeScoreCoverage, loadInterviewScope } from './scope.ts';
 export { getVerifiedScore } from './score.ts';
 export type { InterviewServices } from './services.ts';
 export { INTERVIEW_DURATION_MS, LEVEL_NAMES } from './stages.ts';

@@ -38,6 +38,8 @@ export interface InterviewState {
   readonly history?: InterviewHistory;
   /** True if the design task is the problem's follow-up, because the learner has already had the original. */
   readonly isFollowUpTask?: true;
+  /** Older interviews have none, so read a finished one's with `loadInterviewScope`. */
+  readonly scope?: InterviewScope;
 
   readonly clock: InterviewTimer;
   readonly stage: InterviewStageId;
@@ -135,6 +137,16 @@ export interface InterviewReadback {
   readonly review: TranslationReview;
 }
 
+/** The parts of the problem that the judge tests. See `scope.ts`. */
+export interface InterviewScope {
+  readonly operations: readonly string[];
+  readonly isSizingOnly?: true;
+  /** Short noun phrases, such as `search`. */
+  readonly notJudged: readonly string[];
+  /** The share (0 to 1) of the problem's deep dives that are judged. */
+  readonly deepDiveShare: number;
+}
+
 /** What the learner has seen of the problem in earlier interviews. See `retakes.ts`. */
 export interface InterviewHistory {
   readonly attemptCount: number;
@@ -183,6 +195,8 @@ export interface InterviewSubmission {
   readonly id: number;
   /** Equal texts have the same design id. */
   readonly designId: string;
+  /** True if the design passed, but earns nothing because the learner already had it. See `design/copies.ts`. */
+  readonly isCopy?: true;
   readonly result: SubmissionResult;
 }
 
@@ -208,6 +222,8 @@ export interface InterviewCheckResult {
   readonly penalty?: number;
   /** For a design that passed, the number of submissions that were rejected beforehand. */
   readonly rejections?: number;
+  /** Set for a prediction that neither earns nor costs credit, because of the design that it is about. */
+  readonly unscoredReason?: 'rejected' | 'copied';
   /** True if the candidate pushed back on the outcome. */
   readonly isDisputed?: true;
 }

@@ -27,6 +27,9 @@ export async function planSoloInterview(
   };
 }
 
+/** The second attempt has the follow-up as a new task. From the third on, the task repeats, and a copy would pass it. */
+export const requiresNewDesign = ({ history }: InterviewState): boolean => (history?.attemptCount ?? 0) >= 2;
+
 /** Returns what a learner has seen of a problem, or undefined if this is their first attempt at it. */
 function summarizeHistory(
   { id, aliases }: Problem,

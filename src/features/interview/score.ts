@@ -136,13 +136,22 @@ export function scoreStage(interview: InterviewState, problem: Problem, stage: I
   const possible = answerCount + (countsDesign ? DESIGN_WEIGHT : 0);
   return {
     stage,
-    passed: counted.filter(({ outcome }) => outcome === 'right').length,
+    passed: counted.filter(({ outcome, unscoredReason }) => outcome === 'right' && !unscoredReason).length,
     total: interview.format ? counted.length : answerCount + Number(countsDesign),
     scoreFraction: sum(counted.map(computeCredit)) / Math.max(1, possible),
   };
 }
 
-function computeCredit({ kind, outcome, hints, rejections, penalty = 0 }: InterviewCheckResult): number {
+function computeCredit({
+  kind,
+  outcome,
+  hints,
+  rejections,
+  penalty = 0,
+  unscoredReason,
+}: InterviewCheckResult): number {
+  // It stays in the total, or a bad design would be a way to avoid the hardest questions.
+  if (unscoredReason) return 0;
   if (outcome === 'right')
     return kind === 'design'
       ? DESIGN_WEIGHT * getDesignCredit(rejections)

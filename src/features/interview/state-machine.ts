@@ -5,6 +5,7 @@
 
 import type { Probe } from '@quorum/judge/probes';
 import { InvalidInputError } from '@quorum/util';
+import { partition } from 'es-toolkit';
 import type { InterviewStageId, Problem } from '../../content/problems/index.ts';
 import { giveHint } from './conversation/hints.ts';
 import { formatOpenQuestion } from './conversation/questions.ts';
@@ -21,6 +22,7 @@ import { say } from './effects.ts';
 import {
   asksForDesign,
   getInterviewElapsedMs,
+  getQuestionKey,
   hasUnhandledBotDowntime,
   type InterviewReadback,
   type InterviewState,
@@ -82,6 +84,8 @@ interface EnteredDesign {
   readonly completesTables?: boolean;
   /** The questions about this design. Without a submission, the verdict waits for the candidate's predictions. */
   readonly probes?: readonly Probe[];
+  /** Present if the design passed. Meeting the changed requirement widens what the interview has judged. */
+  readonly scope?: InterviewState['scope'];
   /** The changed requirement to ask for if this design passes. */
   readonly followUpChange?: string;
 }
@@ -269,7 +273,17 @@ const closeReadback = (
 function enterDesign(
   before: InterviewState,
   problem: Problem,
-  { design, designId, note, submission, features, completesTables, probes, followUpChange }: EnteredDesign,
+  {
+    design,
+    designId,
+    note,
+    submission,
+    features,
+    completesTables,
+    probes,
+    followUpChange,
+    scope,
+  }: EnteredDesign,
   now: number,
 ): InterviewTransition {
   const saved = { ...before, design, designId, ...(features && { designFeatures: features }) };
@@ -282,13 +296,14 @@ function enterDesign(
     ...saved,
     deferred: before.deferred.filter(({ openQuestion }) => openQuestion?.kind !== 'design'),
     reminderCount: undefined,
+    ...(scope && { scope }),
   };
   if (!submission)
     return continueWith({ interview: { ...handedIn, probes }, effects: say(note) }, (state) =>
       holdVerdict(state, problem, now),
     );
 
-  const recorded = recordSubmission(replaceWhatIfs(handedIn, probes), { ...submission, designId }, note);
+  const recorded = replaceWhatIfs(recordSubmission(handedIn, { ...submission, designId }, note), probes);
   const interview = hasPassedDesign(recorded) && followUpChange ? { ...recorded, followUpChange } : recorded;
   const replyText =
     submission.result === 'not-judged' && !hasPassedDesign(interview)
@@ -297,6 +312,8 @@ function enterDesign(
   return continueWith({ interview, effects: say(replyText) }, (): InterviewTransition => {
     const { format, openQuestion, checks } = interview;
     if (format) return { interview, effects: [] };
+    if (openQuestion?.kind === 'probe' && !interview.probes?.some(({ id }) => id === openQuestion.probe))
+      return askNextQuestion(interview, problem, now);
     if (!openQuestion || !asksForDesign(openQuestion))
       return { interview, effects: say(formatPendingQuestion(interview, problem)) };
     if (checks.some(({ kind, outcome }) => kind === openQuestion.kind && outcome === 'right'))
@@ -317,15 +334,23 @@ function holdVerdict(before: InterviewState, problem: Problem, now: number): Int
 /** The what-ifs that are still to come must be about the repaired design. Each topic keeps its number of questions. */
 function replaceWhatIfs(interview: InterviewState, probes: readonly Probe[] | undefined): InterviewState {
   if (!probes?.length) return interview;
-  // A prediction that was skipped with the others stays, so that it counts as missed.
-  const kept = (interview.probes ?? []).filter(
-    ({ id, isWhatIf }) => !isWhatIf || !isNewQuestion({ kind: 'probe', probe: id }, interview),
+  // A prediction that was skipped with the others stays, so that it counts as missed. Once a design passes, it replaces
+  // even the what-ifs that were asked, because those didn't score.
+  const [replaced, kept] = partition(
+    interview.probes ?? [],
+    ({ id, isWhatIf }) =>
+      isWhatIf && (hasPassedDesign(interview) || isNewQuestion({ kind: 'probe', probe: id }, interview)),
   );
+  const replacedKeys = replaced.map(({ id }) => getQuestionKey({ kind: 'probe', probe: id }));
   const added = (['race', 'fault'] as const).flatMap((topic) => {
     const isOnTopic = (probe: Probe) => probe.isWhatIf && probe.topic === topic;
     return probes.filter(isOnTopic).slice(kept.filter(isOnTopic).length);
   });
-  return { ...interview, probes: [...kept, ...added] };
+  const checks = interview.checks.filter(({ key }) => !replacedKeys.includes(key));
+  const deferred = interview.deferred.filter(
+    ({ openQuestion }) => !openQuestion || !replacedKeys.includes(getQuestionKey(openQuestion)),
+  );
+  return { ...interview, checks, deferred, probes: [...kept, ...added] };
 }
 
 function refundDowntime(interview: InterviewState, now: number): InterviewTransition {

@@ -3,7 +3,12 @@
 import { formatCountWithNoun, formatPercent, InvalidInputError, joinWithAnd } from '@quorum/util';
 import { INTERVIEW_STAGE_IDS, type InterviewStageId, type Problem } from '../../content/problems/index.ts';
 import { listJudgedProblemIds } from '../../content/problems/judged.ts';
-import { type InterviewState, type InterviewSubmission, recordCheck } from './interview.ts';
+import {
+  type InterviewCheckResult,
+  type InterviewState,
+  type InterviewSubmission,
+  recordCheck,
+} from './interview.ts';
 import { getDesignCredit } from './rubric.ts';
 import { INTERVIEW_STAGES } from './stages.ts';
 
@@ -11,6 +16,9 @@ import { INTERVIEW_STAGES } from './stages.ts';
 const MAX_SUBMISSIONS = 20;
 const HELD_VERDICT_TEXT =
   'Your design is submitted. Finish your predictions to see the verdict, and then you can change it.';
+
+const COPY_TEXT =
+  'This design has the same steps as one of your earlier solutions or a listed answer. From the third attempt on, a copy earns nothing, and neither do predictions about it.';
 
 /** A problem that the judge has no specification for is interviewed and scored without a design. */
 export const hasDesignTask = ({ id }: Problem): boolean => listJudgedProblemIds().includes(id);
@@ -74,6 +82,34 @@ const findDesignCheck = ({ checks }: InterviewState) => checks.find(({ kind }) =
 export const hasPassedDesign = (interview: InterviewState): boolean =>
   findDesignCheck(interview)?.outcome === 'right';
 
+export const isPassingResult = (result: InterviewSubmission['result']): boolean =>
+  result === 'accepted' || result === 'sized';
+
+/** Says why a what-if would not score now, if so. It is easy to predict that a broken design stays broken. */
+export function findUnscoredReason(interview: InterviewState): InterviewCheckResult['unscoredReason'] {
+  const judged = interview.submissions.findLast(({ result }) => result !== 'not-judged');
+  if (!judged || hasPassedDesign(interview)) return undefined;
+  return judged.isCopy ? 'copied' : 'rejected';
+}
+
+/** Renaming a design's parts makes old questions about it look new, so a copy's predictions earn nothing either. */
+function recordCopy(interview: InterviewState): InterviewState {
+  const checks = interview.checks.map((check) =>
+    check.key.startsWith('probe:') ? { unscoredReason: 'copied' as const, ...check } : check,
+  );
+  return recordCheck(
+    { ...interview, checks },
+    {
+      key: 'design',
+      kind: 'design',
+      stage: 'design',
+      title: 'new design',
+      outcome: 'wrong',
+      feedback: COPY_TEXT,
+    },
+  );
+}
+
 /** Submitting the same text again reveals nothing, so it is not another rejection. */
 const countRejections = ({ submissions }: InterviewState): number =>
   new Set(submissions.flatMap(({ result, designId }) => (result === 'rejected' ? designId : []))).size;
@@ -107,7 +143,8 @@ export function recordSubmission(
 ): InterviewState {
   const { result } = submission;
   const interview = { ...before, submissions: [...before.submissions, submission] };
-  if (before.askedQuestionKeys.includes('follow-up') && (result === 'accepted' || result === 'sized'))
+  if (submission.isCopy) return hasPassedDesign(before) ? interview : recordCopy(interview);
+  if (before.askedQuestionKeys.includes('follow-up') && isPassingResult(result))
     return recordCheck(interview, {
       key: 'follow-up',
       kind: 'follow-up',
@@ -133,20 +170,24 @@ export function describeSubmissions(interview: InterviewState): string {
   if (interview.isVerdictHeld) return HELD_VERDICT_TEXT;
   if (interview.stage === 'data')
     return 'Submitting only saves your tables in this section. Nothing is judged yet.';
+  const isCopy = interview.submissions.at(-1)?.isCopy;
   if (interview.askedQuestionKeys.includes('follow-up'))
     return interview.checks.some(({ kind }) => kind === 'follow-up')
       ? 'Your design meets the changed requirement.'
-      : 'A rejection costs nothing for the changed requirement.';
+      : isCopy
+        ? COPY_TEXT
+        : 'A rejection costs nothing for the changed requirement.';
   if (hasPassedDesign(interview)) {
     const credit = formatPercent(getDesignCredit(findDesignCheck(interview)?.rejections));
     return interview.format
       ? 'The design has passed.'
       : `Your design has earned ${credit} of its credit, and further submissions can’t change that.`;
   }
+  if (isCopy) return COPY_TEXT;
   const rejections = countRejections(interview);
   if (rejections === 0) return 'Rejected submissions are counted, but mistakes in the text cost nothing.';
   const count = `${formatCountWithNoun(rejections, 'submission')} ${rejections === 1 ? 'has' : 'have'} been rejected.`;
   return interview.format
     ? count
-    : `${count} A design that passes now earns ${formatPercent(getDesignCredit(rejections))} of the credit.`;
+    : `${count} A design that passes now earns ${formatPercent(getDesignCredit(rejections))} of the credit. What-ifs don’t score until one does.`;
 }

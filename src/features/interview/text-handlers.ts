@@ -1,6 +1,6 @@
 /** Implements the jobs that read what a candidate wrote. */
 
-import { readFlowDesign } from '@quorum/judge/notation';
+import { createBrief, isCopyOf, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
 import { probeDesign } from '@quorum/judge/probes';
 import { requireDefined } from '@quorum/util';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
@@ -12,7 +12,7 @@ import {
   type WorkerJobDescriptor,
 } from '../../infra/workers/job.ts';
 import { listDesignFeatures } from './design/features.ts';
-import { outlineDesignJob, probeDesignJob } from './design/jobs.ts';
+import { detectCopyJob, outlineDesignJob, probeDesignJob } from './design/jobs.ts';
 import { applyMoveJob, checkEstimateJob } from './jobs.ts';
 import { findClarifyingQuestions, listFactTexts } from './reading/clarifying-questions.ts';
 import { readEstimateAnswer } from './reading/estimates.ts';
@@ -55,6 +55,16 @@ export const interviewTextJobHandlers: readonly JobHandler[] = [
       tableNames: design.tables.map(({ name }) => name),
       features: listDesignFeatures(design),
     };
+  }),
+  defineJobHandler(detectCopyJob, async ({ problemId, followUp, text, originals }) => {
+    const { specification } = await requireJudgedTarget(problemId, followUp);
+    const brief = createBrief(specification);
+    const [outline = [], ...others] = [text, ...originals].map((source) => {
+      const { design, errors } = readFlowDesign(brief, source);
+      return errors.length > 0 ? [] : outlineDesign(specification, design);
+    });
+    // Either design may be the one that was padded.
+    return others.some((other) => other.length > 0 && (isCopyOf(outline, other) || isCopyOf(other, outline)));
   }),
   defineJobHandler(probeDesignJob, async ({ problemId, followUp, text, ...options }, { isExhausted }) => {
     const { specification } = await requireJudgedTarget(problemId, followUp);

@@ -1,6 +1,6 @@
 /** Shows an interview's scorecard and exports its transcript. */
 
-import { formatCountWithNoun } from '@quorum/util';
+import { formatCountWithNoun, stripMarkdown } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -12,16 +12,20 @@ import {
   type MessageBlock,
   privateReply,
   type Reply,
+  text,
+  toPlainText,
 } from '../../../chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
 import { getScorecardInterviewId, loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { loadInterviewDisplayNames } from '../display-names.ts';
+import { formatScope, loadInterviewScope, SCOPE_CAVEAT } from '../scope.ts';
 import { countUnjudgedPoints } from '../score.ts';
 import { formatScore } from '../scorecard/view.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
+import { findUnscoredReason } from '../submissions.ts';
 import { buildFeedbackSummaryBlocks, formatScoringMethod } from '../views/feedback.ts';
 import { renderScorecardImage } from '../views/scorecard-image.ts';
 import { buildNextStepBlocks } from './next-steps.ts';
@@ -43,6 +47,7 @@ export async function buildScorecardBlocks(
   const title = problem?.title ?? scorecard.problem;
   const summary = [
     heading(`${isShared ? `${escapeDisplayName(candidate)}, ` : ''}${title}: ${formatScore(scorecard)}`),
+    await buildScopeBlock(state),
     await renderScorecardImage(
       { candidate, title, scorecard, ...(!isShared && selfAssessment && { selfAssessment }) },
       context,
@@ -69,17 +74,30 @@ export async function buildScorecardBlocks(
 }
 
 /** Builds a scorecard without its chart and controls. It is empty while the interview is in progress. */
-export const buildScorecardText = (
+export const buildScorecardText = async (
   { state, scorecard }: InterviewRecord,
   problem: Problem,
-): MessageBlock[] =>
+): Promise<MessageBlock[]> =>
   scorecard
     ? [
         heading(`${problem.title}: ${formatScore(scorecard)}`),
+        await buildScopeBlock(state),
         ...buildFeedbackSummaryBlocks(state, scorecard, problem),
         footnote(formatScoringMethod(state, scorecard)),
       ]
     : [];
+
+async function buildScopeBlock(state: InterviewRecord['state']): Promise<MessageBlock> {
+  return text(
+    [
+      formatScope(await loadInterviewScope(state)),
+      ...(state.format ? [] : [SCOPE_CAVEAT]),
+      ...(findUnscoredReason(state) === 'copied'
+        ? ['**Copied design:** it earned nothing in this attempt.']
+        : []),
+    ].join('\n'),
+  );
+}
 
 /** Says where the judge may have been wrong about the design, or couldn't tell. It is empty if neither applies. */
 async function describeDoubts(
@@ -121,6 +139,13 @@ export async function exportInterviewTranscript(
     return `[${formatUtcDateTime(line.at).slice(11, 16)}] ${speaker}\n${line.text.replace(/^\[/gm, '> [')}\n`;
   });
   if (state.design !== undefined) entries.push(`Latest design\n${state.design}\n`);
+  // Other participants can export the transcript too, but the scorecard is the candidate's alone.
+  const problem = getProblemCatalog().find(state.problem);
+  const results =
+    problem && interview.scorecard && interview.learner === context.learner.id
+      ? await buildScorecardText(interview, problem)
+      : [text(formatScope(await loadInterviewScope(state)))];
+  entries.push(`${stripMarkdown(toPlainText(results))}\n`);
   const day = formatUtcDateTime(at).slice(0, 10);
   return privateReply({
     kind: 'file',

@@ -17,7 +17,8 @@ import { getProblemCatalog, INTERVIEW_LEVELS, loadRubric } from '../../../conten
 import { createInterviewState, type InterviewState } from '../interview.ts';
 import { INTERVIEW_FORMATS } from '../participants.ts';
 import { warmUpMatching } from '../reading/index.ts';
-import { planSoloInterview } from '../retakes.ts';
+import { planSoloInterview, requiresNewDesign } from '../retakes.ts';
+import { formatScope, loadProblemScope } from '../scope.ts';
 import type { InterviewContext } from '../services.ts';
 import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES, LEVEL_NAMES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -103,11 +104,12 @@ async function createInterview(
         earlier.map(({ state }) => state),
       );
   const state = createInterviewState({ ...chooseInterviewSetup(problem, options, context), ...plan }, now);
+  const scope = await loadProblemScope(problem.id, state.isFollowUpTask);
   return store.interviews.create(
     {
       learner: learner.id,
       channelRef,
-      state: { ...state, ...chooseConductor(options, context) },
+      state: { ...state, scope, ...chooseConductor(options, context) },
       at: now,
     },
     eventKey,
@@ -153,6 +155,8 @@ function buildOpeningBlocks(
   return [
     markChatOnly(heading(problem.title)),
     text(problem.prompt),
+    text(formatScope(record.state.scope)),
+    ...(requiresNewDesign(record.state) ? [text(NEW_DESIGN_NOTE)] : []),
     text(getOpeningText(record.state)),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
     footnote(
@@ -186,6 +190,8 @@ function describeSoloMode({ isDesignLed, history, isFollowUpTask, conductor }: I
 
 const VOTES_ARE_PUBLIC_NOTE =
   'Afterward, the interviewers’ votes are posted here. Your automatic feedback is private unless you share it.';
+const NEW_DESIGN_NOTE =
+  'From the third attempt on, only a new design earns credit. A copy of an earlier solution or a listed answer earns nothing, even with other names or sizes.';
 const WAITING_MESSAGE = 'The interview starts once your interviewers press *Join as interviewer*.';
 const INVITATIONS = {
   pair: ' Who wants to be the interviewer? You’ll get a guide with questions and hints.',

@@ -12,13 +12,14 @@ import {
 } from '../interview.ts';
 import { readEstimateAnswer } from '../reading/estimates.ts';
 import { findRubricPoint } from '../stages.ts';
+import { findUnscoredReason } from '../submissions.ts';
 import type { InterviewTransition } from '../transitions.ts';
 import { parseChoice } from './intents.ts';
 import { getCheckStage, getProbeStage } from './next-question.ts';
 import { findOpenEstimate, findOpenProbe, formatOpenQuestion, getChoiceQuestion } from './questions.ts';
 import { cleanQuote } from './record-message.ts';
 
-type AnswerGrade = Pick<InterviewCheckResult, 'outcome' | 'answer' | 'penalty'> & {
+type AnswerGrade = Pick<InterviewCheckResult, 'outcome' | 'answer' | 'penalty' | 'unscoredReason'> & {
   readonly feedback: string;
 };
 
@@ -60,7 +61,9 @@ export function getOpenCheck(interview: InterviewState, problem: Problem): OpenK
       title,
       ...grade,
     }),
-    effects: say(`${LEAD_INS[grade.outcome]} ${grade.feedback}`),
+    effects: say(
+      `${LEAD_INS[grade.outcome]} ${grade.feedback}${grade.unscoredReason ? `\n\nThis question isn’t scored, because it is about a ${grade.unscoredReason} design.` : ''}`,
+    ),
   });
 
   const variant = findOpenEstimate(interview, problem);
@@ -116,8 +119,10 @@ export function getOpenCheck(interview: InterviewState, problem: Problem): OpenK
     const grade = gradeChoice(question, index);
     if (point) return record('question', point.term, grade);
     if (!probe) return record('prediction', 'failure prediction', grade);
+    const unscoredReason = probe.isWhatIf && findUnscoredReason(interview);
     return record('prediction', `${probe.isWhatIf ? 'what-if: ' : ''}${probe.topic}`, {
       ...grade,
+      ...(unscoredReason && { unscoredReason }),
       ...(grade.outcome === 'wrong' && { penalty: getProbePenalty(probe, index) }),
     });
   };

@@ -46,7 +46,10 @@ export function formatRevisionRequest(interview: InterviewState): string {
   const instruction = isPractice(interview)
     ? 'Send the whole revised design, or ask to go on.'
     : 'Edit your design and submit it, or press *Skip question* to go on.';
-  return `How would you repair it? ${instruction} You can submit until the wrap-up.`;
+  const question = interview.submissions.at(-1)?.isCopy
+    ? 'Can you solve it another way?'
+    : 'How would you repair it?';
+  return `${question} ${instruction} You can submit until the wrap-up.`;
 }
 
 /** Replies to all messages since the last reply. There are no effects if there were none. */

@@ -15,6 +15,17 @@ export const outlineDesignJob: WorkerJobDescriptor<
   DesignOutline
 > = { name: 'interview-outline-design', skipsCache: true };
 
+/** Tells whether a design has the steps of one of the originals, whatever its names, layout and sizes. */
+export const detectCopyJob: WorkerJobDescriptor<
+  {
+    readonly problemId: string;
+    readonly followUp: number;
+    readonly text: string;
+    readonly originals: readonly string[];
+  },
+  boolean
+> = { name: 'interview-detect-copy', skipsCache: true };
+
 /** Runs `probeDesign`. If time runs out, it returns the probes that are complete. */
 export const probeDesignJob: WorkerJobDescriptor<
   Omit<ProbeOptions, 'shouldStop'> & {

@@ -37,6 +37,8 @@ import {
 } from '../../design/index.ts';
 import type { SubmissionResult } from '../api.ts';
 import type { InterviewState } from '../interview.ts';
+import { requiresNewDesign } from '../retakes.ts';
+import { loadProblemScope } from '../scope.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewMove } from '../state-machine.ts';
 import {
@@ -46,7 +48,9 @@ import {
   hasDesignTask,
   hasPassedDesign,
   isOnFollowUp,
+  isPassingResult,
 } from '../submissions.ts';
+import { isCopiedDesign } from './copies.ts';
 import { outlineDesignJob, probeDesignJob } from './jobs.ts';
 
 export interface DesignTask {
@@ -194,14 +198,20 @@ export async function checkCandidateDesign(
     isTranslated: readbackId !== undefined || interview.isTranslated,
   });
   const { id, verdict } = submission;
+  const hasPassed = (one: Verdict) => isPassingResult(interpretVerdict(one, isSizingOnly));
+  const isCopy =
+    requiresNewDesign(interview) &&
+    hasPassed(verdict) &&
+    (await isCopiedDesign(submission, hasPassed, context));
   return {
     move: {
       ...entered,
       features,
       probes,
       ...(interview.isDesignLed && { followUpChange }),
+      ...(hasPassed(verdict) && { scope: await loadProblemScope(problem.id, isOnFollowUp(interview)) }),
       note: `${formatVerdictTitle(verdict)}. ${verdict.headline}`,
-      submission: { id, result: interpretVerdict(verdict, isSizingOnly) },
+      submission: { id, result: interpretVerdict(verdict, isSizingOnly), ...(isCopy && { isCopy }) },
     },
     buildDesignBlocks: () => buildJudgedDesignBlocks(submission, context),
   };

@@ -89,7 +89,7 @@ const AUTOMATIC_ANCHORS = DIMENSION_RATING_THRESHOLDS.toReversed().map(
 export function formatScore({ score, checks, isPractice }: Scorecard): string {
   if (isPractice) return 'practice, not scored';
   if (score === undefined) return 'scored by the interviewers';
-  return `${score} out of 100${checks ? '' : ' (keyword estimate)'}`;
+  return `${score} out of 100 ${checks ? '(judged parts only)' : '(keyword estimate)'}`;
 }
 
 export const formatCheckTally = ({ passed, total }: CheckTally): string =>

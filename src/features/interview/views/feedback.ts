@@ -13,7 +13,7 @@ import { findQuote } from '../conversation/next-question.ts';
 import { getQuestionKey, type InterviewCheckResult, type InterviewState } from '../interview.ts';
 import { listFalseClaims, listUncheckedPoints, type Scorecard, scoreStage } from '../score.ts';
 import { formatCheckTally } from '../scorecard/view.ts';
-import { findRubricPoint, INTERVIEW_STAGES, LEVEL_NAMES } from '../stages.ts';
+import { findRubricPoint, INTERVIEW_STAGES, LEVEL_NAMES, listExpectedPoints } from '../stages.ts';
 import { hasDesignTask, hasPassedDesign } from '../submissions.ts';
 
 const OUTCOME_LABELS: Readonly<Record<InterviewCheckResult['outcome'], string>> = {
@@ -53,13 +53,8 @@ const formatList = (label: string, items: readonly string[]): string[] =>
   items.length === 0 ? [] : [`${label}: ${[...new Set(items)].join(', ')}`];
 
 function summarizeStage(interview: InterviewState, problem: Problem, stage: InterviewStageId): string {
-  const checks = interview.checks.filter((check) => check.stage === stage);
-  const unchecked = listUncheckedPoints(interview, problem).filter((point) => point.stage === stage);
-  const mentioned = unchecked.filter(({ id }) => interview.mentions.some(({ point }) => point === id));
-  // Only points of which there is no sign at all are named as missing, because the matcher can miss one.
-  const absent = unchecked.find(
-    ({ id }) => !interview.possiblyCoveredPoints.includes(id) && !findQuote(interview, id),
-  );
+  const results = interview.checks.filter((check) => check.stage === stage);
+  const checks = results.filter(({ unscoredReason }) => !unscoredReason);
   const tally = scoreStage(interview, problem, stage);
   const isScored = tally.total > 0 && !interview.uncheckedStages?.includes(stage);
   const listTitles = (outcome: InterviewCheckResult['outcome']) =>
@@ -85,18 +80,44 @@ function summarizeStage(interview: InterviewState, problem: Problem, stage: Inte
       .map((check) => formatWrongAnswer(check, interview)),
     ...listTitles('skipped'),
     ...listTitles('undetermined'),
-    ...(stage === 'design' ? describeMissingVerdict(interview, problem) : []),
-    ...formatList(
-      '○ Mentioned, not verified',
-      mentioned.map(({ term }) => term),
+    ...(['rejected', 'copied'] as const).flatMap((reason) =>
+      formatList(
+        `– Not scored on a ${reason} design`,
+        results.filter(({ unscoredReason }) => unscoredReason === reason).map(({ title }) => title),
+      ),
     ),
-    // A design can make a point that no message mentions, so this must not say that the candidate missed it.
-    ...(absent
-      ? [
-          `${interview.design === undefined ? 'A strong answer also covers' : 'The model answer also discusses'} this: ${absent.text}`,
-        ]
-      : []),
+    ...(stage === 'design' ? describeMissingVerdict(interview, problem) : []),
+    ...describeUnverifiedPoints(interview, problem, stage),
   ].join('\n');
+}
+
+/** Lists what the candidate said that nothing verified, apart from what they missed. */
+function describeUnverifiedPoints(
+  interview: InterviewState,
+  problem: Problem,
+  stage: InterviewStageId,
+): string[] {
+  const { checks, level, history, possiblyCoveredPoints, confirmed = {}, designFeatures } = interview;
+  const confirmedIds = Object.values(confirmed).flat();
+  const groups = groupBy(listExpectedPoints(problem, stage, level), ({ id }) => {
+    const outcomes = checks.filter(({ point }) => point === id).map(({ outcome }) => outcome);
+    if (outcomes.includes('right') || outcomes.includes('wrong')) return 'listed';
+    if (findQuote(interview, id) || confirmedIds.includes(id)) return 'said';
+    if (outcomes.length > 0) return 'listed';
+    // Only points of which there is no sign at all are called missed, because the matcher can overlook one.
+    return possiblyCoveredPoints.includes(id) ? 'unclear' : 'missed';
+  });
+  const listTerms = (points: readonly RubricPoint[] = []) => points.map(({ term }) => term);
+  // A retake doesn't record which requirements the candidate asks about.
+  const missed = history && stage === 'clarify' ? [] : (groups.missed ?? []);
+  // A design can make a point that no message mentions, so this must not say that the candidate missed it.
+  const mayBeInDesign = designFeatures !== undefined && !['clarify', 'estimate', 'wrap'].includes(stage);
+  return [
+    ...formatList('○ Mentioned, not verified', listTerms(groups.said)),
+    ...formatList('? Possibly mentioned', listTerms(groups.unclear)),
+    ...formatList(mayBeInDesign ? '– Missed, unless your design covers it' : '– Missed', listTerms(missed)),
+    ...missed.slice(0, 1).map((point) => `The model answer also discusses this: ${point.text}`),
+  ];
 }
 
 function describeMissingVerdict(interview: InterviewState, problem: Problem): string[] {
@@ -181,10 +202,11 @@ export function formatStageFeedback(
     answer,
     feedback,
     isDisputed,
+    unscoredReason,
   }: InterviewCheckResult) => {
     const point = findRubricPoint(problem, pointId);
     return [
-      `${OUTCOME_LABELS[outcome]}${isDisputed ? ' (disputed)' : ''}: **${title}**`,
+      `${OUTCOME_LABELS[outcome]}${isDisputed ? ' (disputed)' : ''}${unscoredReason ? ' (not scored)' : ''}: **${title}**`,
       kind === 'question' && `${point?.check?.question ?? ''}${answer ? ` You chose: *${answer}*` : ''}`,
       findProbe(interview, key)?.prompt,
       answer && kind !== 'question' && `> ${answer}\n`,

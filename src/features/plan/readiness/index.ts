@@ -3,7 +3,7 @@
  * its MCP tool and the dashboard all show this one result. The areas are never added up, because being strong in one
  * doesn't make up for another in an interview.
  */
-import { LEVEL_NAMES } from '../../interview/index.ts';
+import { LEVEL_NAMES, loadInterviewScope } from '../../interview/index.ts';
 import type { ReadinessSource } from '../../practice/index.ts';
 import { DEFAULT_GOAL } from '../goal.ts';
 import type { PlanSources } from '../services.ts';
@@ -48,7 +48,7 @@ export const createReadinessSource = (sources: PlanSources): ReadinessSource => 
   },
 });
 
-/** Returns the learner's interviews, newest first, with when they last saw the answer to each one's problem. */
+/** Returns the learner's interviews, newest first, with their scopes and when they last saw the answer to each one's problem. */
 async function listInterviews(learner: number, { store }: PlanSources) {
   const interviews = await store.interviews.listByLearner(learner, HISTORY_LENGTHS.interviews);
   const viewTimes = new Map<string, number | undefined>();
@@ -57,5 +57,11 @@ async function listInterviews(learner: number, { store }: PlanSources) {
       problem,
       await store.designSubmissions.findLastAnswerView(learner, { problem, followUp: 0 }),
     );
-  return interviews.map((one) => ({ ...one, answerViewedAt: viewTimes.get(one.state.problem) }));
+  return Promise.all(
+    interviews.map(async (one) => ({
+      ...one,
+      state: { ...one.state, scope: await loadInterviewScope(one.state) },
+      answerViewedAt: viewTimes.get(one.state.problem),
+    })),
+  );
 }

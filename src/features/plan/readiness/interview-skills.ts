@@ -1,6 +1,6 @@
 /** Measures the three things that a candidate performs: designs, whole interviews and behavioral stories. */
 
-import { formatCountWithNoun } from '@quorum/util';
+import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
 import { sum, sumBy } from 'es-toolkit/math';
 import { crossFeatureActions } from '../../../bot/links.ts';
@@ -10,6 +10,7 @@ import { loadJudgedProblem } from '../../../content/problems/judged.ts';
 import type { ProblemProgress } from '../../design/index.ts';
 import {
   type BehavioralRoundState,
+  computeScoreCoverage,
   getVerifiedScore,
   type InterviewRecord,
   listFullStories,
@@ -70,7 +71,7 @@ export function measureDesign(
       helped.length > 0 ? ` Not counted: ${helped.length} solved with help.` : '',
     ].join(''),
     basis:
-      'Counts different problems that the judge accepted, but not tutorials, speed or how you explain them.',
+      'Counts different problems that the judge accepted, but not tutorials, the parts that it leaves out, speed or how you explain them.',
     nextStep: {
       label: next ? `Design: ${next.title}` : 'Choose a problem',
       actionId: crossFeatureActions.judge.brief.id({ problemId: next?.id }),
@@ -116,20 +117,23 @@ export function measureInterviewing(
   const next = rankProblemsForLevel(level).find(
     ({ id }) => !designIds.includes(id) && interviews.every(({ state }) => state.problem !== id),
   );
+  const computeCredit = (one: (typeof latest)[number]) =>
+    (one.score / 100) * getLevelCredit(one.level, level) * (one.scope ? computeScoreCoverage(one.scope) : 1);
+  const gaps = latest.flatMap(({ scope }) => scope?.notJudged[0] ?? []);
   return {
     name: 'Interviewing',
-    share:
-      sumBy(latest, (one) => one.score * getLevelCredit(one.level, level)) / 100 / TARGET_INTERVIEW_COUNT,
+    share: sumBy(latest, computeCredit) / TARGET_INTERVIEW_COUNT,
     evidence: [
       `${latest.length} of ${TARGET_INTERVIEW_COUNT} scored mock interviews`,
       latest.length > 0 ? `: ${latest.map(({ score }) => score).join(', ')} out of 100.` : '.',
+      gaps.length > 0 ? ` Some parts weren’t judged, such as ${joinWithAnd(gaps)}.` : '',
       describeLowerLevelWork(
         latest.map((one) => one.level),
         level,
       ),
     ].join(''),
     basis:
-      'Averages the checked scores of your latest solo interviews on new problems. It can’t judge your delivery.',
+      'Averages your latest solo interviews on new problems, reduced for the deep dives that weren’t judged. It can’t judge your delivery.',
     nextStep: {
       label: next ? `Mock interview: ${next.title}` : 'Mock interview',
       actionId: crossFeatureActions.mock.solo.id({ problemId: next?.id, level }),

@@ -13,7 +13,7 @@ import {
   measureStories,
 } from '../../../../src/features/plan/readiness/interview-skills.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
-import { getListedDesign, startMockInterview } from '../../../support/interviews.ts';
+import { getListedDesign, loadOwnInterview, startMockInterview } from '../../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { IS_FULL_SWEEP } from '../../../support/sweep.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
@@ -188,6 +188,26 @@ describe('shortcuts', () => {
       create('payments', 60),
     ];
     expect(measureInterviewing(4, interviews, []).share).toBeCloseTo(0.3);
+  });
+
+  it('do not turn perfect scores on parts of problems into full readiness', async () => {
+    const user = await createUser();
+    for (const problem of ['hotel-booking', 'key-value-store', 'payments']) {
+      await startMockInterview(user, `problem=${problem}`);
+      await user.runCommand('/mock end');
+      // Earlier versions stored no scope.
+      await store.interviews.applyUpdate(
+        (await loadOwnInterview(user)).id,
+        'old',
+        ({ state, scorecard }) => ({
+          state: { ...state, scope: undefined },
+          scorecard: { ...scorecard!, score: 100 },
+          lines: [],
+        }),
+      );
+    }
+    expect((await measure(user))[2]).toBeLessThan(75);
+    expect(await user.runCommand('/progress')).toMatch(/100, 100, 100 out of 100.*weren’t judged.*search/);
   });
 
   it('count neither filler nor one story for every principle', () => {

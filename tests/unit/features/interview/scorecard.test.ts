@@ -45,7 +45,7 @@ const createPanel = (name: (i: number) => string, evidence: string): InterviewPa
 
 it('describes the ratings, what supports them and who gave them', () => {
   expect(buildScorecardAltTextLines(buildScorecardView({ ...solo, selfAssessment: { 0: 4 } }))).toEqual([
-    `${problem.title}: 5 out of 100`,
+    `${problem.title}: 5 out of 100 (judged parts only)`,
     'Ana · 1 of 16 checks passed',
     'Requirements: 2 of 4, 30–60% of the credit (self-assessment: 4). 1 of 2 checks passed',
     'Estimation: Not assessed',

@@ -26,6 +26,7 @@ import {
 } from '../../interviewer/brief.ts';
 import { rebaseTurn } from '../../interviewer/handover.ts';
 import { saveDebrief } from '../../interviewer/model-turn.ts';
+import { formatScope } from '../../scope.ts';
 import { scoreInterview } from '../../score.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
 import { INTERVIEW_STAGES } from '../../stages.ts';
@@ -75,7 +76,7 @@ const start = {
     await startInterview({ ...options, isPractice: true }, context);
     const record = await requirePracticeInterview(context);
     const problem = requireInterviewProblem(record);
-    return `${formatBrief(record.state, problem)}\n\nGive the candidate the problem, and ask: ${INTERVIEW_STAGES.clarify.openingPrompts[0]}`;
+    return `${formatBrief(record.state, problem)}\n\n${formatScope(record.state.scope)}\n\nGive the candidate the problem, say which parts are judged and which are not, and ask: ${INTERVIEW_STAGES.clarify.openingPrompts[0]}`;
   },
 } satisfies AssistantAction<z.infer<typeof startInput>>;
 
@@ -155,7 +156,7 @@ const end = {
     const record = await requirePracticeInterview(context, { mayBeOver: true });
     if (!isInterviewOver(record.state)) await applyAndSaveMove(record.id, { type: 'end' }, context);
     const saved = await saveDebrief(record.id, sanitizeTurnText(debrief), context);
-    return formatBlocks(buildScorecardText(saved ?? record, requireInterviewProblem(record)));
+    return formatBlocks(await buildScorecardText(saved ?? record, requireInterviewProblem(record)));
   },
 } satisfies AssistantAction<z.infer<typeof endInput>>;
 
