@@ -80,7 +80,7 @@ export default function ProblemListPage() {
             <th>Difficulty</th>
             <th className="number wide-only">Peak load</th>
             <th className="wide-only">Status</th>
-            {hasServer && <th className="number wide-only">Best interview</th>}
+            {hasServer && <th className="number wide-only">Best interview (judged parts)</th>}
           </>
         }
         renderRow={(problem) => {

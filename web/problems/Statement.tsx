@@ -159,7 +159,7 @@ function FurtherPractice({ problem }: { readonly problem: ProblemDetails }) {
               <Mic /> {activeInterviewId === undefined ? 'Start a mock interview' : 'Resume your interview'}
             </Link>
             {bestScore !== undefined && (
-              <span className="badge info">Best score: {bestScore} out of 100 (judged parts only)</span>
+              <span className="badge info">Best score: {bestScore} of 100 (judged parts)</span>
             )}
           </div>
         ) : (
