@@ -91,7 +91,6 @@ it('lists what was said apart from what was missed', async () => {
   await skipToStage(ana, 'design');
   await writeInThread(ana, text);
   const card = await openScorecard();
-  console.log(card);
   expect(card.match(/Mentioned, not verified.*/g)?.join()).toContain(term);
   expect(card.match(/Missed.*/g)?.join()).not.toContain(term);
 });
@@ -100,7 +99,7 @@ it.each(['Do whatever is correct.', 'Purple tomatoes hum quietly under the sofa 
   'gives nothing for the starter and “%s” throughout',
   async (message) => {
     await startMockInterview(ana, 'hotel-booking');
-    while (!isInterviewOver(await loadState())) {
+    for (let turn = 0; turn < 20 && !isInterviewOver(await loadState()); turn++) {
       const { id, state } = await loadOwnInterview(ana);
       if (state.stage === 'design') await handIn(String(ana.form('Enter design').fields[0]?.value));
       for (let i = 0; i < 4 && (await loadState()).stage === state.stage; i++)
