@@ -113,14 +113,15 @@ it.each(['Do whatever is correct.', 'Purple tomatoes hum quietly under the sofa 
 
 it('scores no what-if about a rejected design, and asks new ones after a repair', async () => {
   const getShare = async () => scoreStage(await loadState(), getProblem('payments'), 'failure').scoreFraction;
-  expect(await attempt('payments', await getListedDesign('payments', 'rejected'))).toContain(
+  const accepted = await getListedDesign('payments', 'accepted');
+  expect(await attempt('payments', `api: service, 1 instance\n${accepted}`)).toContain(
     'What-ifs don’t score',
   );
   await skipToStage(ana, 'failure');
   for (let i = 0; i < 2; i++)
     expect(await ana.press(findOptionLetter(await loadState(), true))).toContain('isn’t scored');
   expect(await getShare()).toBe(0);
-  await handIn(await getListedDesign('payments', 'accepted'));
+  await handIn(accepted);
   await predictCorrectly();
   expect(await getShare()).toBe(1);
 });
