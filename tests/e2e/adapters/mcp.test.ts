@@ -119,8 +119,9 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
   });
 
   it('simulates a protocol with an image and verdicts, and reports invalid input as an error', async () => {
-    const run = await call('simulate', { scenario: 'raft', preset: 'leader-crash', seed: 7 });
+    const run = await call('simulate', { scenario: 'raft', preset: 'leader-crash', seed: '7', set: null });
     expect(run.isError).toBe(false);
+    expect(getResultText(run)).toMatch(/seed\W+7\b/i);
     expect(getResultImages(run)[0]?.subarray(1, 4).toString()).toBe('PNG');
     expect(getResultText(run)).toContain('election safety: passed');
     const misspelled = await call('simulate', { scenario: 'raftt' });
@@ -144,6 +145,14 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
       design: DEADLOCKING_WALLET_DESIGN,
     });
     expect(getResultText(result)).toMatch(/Accepted.*searched.*Warning:.*deadlock.*is blocked at/s);
+  });
+
+  it('accepts the examples in its own tool descriptions', async () => {
+    const { tools } = await client.listTools();
+    const { description = '' } = tools.find(({ name }) => name === 'command')!;
+    for (const line of description.match(/(?<=")\/[^"]+/g)!)
+      expect((await call('command', { line })).isError, line).toBe(false);
+    expect(getResultText(await call('say', { text: 'What is a fencing token?' }))).toMatch(/fencing/i);
   });
 
   it.each(['design_run', 'design_break'])(

@@ -119,9 +119,8 @@ it('presses buttons, chooses from menus and submits forms with one tool, whateve
   );
 });
 
-it('reads null as absent and a quoted seed as a number', async () => {
+it('reads null as absent', async () => {
   expect(await read('design_submit', { problem: 'payments', design: null, file: null })).toContain('Status:');
-  expect(await read('simulate', { scenario: 'lock', preset: '', seed: '7' })).toMatch(/seed\W+7\b/i);
 });
 
 it('still knows every tool of version 1.0', async () => {
@@ -132,10 +131,10 @@ it('still knows every tool of version 1.0', async () => {
   expect(getResultText(await mcp.call('design_run', { design: 'a' }))).toContain('was removed');
 });
 
-it('accepts the examples in its own tool descriptions', async () => {
-  const { description = '' } = tools.find(({ name }) => name === 'command')!;
-  for (const line of description.match(/(?<=")\/[^"]+/g)!) await read('command', { line });
-  expect(await read('say', { text: 'What is a fencing token?' })).toMatch(/fencing/i);
+it('gives a translator the rules and the notation during a scored interview, but not the brief', async () => {
+  await read('mock_start', { problem: 'payments' });
+  expect(await read('design_brief')).toMatch(/^## Translation rules.*# The design notation/s);
+  expect((await mcp.call('design_brief', { problem: 'payments' })).isError).toBe(true);
 });
 
 const looseSchema = acceptLooseArguments(

@@ -23,15 +23,25 @@ const input = z.strictObject({
 const listReadableBlocks = ({ blocks }: Reply) =>
   blocks.filter(({ kind }) => !['buttons', 'select', 'image'].includes(kind));
 
+const buildTranslatorGuide = () => [
+  heading('Translation rules'),
+  text(TRANSLATION_RULES),
+  heading('The design notation'),
+  text(formatJudgeNotationHelp()),
+];
+
 export const assistantBriefEndpoint: Endpoint<DesignServices> = {
   input,
   policy: allowAll,
   assistantTool: {
     name: 'design_brief',
     description:
-      'Start here to practice a system design or have one checked. Returns a problem’s requirements, a starter, the rules for design_translate and the whole notation. Without a problem, it lists them. If the user asks for a hint or the answer, pass /design submit and the problem to the command tool.',
+      'Start here to practice a system design or have one checked. Returns a problem’s requirements, a starter, the rules for design_translate and the whole notation. Without a problem, it lists them, or in a scored interview returns only the rules and the notation. If the user asks for a hint or the answer, pass /design submit and the problem to the command tool.',
   },
   async run({ problem }: z.infer<typeof input>, context) {
+    // An interview reveals its own requirements when it is time.
+    if (!problem && (await context.store.interviews.isInScoredInterview(context.learner.id)))
+      return { blocks: buildTranslatorGuide() };
     if (!problem) return { blocks: listReadableBlocks(await buildProblemListReply(context)) };
     const target = await requireUnlockedTarget(parseTargetName(problem), context);
     return {
@@ -39,10 +49,7 @@ export const assistantBriefEndpoint: Endpoint<DesignServices> = {
         ...listReadableBlocks(await buildBriefReply(target, context)),
         heading('Starter'),
         code(target.summary.starter),
-        heading('Translation rules'),
-        text(TRANSLATION_RULES),
-        heading('The design notation'),
-        text(formatJudgeNotationHelp()),
+        ...buildTranslatorGuide(),
       ],
     };
   },
