@@ -9,7 +9,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { computeFingerprint, isBuildStale, listSources, requireBundler, STAMP_FILE } from './build-stamp.mjs';
-import { bundleClient, precompiledCharts, writeAtomically, writeFolder } from './bundling.mjs';
+import {
+  bundleAssistantView,
+  bundleClient,
+  precompiledCharts,
+  writeAtomically,
+  writeFolder,
+} from './bundling.mjs';
 import { execNode, PROJECT_ROOT } from './runtime.mjs';
 
 /** Files that are loaded by path at run time instead of being imported. */
@@ -86,6 +92,7 @@ try {
   await Promise.all([
     bundleServer(esbuild, path.join(PROJECT_ROOT, 'dist/bundle')),
     bundleClient(esbuild, path.join(PROJECT_ROOT, 'dist/page')),
+    bundleAssistantView(esbuild, path.join(PROJECT_ROOT, 'dist/page')),
   ]);
   writeAtomically(STAMP_FILE, fingerprint);
 } catch (error) {

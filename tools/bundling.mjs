@@ -6,6 +6,9 @@ import { simulatorPlugin } from './simulator-plugin.mjs';
 
 const CLIENT_FOLDER = path.join(PROJECT_ROOT, 'web');
 
+/** These are the first versions that support the CSS function light-dark(). */
+const BROWSER_TARGETS = ['es2022', 'chrome123', 'firefox120', 'safari17.5'];
+
 /** Replaces the chart module with the Vega specifications it produces, so that Vega-Lite is not needed at run time. */
 export const precompiledCharts = {
   name: 'precompiled-charts',
@@ -75,8 +78,7 @@ export async function bundleClient(esbuild, outdir, main = 'main.tsx') {
     loader: { '.md': 'text', '.problem': 'text' },
     // The simulator's plugin comes last, because it claims every remaining `virtual:` module.
     plugins: [precompiledCharts, createPagesPlugin(main === 'demo.tsx' ? 'demo' : 'app'), simulatorPlugin],
-    // These are the first versions that support the CSS function light-dark().
-    target: ['es2022', 'chrome123', 'firefox120', 'safari17.5'],
+    target: BROWSER_TARGETS,
     metafile: true,
     write: false,
     logLevel: 'warning',
@@ -96,4 +98,34 @@ export async function bundleClient(esbuild, outdir, main = 'main.tsx') {
     });
     writeAtomically(path.join(outdir, name), contents);
   }
+}
+
+/** Writes the view that an AI assistant embeds. It is one file, because the assistant lets it load nothing else. */
+export async function bundleAssistantView(esbuild, outdir) {
+  const { outputFiles } = await esbuild.build({
+    absWorkingDir: CLIENT_FOLDER,
+    entryPoints: ['assistant/main.tsx'],
+    outdir,
+    bundle: true,
+    minify: true,
+    format: 'esm',
+    target: BROWSER_TARGETS,
+    write: false,
+    logLevel: 'warning',
+  });
+  // esbuild escapes closing tags, so its output is safe to inline.
+  const read = (extension) => outputFiles.find((file) => file.path.endsWith(extension)).text;
+  writeAtomically(
+    path.join(outdir, 'assistant.html'),
+    `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>Quorum</title>
+<style>${read('.css')}</style>
+</head>
+<body><script type="module">${read('.js')}</script></body>
+</html>`,
+  );
 }

@@ -11,6 +11,7 @@ interface RequestContext {
   readonly claim?: WorkClaim;
   readonly requester?: Requester;
   readonly onParked?: () => void;
+  readonly onPlayable?: (playable: object) => void;
 }
 
 const storage = new AsyncLocalStorage<RequestContext>();
@@ -79,3 +80,13 @@ export const getCurrentRequester = (): Requester => storage.getStore()?.requeste
 export const runWithParkingListener = <T>(onParked: () => void, work: () => T): T =>
   runWithContext({ onParked }, work);
 export const getParkingListener = (): (() => void) | undefined => storage.getStore()?.onParked;
+
+/** Runs the answer to a request so that `onPlayable` hears of anything in it that an embedded view can play. */
+export const runWithPlayableListener = <T>(onPlayable: (playable: object) => void, work: () => T): T =>
+  runWithContext({ onPlayable }, work);
+
+/**
+ * Offers the data behind a reply, such as a counterexample, to a platform that can play it. It travels beside the reply,
+ * which may be stored, shared or reduced to text. The user can read all of it, so it must never hold an answer key.
+ */
+export const offerPlayable = (playable: object): void => storage.getStore()?.onPlayable?.(playable);

@@ -2,7 +2,7 @@ import './player.css';
 import { type Brief, readFlowDesign } from '@quorum/judge/notation';
 import type { Verdict } from '@quorum/judge/verdict';
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
-import { type KeyboardEvent, useEffect, useMemo, useState } from 'react';
+import { type ComponentProps, type KeyboardEvent, useEffect, useMemo, useState } from 'react';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
@@ -12,23 +12,28 @@ import { Cause } from './VerdictView.tsx';
 
 const STEP_DURATION_MS = 3000;
 
-interface CounterexamplePlayerProps {
+interface PlaybackProps {
   readonly brief: Brief;
   /** The design as it was judged. */
   readonly text: string;
   readonly verdict: Verdict;
   readonly whiteboard?: WhiteboardBinding;
-  onClose(): void;
+  readonly picture?: ComponentProps<typeof FlowDiagram>['picture'];
 }
 
-/** Plays a counterexample on the design's diagram, beside what its stores hold after each step. */
-export default function CounterexamplePlayer({
-  brief,
-  text,
-  verdict,
-  whiteboard,
-  onClose,
-}: CounterexamplePlayerProps) {
+export default function CounterexamplePlayer({ onClose, ...props }: PlaybackProps & { onClose(): void }) {
+  return (
+    <Dialog title="Counterexample" className="counterexample-player" closesOnBackdrop onClose={onClose}>
+      <CounterexamplePlayback {...props} />
+    </Dialog>
+  );
+}
+
+/**
+ * Plays a counterexample on the design's diagram, beside what its stores hold after each step. Its parent needs the
+ * class `counterexample-player`.
+ */
+export function CounterexamplePlayback({ brief, text, verdict, whiteboard, picture }: PlaybackProps) {
   const { counterexample: steps, headline } = verdict;
   const { design } = useMemo(() => readFlowDesign(brief, text), [brief, text]);
   const [index, setIndex] = useState(0);
@@ -58,7 +63,7 @@ export default function CounterexamplePlayer({
   if (!step) return null;
   const source = step.line && text.split('\n')[step.line - 1]?.trim();
   return (
-    <Dialog title="Counterexample" className="counterexample-player" closesOnBackdrop onClose={onClose}>
+    <>
       <div className="toolbar" role="toolbar" aria-label="Playback" onKeyDown={handleKey}>
         <button
           type="button"
@@ -110,12 +115,18 @@ export default function CounterexamplePlayer({
         )}
       </div>
       <div className="stage">
-        <FlowDiagram whiteboard={whiteboard} brief={brief} design={design} focus={{ step }} />
+        <FlowDiagram
+          whiteboard={whiteboard}
+          brief={brief}
+          design={design}
+          focus={{ step }}
+          picture={picture}
+        />
         {/* The other tests have no rows, and neither has a verdict from before they were recorded. */}
         {steps.some(({ changes }) => changes) && (
           <StoredValues design={design} steps={steps.slice(0, index + 1)} />
         )}
       </div>
-    </Dialog>
+    </>
   );
 }

@@ -6,7 +6,7 @@ import { goToLine } from '../components/CodeEditor.tsx';
 import { DesignTextEditor } from '../design/DesignTextEditor.tsx';
 import { createFlowLanguage } from '../judge/language.ts';
 
-interface FixEditorProps {
+export interface FixEditorProps {
   readonly brief: Brief;
   readonly text: string;
   readonly isBusy?: boolean;

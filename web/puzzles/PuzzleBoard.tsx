@@ -2,14 +2,21 @@
 import './puzzle.css';
 import type { PuzzleAction, PuzzleView } from '@quorum/judge/puzzle-play';
 import { Check, CircleCheck, CircleX, Pencil, X } from 'lucide-react';
-import { lazy, type MouseEvent, type ReactNode, Suspense, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type ComponentType,
+  type MouseEvent,
+  type ReactNode,
+  Suspense,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
 import { AttackBoard, formatMoves } from '../judge/AttackBoard.tsx';
 import { DesignLine, DesignListing } from '../judge/DesignListing.tsx';
 import { FailureReport } from '../judge/FailureReport.tsx';
-
-const FixEditor = lazy(() => import('./FixEditor.tsx'));
+import type { FixEditorProps } from './FixEditor.tsx';
 
 const PARTS = { call: 'Call it', break: 'Break it', fix: 'Fix it' } as const;
 
@@ -17,6 +24,8 @@ interface PartProps {
   readonly view: PuzzleView;
   /** An action is on its way. The buttons stay enabled to keep the focus, so the caller must ignore further ones. */
   readonly isBusy?: boolean;
+  /** Lets players write their own fix. The caller supplies it, because it is too large for a page that is one file. */
+  readonly FixEditor?: ComponentType<FixEditorProps>;
   onAction(action: PuzzleAction): void;
 }
 
@@ -204,7 +213,12 @@ function CallPart({ view: { brief, design, requirements, facts }, onAction }: Pa
   );
 }
 
-function FixPart({ view: { brief, design, attack, fixes = [], lastFix }, isBusy, onAction }: PartProps) {
+function FixPart({
+  view: { brief, design, attack, fixes = [], lastFix },
+  isBusy,
+  FixEditor,
+  onAction,
+}: PartProps) {
   const [draft, setDraft] = useState(design);
   const [isEditing, setIsEditing] = useState(false);
   const renderFailure = (label?: string) => (
@@ -250,23 +264,25 @@ function FixPart({ view: { brief, design, attack, fixes = [], lastFix }, isBusy,
             {renderFailure(label)}
           </div>
         ))}
-        <div>
-          <button type="button" aria-expanded={isEditing} onClick={() => setIsEditing(!isEditing)}>
-            <Pencil /> Write your own fix
-          </button>
-          {isEditing && (
-            <Suspense fallback={<Loading />}>
-              <FixEditor
-                brief={brief}
-                text={draft}
-                isBusy={isBusy}
-                onChange={setDraft}
-                onSubmit={() => onAction({ kind: 'edit', design: draft })}
-              />
-            </Suspense>
-          )}
-          {renderFailure()}
-        </div>
+        {FixEditor && (
+          <div>
+            <button type="button" aria-expanded={isEditing} onClick={() => setIsEditing(!isEditing)}>
+              <Pencil /> Write your own fix
+            </button>
+            {isEditing && (
+              <Suspense fallback={<Loading />}>
+                <FixEditor
+                  brief={brief}
+                  text={draft}
+                  isBusy={isBusy}
+                  onChange={setDraft}
+                  onSubmit={() => onAction({ kind: 'edit', design: draft })}
+                />
+              </Suspense>
+            )}
+            {renderFailure()}
+          </div>
+        )}
       </fieldset>
     </div>
   );

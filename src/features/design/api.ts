@@ -255,6 +255,14 @@ export interface DesignSubmission extends JudgeTarget {
   readonly isDisputed: boolean;
 }
 
+/** What an assistant's view needs to play a rejection. */
+export interface PlayableCounterexample {
+  readonly brief: Brief;
+  /** The design as it was judged. */
+  readonly text: string;
+  readonly verdict: Verdict;
+}
+
 export interface SubmissionDetails {
   readonly submission: DesignSubmission;
   /** The status of the submission's problem or follow-up now. */

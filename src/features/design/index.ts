@@ -27,7 +27,12 @@ export { designJob, outlineJob, reviewTranslationJob } from './jobs.ts';
 export { presentListedDesign } from './judge/listed-designs.ts';
 export { normalizeDesign } from './judge/rules.ts';
 export { assertNotInterviewedOn, requireUnlockedTarget, submitDesign } from './judge/submissions.ts';
-export { buildBriefBlocks, buildVerdictBlocks, judgeInWorker } from './judge/verdicts.ts';
+export {
+  buildBriefBlocks,
+  buildVerdictBlocks,
+  judgeInWorker,
+  offerCounterexample,
+} from './judge/verdicts.ts';
 export { buildNotationReply } from './notation-help.ts';
 export { breakLinks } from './own-problems/escape.ts';
 export { createGroupCopy } from './own-problems/library.ts';

@@ -71,6 +71,7 @@ import {
   buildJudgeText,
   buildSectionBlock,
   buildVerdictBlocks,
+  offerCounterexample,
 } from '../judge/verdicts.ts';
 import type { DesignContext } from '../services.ts';
 import { createDesignFileBlock } from './design-file.ts';
@@ -398,6 +399,7 @@ export async function buildSubmissionReply(
     context,
   );
   const isProof = isAccepted && own?.isGroupCopy === false && !isOutdated && target.followUp === 0;
+  if (!offersAttack && !isOutdated) offerCounterexample(target.summary.brief, submission.text, verdict);
   const nextSteps = isAccepted
     ? [
         ...(target.followUp < target.followUpNames.length
@@ -473,6 +475,10 @@ export async function buildDeepCheckReply(
 ): Promise<Reply> {
   const deepCheck = await deepCheckSubmission(submission, context);
   const { title, paragraphs } = describeDeepCheck(deepCheck);
+  if (deepCheck.failure) {
+    const { summary } = await requireTarget(submission, context);
+    offerCounterexample(summary.brief, submission.text, deepCheck.failure);
+  }
   return privateReply(
     heading(title),
     ...paragraphs.map(buildJudgeText),

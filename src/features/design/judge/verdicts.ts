@@ -4,9 +4,11 @@ import { type Brief, type BriefSection, listBriefSections } from '@quorum/judge/
 import { describeVerdict } from '@quorum/judge/report';
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import { offerPlayable } from '../../../chat/request-context.ts';
 import type { ImageWithAltText } from '../../../infra/render/index.ts';
 import { buildSequenceView } from '../../../infra/render/judge/sequence.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
+import type { PlayableCounterexample } from '../api.ts';
 import { judgeJob, sequenceRenderJob } from '../jobs.ts';
 import { breakLinks } from '../own-problems/escape.ts';
 import type { DesignServices } from '../services.ts';
@@ -49,6 +51,12 @@ export async function buildCounterexampleBlocks(
   if (!diagram) return [];
   const { bytes, mime } = diagram.picture;
   return [{ kind: 'image', name: 'counterexample.png', bytes, mime, alt: diagram.alt }];
+}
+
+/** Lets an assistant play the verdict's steps, if it has any. Call it only for a reply that shows the verdict. */
+export function offerCounterexample(brief: Brief, designText: string, verdict: Verdict): void {
+  const counterexample: PlayableCounterexample = { brief, text: designText, verdict };
+  if (verdict.counterexample.length > 0) offerPlayable({ counterexample });
 }
 
 /** Use this for whatever the judge has worded, because it quotes the problem and the design. */

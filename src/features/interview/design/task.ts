@@ -32,6 +32,7 @@ import {
   createDesignRunConfig,
   type DesignSubmission,
   ORIGIN_LABELS,
+  offerCounterexample,
   saveDesign,
   submitDesign,
 } from '../../design/index.ts';
@@ -213,7 +214,10 @@ export async function checkCandidateDesign(
       note: `${formatVerdictTitle(verdict)}. ${verdict.headline}`,
       submission: { id, result: interpretVerdict(verdict, isSizingOnly), ...(isCopy && { isCopy }) },
     },
-    buildDesignBlocks: () => buildJudgedDesignBlocks(submission, context),
+    buildDesignBlocks() {
+      offerCounterexample(brief, designText, verdict);
+      return buildJudgedDesignBlocks(submission, context);
+    },
   };
 }
 

@@ -6,6 +6,7 @@ import type { RequestContext } from '../../../bot/command.ts';
 import { createBrowserButtons, crossFeatureActions } from '../../../bot/links.ts';
 import { createRewindButtons } from '../../../bot/stepper.ts';
 import { type Button, buttons, type MessageBlock } from '../../../chat/index.ts';
+import { offerPlayable } from '../../../chat/request-context.ts';
 import { puzzleActions, type Wording } from '../actions.ts';
 import type { PuzzleState } from '../api.ts';
 import { buildNotationSection, buildTablesSection, formatSteps, presentAttack } from './attack.ts';
@@ -208,6 +209,7 @@ export function buildPuzzleMessage(
   { wording = 'notation', page = 0 }: { wording?: Wording; page?: number },
   context: MessageContext,
 ): MessageBlock[] {
+  offerPlayable({ puzzle: state });
   const { view, revision, notice, isReplay } = state;
   const args = { playerId: context.learner.id, puzzleId: view.id, wording };
   const { name, sections, picker, controls } = STAGES[view.stage]({

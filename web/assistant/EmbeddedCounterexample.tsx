@@ -1,0 +1,22 @@
+import { formatVerdictTitle } from '@quorum/judge/report';
+import type { PlayableCounterexample } from '../../src/features/design/api.ts';
+import { InlineCode } from '../components/InlineCode.tsx';
+import { CounterexamplePlayback } from '../judge/CounterexamplePlayer.tsx';
+import { useMediaQuery } from '../lib/media-query.ts';
+
+export function EmbeddedCounterexample(props: PlayableCounterexample) {
+  const { verdict } = props;
+  const isNarrow = useMediaQuery('(width < 500px)');
+  return (
+    <section className="counterexample-player">
+      <header>
+        <h1>{formatVerdictTitle(verdict)}</h1>
+        <p className="hint">
+          <InlineCode text={verdict.requirement ? `Requirement: ${verdict.requirement}` : verdict.headline} />
+        </p>
+      </header>
+      {/* A diagram that zooms would keep the wheel from scrolling the conversation. */}
+      <CounterexamplePlayback {...props} picture={{ maxBoxes: isNarrow ? 3 : 6 }} />
+    </section>
+  );
+}

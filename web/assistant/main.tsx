@@ -1,0 +1,43 @@
+/** The MCP App: an AI assistant embeds this page beside a tool's result. It has no height unless there is something to play. */
+import '../shell/base.css';
+import './assistant.css';
+import { App } from '@modelcontextprotocol/ext-apps/app-with-deps';
+import { createRoot } from 'react-dom/client';
+import { ErrorBoundary } from 'react-error-boundary';
+import { PLAYABLE_KEY } from '../../adapters/mcp/wire.ts';
+import type { PlayableCounterexample } from '../../src/features/design/api.ts';
+import type { PuzzleState } from '../../src/features/puzzles/api.ts';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { EmbeddedCounterexample } from './EmbeddedCounterexample.tsx';
+import { EmbeddedPuzzle } from './EmbeddedPuzzle.tsx';
+
+interface Playable {
+  readonly counterexample?: PlayableCounterexample;
+  readonly puzzle?: PuzzleState;
+}
+
+const root = createRoot(document.body.appendChild(document.createElement('main')));
+const app = new App({ name: 'quorum', version: '1' });
+
+function applyHostTheme(): void {
+  document.documentElement.dataset.theme = app.getHostContext()?.theme ?? 'auto';
+}
+
+let resultCount = 0;
+app.addEventListener('toolresult', ({ _meta }) => {
+  const { counterexample, puzzle } = (_meta?.[PLAYABLE_KEY] ?? {}) as Playable;
+  // A host may also pass on the results of the view's own calls, which must not clear it.
+  if (!counterexample && !puzzle) return;
+  root.render(
+    <ErrorBoundary
+      key={++resultCount}
+      fallback={<ErrorMessage error="This can’t be played here. Ask your assistant to show it as text." />}
+    >
+      {counterexample && <EmbeddedCounterexample {...counterexample} />}
+      {puzzle && <EmbeddedPuzzle app={app} initialState={puzzle} />}
+    </ErrorBoundary>,
+  );
+});
+app.addEventListener('hostcontextchanged', applyHostTheme);
+await app.connect();
+applyHostTheme();
