@@ -20,6 +20,7 @@ import { createMcpEventBase, decodeMcpFormSubmission } from './decode.ts';
 import type { McpMessage } from './encode.ts';
 import { MCP_LIMITS } from './limits.ts';
 import { createMcpMailbox, createMcpMessageId, type McpMailbox, openThreadAsMcpMessages } from './outbox.ts';
+import { attachPlayable } from './view.ts';
 
 export interface ToolCallSignalAndProgress {
   /** Aborts when the client cancels the call or disconnects. */
@@ -72,7 +73,7 @@ export class McpConversation {
       id: createMcpMessageId(),
       blocks: [text("I'm still working on this.")],
     };
-    const done = this.#handle(event, ackMode, pendingReply, call).catch((error) =>
+    const done = attachPlayable(() => this.#handle(event, ackMode, pendingReply, call)).catch((error) =>
       this.toErrorMessages(error),
     );
     const answer = await this.#withTimeout(done);

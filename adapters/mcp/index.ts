@@ -33,6 +33,7 @@ import {
   type McpCommandTool,
 } from './register.ts';
 import { COMMANDS_BY_REMOVED_TOOL, createToolAdder, type McpToolConfig } from './tool-list.ts';
+import { attachPlayable, linkToView, registerView } from './view.ts';
 
 export interface McpAdapterOptions {
   readonly bot: Bot;
@@ -81,7 +82,7 @@ function createServer(
     config: McpToolConfig<Input>,
     run: (args: z.infer<Input>, call: ToolCallSignalAndProgress) => Promise<McpMessage[]>,
   ) =>
-    addTool(name, config, async (args, context) => {
+    addTool(name, linkToView(name, config), async (args, context) => {
       const call = createCallContext(context);
       const replies = await run(args as z.infer<Input>, call).catch((error) =>
         conversation.toErrorMessages(error),
@@ -111,7 +112,7 @@ function createServer(
   for (const { name, description, input, endpoint, prompt } of bot.assistantEndpoints ?? []) {
     const annotations = { destructiveHint: false, openWorldHint: false };
     registerTool(name, { description, inputSchema: input as z.ZodObject, annotations }, (args) =>
-      conversation.callEndpoint(endpoint, args),
+      attachPlayable(() => conversation.callEndpoint(endpoint, args)),
     );
     if (prompt) registerPrompt(server, prompt);
   }
@@ -143,6 +144,7 @@ function createServer(
   );
   registerTool('wait', MCP_INTERACTION_TOOLS.wait, () => conversation.wait());
   registerTool('suggest', MCP_INTERACTION_TOOLS.suggest, (args) => suggest(args, tools, bot));
+  registerView(server, addTool, bot, conversation.sender);
   return server;
 }
 

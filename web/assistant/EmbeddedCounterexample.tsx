@@ -1,16 +1,20 @@
 import { formatVerdictTitle } from '@quorum/judge/report';
 import type { PlayableCounterexample } from '../../src/features/design/api.ts';
+import { ORIGIN_LABELS } from '../../src/features/design/browser.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { CounterexamplePlayback } from '../judge/CounterexamplePlayer.tsx';
 import { useMediaQuery } from '../lib/media-query.ts';
 
 export function EmbeddedCounterexample(props: PlayableCounterexample) {
-  const { verdict } = props;
+  const { verdict, origin } = props;
   const isNarrow = useMediaQuery('(width < 500px)');
   return (
     <section className="counterexample-player">
       <header>
-        <h1>{formatVerdictTitle(verdict)}</h1>
+        <div className="toolbar">
+          <h1>{formatVerdictTitle(verdict)}</h1>
+          {origin && <span className="badge">{ORIGIN_LABELS[origin]}</span>}
+        </div>
         <p className="hint">
           <InlineCode text={verdict.requirement ? `Requirement: ${verdict.requirement}` : verdict.headline} />
         </p>

@@ -1,4 +1,4 @@
-import type { App } from '@modelcontextprotocol/ext-apps/app-with-deps';
+import type { CallToolResult } from '@modelcontextprotocol/client';
 import { formatPuzzleScore } from '@quorum/judge/puzzle-play';
 import { useState } from 'react';
 import { PUZZLE_MOVE_TOOL } from '../../adapters/mcp/wire.ts';
@@ -7,38 +7,38 @@ import { DifficultyBadge } from '../components/DifficultyBadge.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { usePendingAction } from '../lib/pending-action.ts';
 import { PuzzleBoard } from '../puzzles/PuzzleBoard.tsx';
+import { requestFromHost } from './host.ts';
 
 interface EmbeddedPuzzleProps {
-  readonly app: App;
   readonly initialState: PuzzleState;
 }
 
 /** @throws Error with a message for the player. */
-async function sendAction(app: App, { id, revision, action }: PuzzleRequest): Promise<PuzzleState> {
-  const result = await app
-    .callServerTool({ name: PUZZLE_MOVE_TOOL, arguments: { id, revision, ...action } })
-    .catch(() => undefined);
+async function sendAction({ id, revision, action }: PuzzleRequest): Promise<PuzzleState> {
+  const result = await requestFromHost<CallToolResult>('tools/call', {
+    name: PUZZLE_MOVE_TOOL,
+    arguments: { id, revision, ...action },
+  }).catch(() => undefined);
   if (!result) throw new Error('Quorum didn’t answer. Try again, or tell your assistant what you choose.');
   if (result.isError) throw new Error(result.content.find((part) => part.type === 'text')?.text);
   return result.structuredContent as unknown as PuzzleState;
 }
 
 /** The model doesn't see the view's calls, and would otherwise go on asking the first question. */
-function informModel(app: App, { view: { id, stage, result } }: PuzzleState): void {
-  if (!app.getHostCapabilities()?.updateModelContext) return;
+function informModel({ view: { id, stage, result } }: PuzzleState): void {
   const text = result
     ? `The user finished the puzzle ${id}: ${formatPuzzleScore(result)}. ${result.takeaway}`
     : `The user is playing the puzzle ${id} in the view, and has reached “${stage} it”. The command /design review ${id} shows the current turn.`;
-  // The move is saved whether or not the model hears of it.
-  app.updateModelContext({ content: [{ type: 'text', text }] }).catch(() => {});
+  // Not every host supports this, and the move is saved either way.
+  requestFromHost('ui/update-model-context', { content: [{ type: 'text', text }] }).catch(() => {});
 }
 
-export function EmbeddedPuzzle({ app, initialState }: EmbeddedPuzzleProps) {
+export function EmbeddedPuzzle({ initialState }: EmbeddedPuzzleProps) {
   const [{ view, revision, score, isReplay, credit, notice }, setState] = useState(initialState);
   const { run, isBusy, error } = usePendingAction(async (action: PuzzleRequest['action']) => {
-    const next = await sendAction(app, { id: view.id, revision, action });
+    const next = await sendAction({ id: view.id, revision, action });
     setState(next);
-    if (next.view.stage !== view.stage) informModel(app, next);
+    if (next.view.stage !== view.stage) informModel(next);
   });
   const ending = score && (
     <>

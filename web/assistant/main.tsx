@@ -1,7 +1,6 @@
 /** The MCP App: an AI assistant embeds this page beside a tool's result. It has no height unless there is something to play. */
 import '../shell/base.css';
 import './assistant.css';
-import { App } from '@modelcontextprotocol/ext-apps/app-with-deps';
 import { createRoot } from 'react-dom/client';
 import { ErrorBoundary } from 'react-error-boundary';
 import { PLAYABLE_KEY } from '../../adapters/mcp/wire.ts';
@@ -10,6 +9,7 @@ import type { PuzzleState } from '../../src/features/puzzles/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { EmbeddedCounterexample } from './EmbeddedCounterexample.tsx';
 import { EmbeddedPuzzle } from './EmbeddedPuzzle.tsx';
+import { connectToHost } from './host.ts';
 
 interface Playable {
   readonly counterexample?: PlayableCounterexample;
@@ -17,14 +17,8 @@ interface Playable {
 }
 
 const root = createRoot(document.body.appendChild(document.createElement('main')));
-const app = new App({ name: 'quorum', version: '1' });
-
-function applyHostTheme(): void {
-  document.documentElement.dataset.theme = app.getHostContext()?.theme ?? 'auto';
-}
-
 let resultCount = 0;
-app.addEventListener('toolresult', ({ _meta }) => {
+await connectToHost(({ _meta }) => {
   const { counterexample, puzzle } = (_meta?.[PLAYABLE_KEY] ?? {}) as Playable;
   // A host may also pass on the results of the view's own calls, which must not clear it.
   if (!counterexample && !puzzle) return;
@@ -34,10 +28,7 @@ app.addEventListener('toolresult', ({ _meta }) => {
       fallback={<ErrorMessage error="This can’t be played here. Ask your assistant to show it as text." />}
     >
       {counterexample && <EmbeddedCounterexample {...counterexample} />}
-      {puzzle && <EmbeddedPuzzle app={app} initialState={puzzle} />}
+      {puzzle && <EmbeddedPuzzle initialState={puzzle} />}
     </ErrorBoundary>,
   );
 });
-app.addEventListener('hostcontextchanged', applyHostTheme);
-await app.connect();
-applyHostTheme();

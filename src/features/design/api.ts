@@ -256,11 +256,8 @@ export interface DesignSubmission extends JudgeTarget {
 }
 
 /** What an assistant's view needs to play a rejection. */
-export interface PlayableCounterexample {
+export interface PlayableCounterexample extends Pick<DesignSubmission, 'text' | 'verdict' | 'origin'> {
   readonly brief: Brief;
-  /** The design as it was judged. */
-  readonly text: string;
-  readonly verdict: Verdict;
 }
 
 export interface SubmissionDetails {

@@ -399,7 +399,7 @@ export async function buildSubmissionReply(
     context,
   );
   const isProof = isAccepted && own?.isGroupCopy === false && !isOutdated && target.followUp === 0;
-  if (!offersAttack && !isOutdated) offerCounterexample(target.summary.brief, submission.text, verdict);
+  if (!offersAttack && !isOutdated) offerCounterexample(target.summary.brief, submission, verdict);
   const nextSteps = isAccepted
     ? [
         ...(target.followUp < target.followUpNames.length
@@ -477,7 +477,7 @@ export async function buildDeepCheckReply(
   const { title, paragraphs } = describeDeepCheck(deepCheck);
   if (deepCheck.failure) {
     const { summary } = await requireTarget(submission, context);
-    offerCounterexample(summary.brief, submission.text, deepCheck.failure);
+    offerCounterexample(summary.brief, submission, deepCheck.failure);
   }
   return privateReply(
     heading(title),

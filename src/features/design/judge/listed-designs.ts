@@ -30,7 +30,7 @@ export async function revealListedDesign(problem: string, path: string, context:
   const target = await requireTarget({ problem, followUp: 0 }, context);
   await context.store.designSubmissions.recordAnswerView(context.learner.id, target, context.now());
   const verdict = await judgeInWorker(target, design.text, context);
-  offerCounterexample(target.summary.brief, design.text, verdict);
+  offerCounterexample(target.summary.brief, design, verdict);
   return { ...design, verdict };
 }
 

@@ -54,8 +54,12 @@ export async function buildCounterexampleBlocks(
 }
 
 /** Lets an assistant play the verdict's steps, if it has any. Call it only for a reply that shows the verdict. */
-export function offerCounterexample(brief: Brief, designText: string, verdict: Verdict): void {
-  const counterexample: PlayableCounterexample = { brief, text: designText, verdict };
+export function offerCounterexample(
+  brief: Brief,
+  design: Pick<PlayableCounterexample, 'text' | 'origin'>,
+  verdict: Verdict,
+): void {
+  const counterexample: PlayableCounterexample = { brief, text: design.text, origin: design.origin, verdict };
   if (verdict.counterexample.length > 0) offerPlayable({ counterexample });
 }
 

@@ -215,7 +215,7 @@ export async function checkCandidateDesign(
       submission: { id, result: interpretVerdict(verdict, isSizingOnly), ...(isCopy && { isCopy }) },
     },
     buildDesignBlocks() {
-      offerCounterexample(brief, designText, verdict);
+      offerCounterexample(brief, submission, verdict);
       return buildJudgedDesignBlocks(submission, context);
     },
   };
