@@ -21,14 +21,7 @@ const VIEW_URI = 'ui://quorum/player.html';
 const VIEW_METADATA = { mimeType: 'text/html;profile=mcp-app', _meta: { ui: { prefersBorder: false } } };
 
 /** A host loads the view for every call of a tool that names it, and these never have anything to play. */
-const TOOLS_WITHOUT_VIEW = new Set([
-  'simulate',
-  'check_history',
-  'suggest',
-  'ask',
-  'design_brief',
-  'design_translate',
-]);
+const TOOLS_WITHOUT_VIEW = new Set(['check_history', 'design_brief', 'design_translate']);
 
 /** Adds the view to a tool's configuration. Older hosts read the flat key. */
 export const linkToView = <Config extends object>(tool: string, config: Config): Config =>
@@ -79,7 +72,8 @@ export function registerView(
     },
   );
   // This bypasses the conversation, whose waiting messages must reach the model and not the view.
-  addTool(PUZZLE_MOVE_TOOL, MOVE_TOOL_CONFIG, async ({ id, revision, ...action }) => {
+  addTool(PUZZLE_MOVE_TOOL, MOVE_TOOL_CONFIG, async (args) => {
+    const { id, revision, ...action } = args as z.infer<typeof MOVE_TOOL_CONFIG.inputSchema>;
     const result = await bot.callEndpoint({
       ...createMcpEventBase(),
       ...sender,
