@@ -1,6 +1,6 @@
 /**
  * The Model Context Protocol adapter, which serves AI assistants over standard input and output. It models
- * one user in one direct conversation.
+ * one user in one direct conversation. `http.ts` gives each member of a running server such a conversation.
  *
  * Read next: `register.ts` (the tools), `decode.ts` and `encode.ts` (calls and results), `answer.ts` (slow
  * replies), `controls.ts` (what may be pressed) and `outbox.ts` (unsolicited messages). Forms are exposed as tools because not every client
@@ -69,7 +69,7 @@ export function startMcpAdapter({
   };
 }
 
-function createServer(
+export function createServer(
   bot: Bot,
   version: string,
   conversation: McpConversation,

@@ -18,6 +18,14 @@ export const MCP_LIMITS = {
    * How many open forms, deduplication keys and undelivered messages are kept. The oldest are dropped first.
    */
   storedItems: 100,
+  /** The total bytes of images and files in undelivered messages, not counting the newest message. */
+  undeliveredBytes: 2_000_000,
+  /** How many calls of one conversation can be running or queued. It matches the limit in chat. */
+  unfinishedCalls: 25,
+  /** How many members' conversations a server keeps. The least recently used is dropped first. */
+  conversations: 200,
+  /** How long a server keeps an unused conversation, in milliseconds. */
+  idleConversationMs: 2 * 3_600_000,
   /** How many recent messages have buttons and menus that can still be used. */
   messagesWithControls: 1000,
 };

@@ -3,6 +3,7 @@
  * next result.
  */
 import { randomBytes } from 'node:crypto';
+import { sumBy } from 'es-toolkit/math';
 import { LRUCache } from 'lru-cache';
 import type { Outbox, PostedMessage } from '../../src/chat/adapter.ts';
 import type { ChannelRef, Reply } from '../../src/chat/index.ts';
@@ -25,6 +26,9 @@ export async function openThreadAsMcpMessages(
   return all.filter((message) => message.blocks.length > 0);
 }
 
+const countAttachedBytes = ({ blocks }: McpMessage) =>
+  sumBy(blocks, (block) => ('bytes' in block ? block.bytes.length : 0));
+
 export interface McpMailbox {
   readonly outbox: Outbox;
   enqueue(messages: readonly McpMessage[]): void;
@@ -39,6 +43,7 @@ export function createMcpMailbox(channelRef: ChannelRef): McpMailbox {
     queued = [...queued.filter((old) => !messages.some(({ id }) => id === old.id)), ...messages].slice(
       -MCP_LIMITS.storedItems,
     );
+    while (sumBy(queued.slice(0, -1), countAttachedBytes) > MCP_LIMITS.undeliveredBytes) queued.shift();
   };
   const post = async (reply: Reply): Promise<PostedMessage> => {
     const posted = { channelRef, messageId: createMcpMessageId() };

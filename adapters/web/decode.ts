@@ -47,7 +47,7 @@ export const autocompleteQuerySchema: z.ZodType<WebAutocompleteQuery> = z.object
 
 /** Thrown to reject a request before it has any effect. The message is shown to the user. */
 export class HttpRequestError extends Error {
-  readonly status: 400 | 403 | 404 | 413 | 429;
+  readonly status: 400 | 401 | 403 | 404 | 405 | 413 | 429;
   readonly retryAfterSeconds: number | undefined;
   constructor(status: HttpRequestError['status'], message: string, retryAfterSeconds?: number) {
     super(message);

@@ -1,4 +1,5 @@
 import type { AppLogger, Bot, Inbox } from '../../src/chat/adapter.ts';
+import type { AssistantRequest, AssistantTokens } from '../../src/chat/assistant-tokens.ts';
 import type { ClusterCoordination } from '../../src/chat/cluster.ts';
 import type { GuestSessions } from '../../src/chat/guest-sessions.ts';
 import type { WebChatStore } from '../../src/chat/web-store.ts';
@@ -16,6 +17,11 @@ export interface WebAdapterOptions {
   readonly publicUrl?: string;
   /** Lets people sign in with a link from chat instead of the access token. */
   readonly guestSessions?: GuestSessions;
+  /** Lets AI assistants use the MCP endpoint with a member's token. */
+  readonly assistants?: {
+    readonly tokens: AssistantTokens;
+    serve(request: AssistantRequest): Promise<Response>;
+  };
   /** Encrypts the cookie secret in the store. Without it, the secret is stored as plain text. */
   readonly secretKey?: string;
   /** The other key during a rotation. See `createKeyring`. */

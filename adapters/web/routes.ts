@@ -5,6 +5,7 @@ import { streamSSE } from 'hono/streaming';
 import { SIGN_IN_PAGE } from '../../src/chat/guest-sessions.ts';
 import { getDatabaseUnwritableReason } from '../../src/chat/index.ts';
 import { startAckTimer } from '../../src/chat/metrics.ts';
+import { addAssistantRoute } from './assistants.ts';
 import {
   canUserSeeMessage,
   createSlidingWindowLimiter,
@@ -114,6 +115,7 @@ export function createWebRoutes(
     }),
   );
 
+  if (services.assistants) addAssistantRoute(app, services.assistants, services);
   if (services.guestSessions) {
     app.get(`/${SIGN_IN_PAGE}`, (c) => sendPage(c, 200));
     addGuestRoutes(app, services.guestSessions, services);

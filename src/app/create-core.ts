@@ -13,7 +13,7 @@ import {
   loadQuestionBank,
 } from '../content/questions/index.ts';
 import { loadRecordingLibrary } from '../content/recordings/index.ts';
-import { createGuestSessions } from '../features/account/index.ts';
+import { createAssistantTokens, createGuestSessions } from '../features/account/index.ts';
 import { subscribeToDesignCacheUpdates } from '../features/design/index.ts';
 import { createReadinessSource, createStudyPlanAdvisor } from '../features/plan/index.ts';
 import { createLearningService } from '../features/practice/index.ts';
@@ -58,9 +58,12 @@ export async function createAppCore(
     speech,
     publicUrl,
     accessToken,
+    localUrl,
   }: Pick<AppServices, 'now' | 'outbox' | 'issuer' | 'embeddings' | 'speech'> & {
     readonly publicUrl?: string;
     readonly accessToken?: string;
+    /** The web app's address on this machine, if this process serves it. */
+    readonly localUrl?: string;
   },
   model?: LanguageModelEndpoint,
   interviewer?: { readonly endpoint: LanguageModelEndpoint; readonly caps: TokenCaps },
@@ -106,6 +109,12 @@ export async function createAppCore(
       accessToken && {
         guestSessions: createGuestSessions({ publicUrl, accessToken }, { store, now, outbox }),
       }),
+    ...(localUrl && {
+      assistantTokens: createAssistantTokens(
+        { url: publicUrl ?? localUrl, accessToken },
+        { store, now, outbox },
+      ),
+    }),
     now,
     random: Math.random,
     outbox,

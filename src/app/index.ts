@@ -10,7 +10,7 @@ import { flushCompileCache } from 'node:module';
 import { withAdmissionControl } from '../bot/admission.ts';
 import { createInbox } from '../bot/inbox.ts';
 import { instrumentInbox } from '../bot/instrumentation.ts';
-import type { PlatformAdapter } from '../chat/adapter.ts';
+import type { Outbox, PlatformAdapter } from '../chat/adapter.ts';
 import type { Platform } from '../chat/index.ts';
 import { getLessonSearch } from '../features/course/index.ts';
 import { createDailyScheduler, type DailyScheduler } from '../features/daily/index.ts';
@@ -32,7 +32,14 @@ import { startCpuOverloadDetector } from './event-loop-lag.ts';
 import { createCertificateKeyCheck, requireDatabaseAccess } from './installation-checks.ts';
 import { createProcessLogger, startMonitoring } from './monitoring.ts';
 import type { AdapterDependencies } from './platforms.ts';
-import { connectDiscord, connectSlack, startMcpAdapter, startWebApp } from './platforms.ts';
+import {
+  connectDiscord,
+  connectSlack,
+  createLazyMcpHttpAdapter,
+  getLocalUrl,
+  startMcpAdapter,
+  startWebApp,
+} from './platforms.ts';
 import { preloadContent } from './preload.ts';
 import { registerShutdownHandlers } from './shutdown.ts';
 import {
@@ -69,6 +76,8 @@ export async function startApp(
   // This comes before the database is opened, so that a process that is refused has not migrated or changed it.
   const accessCheck = await requireDatabaseAccess(config.DATABASE_URL, isMcpMode);
   const adapters = new Map<Platform, PlatformAdapter>();
+  /** Assistants that connect over HTTP have an outbox, but no connection of their own to monitor or close. */
+  const outboxes = new Map<Platform, Outbox>();
   const issuer = openCertificateKeyStore(getDataFolder(config.DATABASE_URL), config.PUBLIC_URL);
   const embeddings = startEmbeddingModel(getEmbeddingModelFolder(config), config.HF_ENDPOINT, log);
   const speech = openSpeechRecognizer(getEmbeddingModelFolder(config), log);
@@ -82,7 +91,8 @@ export async function startApp(
       speech,
       publicUrl: config.PUBLIC_URL,
       accessToken: config.WEB_TOKEN,
-      outbox: (platform) => adapters.get(platform),
+      localUrl: isMcpMode ? undefined : getLocalUrl(config),
+      outbox: (platform) => outboxes.get(platform),
     },
     getLanguageModelEndpoint(config),
     getInterviewerModelSettings(config),
@@ -90,20 +100,22 @@ export async function startApp(
   );
   const [{ bot, services, commands, cluster }] = await Promise.all([loadingCore, checkImageRendering()]);
   const { store, scenarios } = services;
+  const isOverloaded = startCpuOverloadDetector();
   const inbox = withAdmissionControl(
     instrumentInbox(createInbox({ store, now, log }, cluster)),
-    startCpuOverloadDetector(),
+    isOverloaded,
   );
   const dependencies: AdapterDependencies = { bot, cluster, inbox, log, now };
   const registerAdapter = (adapter: PlatformAdapter | undefined) => {
     if (!adapter) return;
     adapters.set(adapter.platform, adapter);
+    outboxes.set(adapter.platform, adapter);
     return adapter.resume();
   };
   const scheduler = createDailyScheduler({
     ...services,
     log,
-    getPlatforms: () => [...adapters.keys()],
+    getPlatforms: () => [...outboxes.keys()],
     scheduledJobs: commands.flatMap((command) =>
       command.onTick ? [async (outbox) => command.onTick?.({ ...services, outbox })] : [],
     ),
@@ -153,9 +165,16 @@ export async function startApp(
         log.warn({ err }, 'failed to compare certificate keys'),
       );
     const certificates = createCertificateHttpHandler(issuer, store.certificates, now);
+    const assistants = createLazyMcpHttpAdapter(dependencies, isOverloaded);
+    outboxes.set('mcp', assistants.outbox);
     const webApp = await startWebApp(
       config,
-      { ...dependencies, store: store.webChat, guestSessions: services.guestSessions },
+      {
+        ...dependencies,
+        store: store.webChat,
+        guestSessions: services.guestSessions,
+        assistants: services.assistantTokens && { tokens: services.assistantTokens, serve: assistants.serve },
+      },
       adapters,
       monitoring,
       certificates,

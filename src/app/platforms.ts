@@ -1,11 +1,15 @@
 /** Starts the adapter of each platform from the configuration. */
 
 import { requireDefined } from '@quorum/util';
+import { once } from 'es-toolkit/function';
+import type { McpHttpAdapter } from '../../adapters/mcp/http.ts';
 import { startWebAdapter } from '../../adapters/web/index.ts';
 import type { WebAdapterOptions } from '../../adapters/web/options.ts';
+import { withAdmissionControl } from '../bot/admission.ts';
 import { createBot } from '../bot/index.ts';
 import type { AppLogger, Bot, Inbox, PlatformAdapter } from '../chat/adapter.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
+import { createNonDurableInbox } from '../chat/inbox.ts';
 import type { Platform } from '../chat/index.ts';
 import type { SlackInstallationStore } from '../chat/installations.ts';
 import type { createCertificateHttpHandler } from '../features/exam/index.ts';
@@ -86,12 +90,42 @@ export async function startMcpAdapter(
   });
 }
 
+/** Serves MCP over HTTP. The adapter is imported on first use, so it takes no memory on a server without assistants. */
+export function createLazyMcpHttpAdapter(
+  { bot, log }: Pick<AdapterDependencies, 'bot' | 'log'>,
+  isOverloaded: () => boolean,
+): McpHttpAdapter {
+  const load = once(async () => {
+    const { createMcpHttpAdapter } = await import('../../adapters/mcp/http.ts');
+    // There is nothing to recover after a restart, because the client sees its request fail.
+    const inbox = withAdmissionControl(createNonDurableInbox(log), isOverloaded);
+    return createMcpHttpAdapter({ bot, log, inbox, version: readPackageManifest().version });
+  });
+  return {
+    serve: async (request) => (await load()).serve(request),
+    outbox: {
+      platform: 'mcp',
+      post: async (...args) => (await load()).outbox.post(...args),
+      edit: async (...args) => (await load()).outbox.edit(...args),
+      sendDirect: async (...args) => (await load()).outbox.sendDirect(...args),
+      findByDedupeKey: async (...args) => (await load()).outbox.findByDedupeKey(...args),
+      checkCanPost: async (...args) => (await load()).outbox.checkCanPost(...args),
+    },
+  };
+}
+
+/** Returns the address at which a program on this machine reaches the web app. */
+export function getLocalUrl({ HOST, PORT }: AppConfig): string {
+  const host = HOST.replace(/^\[|\]$/g, '').replace(/^(0\.0\.0\.0|::)$/, 'localhost');
+  return `http://${host.includes(':') ? `[${host}]` : host}:${PORT}`;
+}
+
 /**
  * Starts the web app. Its HTTP server also handles health checks, metrics, certificates and Slack requests.
  */
 export async function startWebApp(
   config: AppConfig,
-  dependencies: AdapterDependencies & Pick<WebAdapterOptions, 'store' | 'guestSessions'>,
+  dependencies: AdapterDependencies & Pick<WebAdapterOptions, 'store' | 'guestSessions' | 'assistants'>,
   adapters: ReadonlyMap<Platform, PlatformAdapter>,
   monitoring: Monitoring,
   certificates: ReturnType<typeof createCertificateHttpHandler>,

@@ -1,5 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { Outbox } from '../chat/adapter.ts';
+import type { AssistantTokens } from '../chat/assistant-tokens.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
 import type { GuestSessions } from '../chat/guest-sessions.ts';
 import type { Platform } from '../chat/index.ts';
@@ -67,6 +68,8 @@ export interface AppServices {
   readonly cluster?: ClusterCoordination;
   /** Signs people in to the web app from chat. It is absent unless `PUBLIC_URL` and `WEB_TOKEN` are set. */
   readonly guestSessions?: GuestSessions;
+  /** Admits AI assistants over HTTP. It is absent in a process that has no web server. */
+  readonly assistantTokens?: AssistantTokens;
   /** Signs certificates. It is absent when there is no folder for the keys. */
   readonly issuer?: CertificateKeyStore;
   /** Returns the current time in epoch milliseconds. */

@@ -3,6 +3,7 @@
  * are never stored.
  */
 import type { Outbox } from '../chat/adapter.ts';
+import { isAssistantId } from '../chat/assistant-tokens.ts';
 import { isGuest } from '../chat/guest-sessions.ts';
 import type { ChannelRef, Platform } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
@@ -105,11 +106,15 @@ export const adminsOnlyPolicy: AuthorizationPolicy<unknown, unknown> = {
 };
 
 /**
- * Guards what can't be undone, so that someone who gets hold of a link can neither keep the account nor destroy it.
+ * Guards what can't be undone, so that someone who gets hold of a link or token can neither keep the account nor destroy it.
  *
- * @throws UserError if the request comes from a guest session.
+ * @throws UserError if the request comes from a guest session or from an assistant with a token.
  */
-export function assertNotGuest({ user }: Pick<RequestContext, 'user'>): void {
+export function assertFullAccountAccess({ user }: Pick<RequestContext, 'user'>): void {
   if (isGuest(user))
     throw new UserError('You signed in with a link, so please do this in Discord or Slack instead.');
+  if (isAssistantId(user.id))
+    throw new UserError(
+      'An assistant can’t do this for you. Please use the web app, Discord or Slack instead.',
+    );
 }

@@ -9,6 +9,7 @@ import { showToast } from '../components/Toasts.tsx';
 import { deleteAllDrafts } from '../lib/draft-sync.ts';
 import { requestJsonWithRetry } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
+import { AssistantDialog } from './AssistantDialog.tsx';
 
 const signOut = () =>
   requestJsonWithRetry('api/sign-out', {}).then(
@@ -16,10 +17,10 @@ const signOut = () =>
     (error) => showToast(`You are still signed in. ${getErrorText(error)}`),
   );
 
-/** Shows the user's name, and lets them delete their drafts. A member can change the name, and a guest can sign out. */
+/** Shows the user's name, and lets them connect an assistant or delete their drafts. A member can change the name, and a guest can sign out. */
 export function AccountMenu() {
   const { me, limits, rename } = useSession();
-  const [dialog, setDialog] = useState<'account' | 'delete-drafts'>();
+  const [dialog, setDialog] = useState<'account' | 'assistant' | 'delete-drafts'>();
   const close = () => setDialog(undefined);
   return (
     <>
@@ -52,7 +53,13 @@ export function AccountMenu() {
               onSubmit={(name) => rename(name).then(close)}
             />
           )}
-          <section className="draft-deletion">
+          <section className="account-section">
+            <p>Practice with your own AI assistant, and see the results here.</p>
+            <button type="button" onClick={() => setDialog('assistant')}>
+              Connect an assistant
+            </button>
+          </section>
+          <section className="account-section">
             <p>
               Your code and designs are saved to your account. This browser keeps a copy, along with your
               unsent text and latest results, which <code>/privacy erase</code> doesn’t delete.
@@ -63,6 +70,7 @@ export function AccountMenu() {
           </section>
         </Dialog>
       )}
+      {dialog === 'assistant' && <AssistantDialog onClose={close} />}
       {dialog === 'delete-drafts' && (
         <ConfirmDialog
           title="Delete your drafts?"

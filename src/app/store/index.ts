@@ -1,6 +1,7 @@
 /** Assembles the store from the shared repositories and those of each feature, on either database engine. */
 
 import { createAccountLinkRepository } from '../../features/account/store/account-links.ts';
+import { createAssistantTokenRepository } from '../../features/account/store/assistant-tokens.ts';
 import { createGuestSessionRepository } from '../../features/account/store/guest-sessions.ts';
 import { createPrivacyRepository } from '../../features/account/store/privacy.ts';
 import { recomputeAnswerDates } from '../../features/account/store/recount.ts';
@@ -82,6 +83,7 @@ export function createStore(database: Database) {
     behavioralRounds: createBehavioralRoundRepository(database),
     webChat,
     guestSessions: createGuestSessionRepository(database),
+    assistantTokens: createAssistantTokenRepository(database),
     partners: createPartnerRepository(database),
     meetings: createMeetingRepository(database),
     pageViews: createPageViewRepository(database),

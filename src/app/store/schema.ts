@@ -1,4 +1,5 @@
 import { accountLinkTables } from '../../features/account/store/account-links.ts';
+import { assistantTokenTables } from '../../features/account/store/assistant-tokens.ts';
 import { guestSessionTables } from '../../features/account/store/guest-sessions.ts';
 import { pageViewTables } from '../../features/course/store/page-views.ts';
 import { dailyAnswerTables } from '../../features/daily/store/daily-answers.ts';
@@ -68,6 +69,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   learnerTables,
   accountLinkTables,
   guestSessionTables,
+  assistantTokenTables,
   meetingTables,
   partnerTables,
   fsrsParameterTables,

@@ -27,6 +27,8 @@ export const settingsActions = {
     code: noArgs,
     linked: noArgs,
     signout: noArgs,
+    token: noArgs,
+    revoke: noArgs,
     merge: z.object({ code: z.string() }),
   }),
 };

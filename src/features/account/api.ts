@@ -7,4 +7,9 @@ export type AccountApi = {
   /** Saves a version, and returns those that conflict with it. */
   'settings/save-draft': { input: DraftSave; output: { otherVersions: readonly DraftVersion[] } };
   'settings/delete-drafts': { input: Record<string, never>; output: Record<string, never> };
+  /** Returns when the requester created their assistant's token, in epoch milliseconds, if they have one. */
+  'settings/assistant': { input: Record<string, never>; output: { createdAt?: number } };
+  /** Replaces the requester's token. It can't be read again. */
+  'settings/create-token': { input: Record<string, never>; output: { token: string } };
+  'settings/revoke-token': { input: Record<string, never>; output: Record<string, never> };
 };

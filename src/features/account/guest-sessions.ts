@@ -1,14 +1,14 @@
 /** Implements the sign-in links and guest sessions that `src/chat/guest-sessions.ts` describes. */
 import { createHmac, randomBytes } from 'node:crypto';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '@quorum/util';
+import { DAY_MS, MINUTE_MS } from '@quorum/util';
 import { type GuestSessions, isGuestId, SIGN_IN_PAGE } from '../../chat/guest-sessions.ts';
 import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
+import { hasLeftWorkspace, MEMBERSHIP_CHECK_INTERVAL_MS } from './membership.ts';
 import type { AccountServices } from './services.ts';
 import type { GuestSessionRow } from './store/guest-sessions.ts';
 
 export const LINK_LIFETIME_MINUTES = 5;
 export const SESSION_LIFETIME_DAYS = 7;
-const MEMBERSHIP_CHECK_INTERVAL_MS = HOUR_MS;
 
 /** Hexadecimal needs no escaping in any platform's Markdown. */
 const createToken = () => randomBytes(32).toString('hex');
@@ -31,19 +31,11 @@ export function createGuestSessions(
       ({ platform, userId }) => platform === 'page' && isGuestId(userId),
     )?.userId;
 
-  /**
-   * Deletes the link or session of someone who has left the workspace where they asked for it, and returns whether it
-   * did. A platform that gives no answer locks nobody out of their own work.
-   */
-  async function endIfDeparted({ tokenHash, chatUserId, channelRef }: GuestSessionRow): Promise<boolean> {
-    const { platform, workspaceId, channel, isBotAbsent } = channelRef;
-    // A direct message on Discord belongs to no server, and the bot can't see the members of one that it isn't in.
-    if (platform === 'discord' && (workspaceId === channel || isBotAbsent)) return false;
-    const access = await outbox(platform)
-      ?.getChannelAccess?.({ platform, workspaceId, id: chatUserId, name: '' }, channelRef)
-      .catch(() => undefined);
-    if (access === 'departed') await store.guestSessions.delete(tokenHash);
-    return access === 'departed';
+  /** Deletes the link or session of someone who has left their workspace, and returns whether it did. */
+  async function endIfDeparted(row: GuestSessionRow): Promise<boolean> {
+    const hasLeft = await hasLeftWorkspace(row, outbox);
+    if (hasLeft) await store.guestSessions.delete(row.tokenHash);
+    return hasLeft;
   }
 
   const getPageUrl = (path: string) => `${webApp.publicUrl.replace(/\/+$/, '')}/${path}`;

@@ -1,5 +1,6 @@
 import type { RequestContext } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
+import type { AssistantTokens } from '../../chat/assistant-tokens.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { WebChatStore } from '../../chat/web-store.ts';
@@ -18,6 +19,7 @@ import type {
   QuestionReportRepository,
 } from '../practice/index.ts';
 import type { AccountLinkRepository } from './store/account-links.ts';
+import type { AssistantTokenRepository } from './store/assistant-tokens.ts';
 import type { GuestSessionRepository } from './store/guest-sessions.ts';
 import type { PrivacyRepository } from './store/privacy.ts';
 import type { WorkspaceExpiryRepository } from './store/workspace-expiry.ts';
@@ -29,6 +31,7 @@ interface AccountStore {
   readonly workspaces: WorkspaceMembershipRepository & WorkspaceExpiryRepository;
   readonly accountLinks: AccountLinkRepository;
   readonly guestSessions: GuestSessionRepository;
+  readonly assistantTokens: AssistantTokenRepository;
   readonly drafts: DraftRepository;
   readonly webChat: WebChatStore;
   readonly answers: AnswerRepository;
@@ -43,6 +46,8 @@ export interface AccountServices {
   readonly store: AccountStore;
   readonly workers: WorkerPool;
   readonly learning: LearningService;
+  /** Admits AI assistants over HTTP. It is absent in a process that has no web server. */
+  readonly assistantTokens?: AssistantTokens;
   /** The other processes. It is absent when this is the only one. */
   readonly cluster?: ClusterCoordination;
   /** Returns the current time in epoch milliseconds. */

@@ -137,6 +137,9 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'plan/today': NO_INPUT,
     'progress/overview': NO_INPUT,
     'quiz/start': NO_INPUT,
+    'settings/assistant': NO_INPUT,
+    'settings/create-token': NO_INPUT,
+    'settings/revoke-token': NO_INPUT,
     'settings/delete-drafts': NO_INPUT,
     'settings/draft': draft,
     'settings/save-draft': { ...draft, version: 'forged', replaces: ['first'], text: 'Forged.' },
@@ -235,7 +238,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['quiz', 'start drill flag flagged', 'one-vote'],
     ['review', 'start beyond', ''],
     ['round', 'start', 'none'],
-    ['settings', 'pace show edit save paced back link code linked signout', ''],
+    ['settings', 'pace show edit save paced back link code linked signout token revoke', ''],
     ['settings', 'hour', '=Europe/Lisbon'],
     ['settings', 'browser', 'interviews/1'],
     ['settings', 'public', 'on'],
@@ -531,6 +534,7 @@ function enableAllFeatures({ site: { services } }: TestStudyGroup): void {
   const { learning } = services;
   const question = parseQuestion(readFileSync(DESIGN_QUESTION_PATH, 'utf8'), DESIGN_QUESTION_PATH);
   Object.assign(services, {
+    assistantTokens: createAssistantTokens({ url: 'https://quorum.test' }, services),
     guestSessions: createTestGuestSessions(services),
     learning: { ...learning, bank: createQuestionBank([...learning.bank.questions, question]) },
     speech: { transcribe: async () => 'Forged.' },

@@ -44,8 +44,8 @@ export async function exportLearnerData(
   data.transcriptLines =
     data.transcriptLines?.map((row) => omit(row as { effects: unknown }, ['effects'])) ?? [];
   // Someone who knows both a token and its hash could guess `WEB_TOKEN`, which is the hash's key, offline.
-  data.guestSessions =
-    data.guestSessions?.map((row) => omit(row as { tokenHash: string }, ['tokenHash'])) ?? [];
+  for (const name of ['guestSessions', 'assistantTokens'])
+    data[name] = data[name]?.map((row) => omit(row as { tokenHash: string }, ['tokenHash'])) ?? [];
   data.savedReplies = data.savedReplies?.map(omitImageData) ?? [];
   Object.assign(data, await database.read((db) => readRelatedRows(db, id)));
   return Object.fromEntries(Object.entries(data).filter(([, rows]) => rows.length > 0));

@@ -43,6 +43,7 @@ import { removeFromLeaderboards, restoreToLeaderboards } from '../../practice/st
 import { preparePuzzlePlayMerge, puzzlePlayTables } from '../../puzzles/store/plays.ts';
 import { markRoundResultsForRerender, roundTables } from '../../rounds/store/rounds.ts';
 import { prepareWeekEntryMerge, weekTables } from '../../week/store/tables.ts';
+import { assistantTokenTables } from './assistant-tokens.ts';
 import { guestSessionTables } from './guest-sessions.ts';
 import { recomputeAnswerDates } from './recount.ts';
 
@@ -79,9 +80,11 @@ export async function mergeLearners(
     await markLearnerPostsForRerender(tx, learner.id);
   }
 
-  // A session from before the merge must not open the other account's history.
+  // A session or token from before the merge must not open the other account's history.
   const { guestSessions } = guestSessionTables(tx);
   await tx.delete(guestSessions).where(inArray(guestSessions.learner, ids));
+  const { assistantTokens } = assistantTokenTables(tx);
+  await tx.delete(assistantTokens).where(inArray(assistantTokens.learner, ids));
 
   await mergeReviewLogs(tx, pair, replay);
   // A question stays suppressed if either learner has suppressed it.

@@ -75,7 +75,7 @@ export function createWorkspaceExpiryRepository(
       );
       // Discord accounts belong to no server, so this matches none of them.
       const isLocalAccount = and(eq(identities.platform, platform), eq(identities.userIdScope, workspaceId));
-      // A guest account of the web app, whose realm starts with `@`, can be reached only through a chat account.
+      // A guest's or an assistant's account, whose realm starts with `@`, can be reached only through a chat account.
       const hasNoOtherAccount = sql`not exists (select 1 from identities other
         where other.learner = identities.learner and other.realm not like '@%'
           and (other.platform <> ${platform} or other.realm <> ${workspaceId}))`;

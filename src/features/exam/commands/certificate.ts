@@ -1,7 +1,7 @@
 /** Issues and revokes certificates. A learner holds at most one at a time. */
 
 import { requireDefined } from '@quorum/util';
-import { assertNotGuest } from '../../../bot/access.ts';
+import { assertFullAccountAccess } from '../../../bot/access.ts';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import {
   type AuthorizationPolicy,
@@ -161,7 +161,7 @@ function buildCertificateReply({ image, credential, verification }: IssuedCertif
 export const revokeCertificatePolicy: AuthorizationPolicy<ExamServices, { readonly code: string }> = {
   audienceDescription: 'the certificate holder or the administrators who are responsible for the exam',
   async check({ code }, context) {
-    assertNotGuest(context);
+    assertFullAccountAccess(context);
     const certificate = await loadCertificateByCode(code, context);
     if (certificate.learner !== context.learner.id && !(await canManageCertificate(certificate, context)))
       throw new PermissionError(

@@ -2,7 +2,7 @@
 
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { z } from 'zod';
-import { assertNotGuest } from '../../../bot/access.ts';
+import { assertFullAccountAccess } from '../../../bot/access.ts';
 import { type AuthorizationPolicy, allowAll, PermissionError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import {
@@ -55,7 +55,7 @@ const candidatePolicy: AuthorizationPolicy<ExamServices, ExamAttemptArgs> = {
 const holderPolicy: AuthorizationPolicy<ExamServices, { readonly code: string }> = {
   audienceDescription: 'the certificate holder',
   async check({ code }, context) {
-    assertNotGuest(context);
+    assertFullAccountAccess(context);
     if ((await loadCertificateByCode(code, context)).learner !== context.learner.id)
       throw new PermissionError('That certificate isn’t yours.');
   },

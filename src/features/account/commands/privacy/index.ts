@@ -4,7 +4,7 @@ import { gzip } from 'node:zlib';
 import { formatCountWithNoun } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { z } from 'zod';
-import { assertNotGuest } from '../../../../bot/access.ts';
+import { assertFullAccountAccess } from '../../../../bot/access.ts';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../../bot/command.ts';
@@ -135,7 +135,7 @@ export async function createDataExportFileBlock(name: string, data: object): Pro
 
 async function exportPersonalData(context: AccountContext): Promise<Reply> {
   // An export can contain a link code or an unsent sign-in link, with which a guest could keep the account.
-  assertNotGuest(context);
+  assertFullAccountAccess(context);
   const { store, learner, learning, now } = context;
   const [tables, cards, webUserIds] = await Promise.all([
     store.learners.exportData(learner.id),
@@ -183,7 +183,7 @@ async function exportPersonalData(context: AccountContext): Promise<Reply> {
 }
 
 async function askToConfirmErasure(context: AccountContext): Promise<Reply> {
-  assertNotGuest(context);
+  assertFullAccountAccess(context);
   const confirmButton = await offerConfirmation(
     { action: privacyActions.erased.id(), label: 'Erase everything' },
     context,
@@ -191,7 +191,7 @@ async function askToConfirmErasure(context: AccountContext): Promise<Reply> {
   const confirmationToken = getConfirmationToken(confirmButton.action);
   return privateReply(
     text(
-      'This erases **all** of your data: answers, submitted code, designs, the problems that you wrote, puzzle results, exams, ratings, flashcards, streak, points, settings, personal schedules, meetings, linked accounts and your messages in the web app. You will also be removed from all leaderboards, past daily results and rounds from the past month. Anything that is still running is canceled. **This can’t be undone.**',
+      'This erases **all** of your data: answers, submitted code, designs, the problems that you wrote, puzzle results, exams, ratings, flashcards, streak, points, settings, personal schedules, meetings, linked accounts, your assistant’s token and your messages in the web app. You will also be removed from all leaderboards, past daily results and rounds from the past month. Anything that is still running is canceled. **This can’t be undone.**',
     ),
     footnote(
       'Messages and images in Discord or Slack are not erased, so you will need to delete them there. Other messages that I posted to a channel remain, including in the web app, even if they mention you. Any certificate you downloaded stays valid because its code and dates are kept without your name. If you are waiting to retake the exam, a hash of your account ID is kept until the waiting period ends.',
@@ -208,7 +208,7 @@ const BROWSER_DRAFTS_NOTICE =
   'Your browser still has your drafts. To remove them, select your name at the top of the web app, and then **Delete drafts in this browser**.';
 
 async function erasePersonalData(context: AccountContext): Promise<Reply> {
-  assertNotGuest(context);
+  assertFullAccountAccess(context);
   const { store, learner } = context;
   await context.cancelOtherRequests(await store.learners.listUnansweredEventKeys(learner.id));
   const identities = await store.learners.listIdentities(learner.id);

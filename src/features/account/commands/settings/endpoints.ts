@@ -1,4 +1,4 @@
-/** Implements `AccountApi`. Every endpoint acts on the requester's own drafts. */
+/** Implements `AccountApi`. Every endpoint acts on the requester's own account. */
 import { z } from 'zod';
 import { allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
@@ -6,6 +6,7 @@ import { clearFormDrafts, refreshFormDraft } from '../../../../bot/form-drafts.t
 import { DRAFT_LIMITS, isEditableInChat } from '../../../../lib/drafts.ts';
 import type { AccountApi } from '../../api.ts';
 import type { AccountServices } from '../../services.ts';
+import { createAssistantToken } from './assistant.ts';
 
 const name = z.string().min(1).max(250);
 const version = z.string().regex(/^[\w-]{1,40}$/);
@@ -48,6 +49,26 @@ export const accountEndpoints = defineEndpoints<AccountApi, AccountServices>({
       const { store, learner } = context;
       await store.drafts.deleteAll(learner.id);
       await clearFormDrafts(await store.learners.listIdentities(learner.id), context);
+      return {};
+    },
+  },
+  'settings/assistant': {
+    input: z.object({}),
+    policy: allowAll,
+    run: async (_input, { store, learner }) => ({
+      createdAt: (await store.assistantTokens.findByLearner(learner.id))?.createdAt,
+    }),
+  },
+  'settings/create-token': {
+    input: z.object({}),
+    policy: allowAll,
+    run: async (_input, context) => ({ token: (await createAssistantToken(context)).token }),
+  },
+  'settings/revoke-token': {
+    input: z.object({}),
+    policy: allowAll,
+    async run(_input, { store, learner }) {
+      await store.assistantTokens.deleteByLearner(learner.id);
       return {};
     },
   },

@@ -13,6 +13,7 @@ import {
   parseTimezoneOrThrow,
   setLearnerTimezone,
 } from '../../../../bot/timezone-prompt.ts';
+import { isAssistantId } from '../../../../chat/assistant-tokens.ts';
 import { escapeDisplayName } from '../../../../chat/display-names.ts';
 import { isGuestId } from '../../../../chat/guest-sessions.ts';
 import {
@@ -54,6 +55,7 @@ import { parseInterviewDate, saveStudyGoal } from '../../../plan/index.ts';
 import { countDaysUntil } from '../../../practice/index.ts';
 import { settingsActions } from '../../actions.ts';
 import type { AccountContext, AccountServices } from '../../services.ts';
+import { issueAssistantToken, revokeAssistantToken, showAssistantToken } from './assistant.ts';
 import { issueSignInLink, signOutOfAllBrowsers } from './browser.ts';
 import { accountEndpoints } from './endpoints.ts';
 import { buildEditSettingsActionId, buildSettingsForm, parseSettingsForm } from './form.ts';
@@ -143,9 +145,19 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
       input: z.object({}),
       run: (_input, context) => issueSignInLink('', context),
     }),
+    assistant: defineSubcommand({
+      summary: 'Create or revoke the token that connects your AI assistant',
+      private: true,
+      policy: allowAll,
+      input: z.object({}),
+      run: (_input, context) => showAssistantToken(context),
+    }),
     home: homeChannelSubcommand,
   },
-  onBotRemoved: (isRemoved, { store }) => store.guestSessions.deleteByChannel(isRemoved),
+  async onBotRemoved(isRemoved, { store }) {
+    await store.guestSessions.deleteByChannel(isRemoved);
+    await store.assistantTokens.deleteByChannel(isRemoved);
+  },
   complete(option, input) {
     return option === 'timezone' ? listTimeZoneCompletions(input) : [];
   },
@@ -206,6 +218,16 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'private',
       run: (_interaction, context) => signOutOfAllBrowsers(context),
+    },
+    token: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: (_interaction, context) => issueAssistantToken(context),
+    },
+    revoke: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: (_interaction, context) => revokeAssistantToken(context),
     },
     code: {
       policy: allowAll,
@@ -310,7 +332,7 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
     store.questionReports.listSetAside(learner.id),
   ]);
   const dayEndMinute = learner.preferences?.dayEndMinute;
-  const identities = allIdentities.filter(({ userId }) => !isGuestId(userId));
+  const identities = allIdentities.filter(({ userId }) => !isGuestId(userId) && !isAssistantId(userId));
   const platformNames = identities.map((i) => PLATFORM_TRAITS[i.platform].name);
   const lines = [
     learner.timezone === undefined

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { assertNotGuest } from '../../../../bot/access.ts';
+import { assertFullAccountAccess } from '../../../../bot/access.ts';
 import { UserError } from '../../../../bot/command.ts';
 import { offerConfirmation } from '../../../../bot/confirmation.ts';
 import { getLocalDate } from '../../../../bot/learner-days.ts';
@@ -28,7 +28,7 @@ export const ACCOUNT_LINK_CODE_FORM: Form = {
 };
 
 export async function issueAccountLinkCode(context: AccountContext): Promise<Reply> {
-  assertNotGuest(context);
+  assertFullAccountAccess(context);
   const { store, learner, now } = context;
   for (;;) {
     const code = [...randomBytes(CODE_LENGTH)].map((byte) => ALPHABET[byte % 32]).join('');
@@ -55,7 +55,7 @@ const REJECTION_MESSAGES: Readonly<Record<LinkCodeRejection, string>> = {
 
 /** The warning names the code's owner, because someone may have talked the user into entering it. */
 export async function askToConfirmLink(input: string, context: AccountContext): Promise<Reply> {
-  assertNotGuest(context);
+  assertFullAccountAccess(context);
   const { store, learner, now } = context;
   const code = input.toUpperCase().replace(/[\s-]/g, '').replace(/O/g, '0').replace(/[IL]/g, '1');
   if (!new RegExp(`^[${ALPHABET}]{${CODE_LENGTH}}$`).test(code))
@@ -83,7 +83,7 @@ export async function askToConfirmLink(input: string, context: AccountContext): 
 }
 
 export async function redeemAccountLinkCode(code: string, context: AccountContext): Promise<Reply> {
-  assertNotGuest(context);
+  assertFullAccountAccess(context);
   const { store, learner, learning, now } = context;
   const result = await store.accountLinks.redeemCode(
     learner.id,
