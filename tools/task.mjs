@@ -38,6 +38,10 @@ const TASKS = {
     summary: 'Run the commands in the documentation',
     args: runTests('--mode', 'docs', '--reporter=verbose'),
   },
+  'test:inspector': {
+    summary: 'Run the official MCP inspector over both transports and protocol revisions',
+    args: runScript('tools/inspect-mcp.ts'),
+  },
   coverage: { summary: 'Measure test coverage', args: runTests('--coverage') },
   soak: { summary: 'Run every scenario over many seeds', args: runScript('tools/soak.ts') },
   mutation: {

@@ -35,10 +35,10 @@ interface PendingToolReply {
 }
 
 /** Whom a conversation is with. */
-export type McpSender = Pick<ChatEvent, 'user' | 'channelRef' | 'timezone'>;
+export type McpSender = Pick<ChatEvent, 'user' | 'channelRef' | 'timezone' | 'networkId'>;
 
 export class McpConversation {
-  readonly sender: McpSender;
+  sender: McpSender;
   readonly mailbox: McpMailbox;
   readonly #forms = new LRUCache<string, { form: Form; id: string; message?: string }>({
     max: MCP_LIMITS.storedItems,
@@ -47,6 +47,7 @@ export class McpConversation {
   readonly #overdue = new Map<PendingToolReply, Promise<void>>();
   readonly #enqueue = createConversationQueue();
   #lastEndpointCall: Promise<unknown> = Promise.resolve();
+  #unfinishedCount = 0;
   readonly #bot: Bot;
   readonly #log: AppLogger;
   readonly #timeoutMs: number;
@@ -73,7 +74,7 @@ export class McpConversation {
       id: createMcpMessageId(),
       blocks: [text("I'm still working on this.")],
     };
-    const done = attachPlayable(() => this.#handle(event, ackMode, pendingReply, call)).catch((error) =>
+    const done = this.#admit(() => attachPlayable(() => this.#handle(event, ackMode, pendingReply, call))).catch((error) =>
       this.toErrorMessages(error),
     );
     const answer = await this.#withTimeout(done);
@@ -102,8 +103,10 @@ export class McpConversation {
    * @throws UserError if the endpoint fails.
    */
   async callEndpoint(endpoint: string, input: unknown): Promise<McpMessage[]> {
-    const call = this.#lastEndpointCall.then(() =>
-      this.#bot.callEndpoint({ ...createMcpEventBase(), ...this.sender, endpoint, input }),
+    const call = this.#admit(() =>
+      this.#lastEndpointCall.then(() =>
+        this.#bot.callEndpoint({ ...createMcpEventBase(), ...this.sender, endpoint, input }),
+      ),
     );
     this.#lastEndpointCall = call;
     const result = await call;
@@ -131,6 +134,14 @@ export class McpConversation {
     const errorMessage =
       err instanceof UserError ? err.message : 'Something went wrong on my end. Please try again.';
     return [{ id: createMcpMessageId(), blocks: [text(errorMessage)], isRejection: true }];
+  }
+
+  /** @throws UserError, without starting the work, if too many calls are unfinished. */
+  #admit<T>(work: () => Promise<T>): Promise<T> {
+    if (this.#unfinishedCount >= MCP_LIMITS.unfinishedCalls)
+      throw new UserError('I’m still working on your earlier requests. Please try again shortly.');
+    this.#unfinishedCount++;
+    return work().finally(() => this.#unfinishedCount--);
   }
 
   #handle(

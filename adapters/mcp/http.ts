@@ -23,6 +23,8 @@ interface McpHttpAdapterOptions {
   /** Applies the limits on unfinished events. */
   readonly inbox: Inbox;
   readonly version: string;
+  /** How long a tool call waits for its reply, in milliseconds. */
+  readonly timeoutMs?: number;
 }
 
 interface MemberState {
@@ -34,7 +36,13 @@ interface MemberState {
 
 const UNAUTHORIZED_MESSAGE = 'I couldn’t confirm that your token is still valid.';
 
-export function createMcpHttpAdapter({ bot, log, inbox, version }: McpHttpAdapterOptions): McpHttpAdapter {
+export function createMcpHttpAdapter({
+  bot,
+  log,
+  inbox,
+  version,
+  timeoutMs = MCP_LIMITS.callTimeoutMs,
+}: McpHttpAdapterOptions): McpHttpAdapter {
   const members = new LRUCache<string, MemberState>({
     max: MCP_LIMITS.conversations,
     ttl: MCP_LIMITS.idleConversationMs,
@@ -47,12 +55,7 @@ export function createMcpHttpAdapter({ bot, log, inbox, version }: McpHttpAdapte
     if (existing) return existing;
     const guardedBot = guardBot(bot, inbox, async () => (await member.isAuthorized?.()) === true);
     const member: MemberState = {
-      conversation: new McpConversation(
-        guardedBot,
-        log,
-        MCP_LIMITS.callTimeoutMs,
-        toSender({ id, name: '' }),
-      ),
+      conversation: new McpConversation(guardedBot, log, timeoutMs, toSender({ id, name: '' })),
       controls: new OfferedControls(),
     };
     members.set(id, member);

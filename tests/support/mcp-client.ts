@@ -1,6 +1,12 @@
 /** Drives the MCP adapter through the protocol's official client, as an AI assistant would for its user. */
+import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type CallToolResult, Client } from '@modelcontextprotocol/client';
+import {
+  type CallToolResult,
+  Client,
+  StreamableHTTPClientTransport,
+  type Transport,
+} from '@modelcontextprotocol/client';
 import { InMemoryTransport } from '@modelcontextprotocol/server';
 import pino from 'pino';
 import type { StructuredMcpMessage, SuggestedMcpToolCall } from '../../adapters/mcp/encode.ts';
@@ -28,6 +34,28 @@ export function createToolCaller(client: Client) {
     return call(next.tool, { ...next.arguments, ...extraArgs });
   };
   return { call, follow };
+}
+
+export const MCP_REVISIONS = ['2025-11-25', '2026-07-28'] as const;
+
+export const createHttpTransport = (serverUrl: string, token: string) =>
+  new StreamableHTTPClientTransport(new URL('/mcp', serverUrl), {
+    requestInit: { headers: { authorization: `Bearer ${token}` } },
+  });
+
+/** @throws Error if the server doesn't agree to the revision. */
+export async function connectAssistant(
+  transport: Transport,
+  revision: (typeof MCP_REVISIONS)[number] = '2025-11-25',
+) {
+  const client = new Client(
+    { name: 'test', version: '1' },
+    revision === '2026-07-28' ? { versionNegotiation: { mode: 'auto' } } : {},
+  );
+  await client.connect(transport);
+  assert.equal(client.getNegotiatedProtocolVersion(), revision);
+  const caller = createToolCaller(client);
+  return { ...caller, client, run: (line: string) => caller.call('command', { line }).then(getResultText) };
 }
 
 export async function connectMcpClient(bot: Bot, timeoutMs?: number) {

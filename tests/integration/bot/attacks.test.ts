@@ -2,12 +2,14 @@
  * Attacks the endpoints and actions with the ids of one victim's real data. The tables say, independently of the
  * policies, whom each one is for. Everything that the victim writes contains `PRIVATE_MARKER`.
  */
+
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { splitActionId } from '../../../src/bot/action-id.ts';
 import { savedReplyCommand } from '../../../src/bot/saved-replies.ts';
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../src/content/questions/parse.ts';
+import { createAssistantTokens } from '../../../src/features/account/index.ts';
 import { chooseVariantIndex } from '../../../src/features/exam/design/variants.ts';
 import { getExerciseDraftName, getInterviewDraftName, getProblemDraftName } from '../../../src/lib/drafts.ts';
 import { qualifyForCertificate } from '../../support/exam.ts';
