@@ -74,10 +74,17 @@ export class McpConversation {
       id: createMcpMessageId(),
       blocks: [text("I'm still working on this.")],
     };
-    const done = this.#admit(() => attachPlayable(() => this.#handle(event, ackMode, pendingReply, call))).catch((error) =>
-      this.toErrorMessages(error),
-    );
+    // Over HTTP, the signal also aborts once the response has been sent, which must not cancel overdue work.
+    const cancellation = new AbortController();
+    const cancel = () => cancellation.abort();
+    if (call.signal.aborted) cancel();
+    call.signal.addEventListener('abort', cancel);
+    const cancelableCall = { ...call, signal: cancellation.signal };
+    const done = this.#admit(() =>
+      attachPlayable(() => this.#handle(event, ackMode, pendingReply, cancelableCall)),
+    ).catch((error) => this.toErrorMessages(error));
     const answer = await this.#withTimeout(done);
+    call.signal.removeEventListener('abort', cancel);
     if (answer) return answer;
     const queued = done.then((messages) => {
       this.#overdue.delete(pendingReply);

@@ -14,6 +14,7 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
+import { isAssistantId } from '../../../chat/assistant-tokens.ts';
 import {
   buttons,
   footnote,
@@ -95,8 +96,17 @@ export async function showExamIntroOrProgress(context: ExamContext): Promise<Rep
   );
 }
 
+/** An assistant with a token would otherwise earn this server's certificate in its member's name. */
+function assertNotAssistant({ user }: ExamContext): void {
+  if (isAssistantId(user.id))
+    throw new UserError(
+      'The exam counts toward a certificate, so please take it in the web app, Discord or Slack.',
+    );
+}
+
 /** Returns undefined if the learner is free to start an attempt. */
 async function showRunningExamOrWaitingPeriod(context: ExamContext): Promise<Reply | undefined> {
+  assertNotAssistant(context);
   const { store, learner, now } = context;
   const lastAttempt = await syncAndFindLatestAttempt(learner.id, context);
   if (lastAttempt?.endedAt === null)
@@ -207,6 +217,7 @@ export async function loadOwnAttempt(
   { attemptId }: ExamAttemptArgs,
   context: ExamContext,
 ): Promise<ExamAttempt> {
+  assertNotAssistant(context);
   const attempt = (await context.store.exams.listByLearner(context.learner.id)).find(
     (one) => one.id === attemptId,
   );

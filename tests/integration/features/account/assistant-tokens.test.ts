@@ -204,6 +204,7 @@ describe('an assistant’s token', () => {
     for (const line of ['/settings link', '/settings link 7KQ2-M9XA', '/privacy export', '/privacy erase'])
       expect(await run(line)).toContain('An assistant can’t do this');
     expect(await run('/settings assistant')).not.toContain('settings:token');
+    expect(await run('/assess start')).toContain('counts toward a certificate');
     expect(await run('/assess flags')).toContain('only for administrators');
     const { id } = (await tokens.findAssistant(token))!;
     for (const user of [
