@@ -1,3 +1,4 @@
+import { ORIGIN_LABELS } from '../../src/features/design/browser.ts';
 import './verdict.css';
 import {
   CAUSE_LABEL,
@@ -13,7 +14,7 @@ import { type ComponentUsage, TEST_NAMES, type TestName, type Verdict } from '@q
 import { capitalize, formatDollars, joinWithAnd } from '@quorum/util';
 import { Check, CircleCheck, CircleHelp, CircleX, Minus, Play, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import type { SubmissionDetails } from '../../src/features/design/api.ts';
+import type { DesignSubmission, SubmissionDetails } from '../../src/features/design/api.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 
@@ -33,6 +34,7 @@ const TEST_QUESTIONS: Readonly<Record<TestName, string>> = {
 
 export interface VerdictViewProps {
   readonly verdict: Verdict;
+  readonly origin?: DesignSubmission['origin'];
   readonly diagram?: SubmissionDetails['diagram'];
   /** What the user can do next, which appears below the headline. */
   readonly nextSteps?: ReactNode;
@@ -58,6 +60,7 @@ export function VerdictView({
   nextSteps,
   challenge,
   dispute,
+  origin,
   hasLineNumbers,
   onHighlightLine,
   onPlay,
@@ -96,7 +99,10 @@ export function VerdictView({
         </p>
       )}
       <footer className="toolbar">
-        <span className="hint">Judge version {judgeVersion}</span>
+        <span className="hint">
+          Judge version {judgeVersion}
+          {origin && ` · ${ORIGIN_LABELS[origin]}`}
+        </span>
         {errors.length === 0 && dispute}
       </footer>
     </div>

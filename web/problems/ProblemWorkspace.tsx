@@ -17,6 +17,7 @@ import {
   getTargetPath,
   isNoLongerPassing,
   NO_LONGER_PASSES_EXPLANATION,
+  ORIGIN_LABELS,
 } from '../../src/features/design/browser.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { getProblemDraftName } from '../../src/lib/drafts.ts';
@@ -35,6 +36,7 @@ import { useHasServer } from '../lib/session.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { Answer } from './Answer.tsx';
 import { AttackOffer } from './AttackOffer.tsx';
+import { DescribeDesignButton } from './DescribeDesignButton.tsx';
 import { Hints } from './Hints.tsx';
 import { ShareDesignButton } from './ShareDesignButton.tsx';
 import { SizingOnlyLink, Statement } from './Statement.tsx';
@@ -107,8 +109,13 @@ export function ProblemWorkspace({
   const solution = findSolution(submissions.filter(isCurrent));
   useRecheck(!own && getRecheckState(solution) === 'pending' ? 1 : 0, update, target);
 
-  async function submit() {
-    const result = await designApi.callSlow('design/submit', { ...target, text });
+  const submit = async () => showResult(await designApi.callSlow('design/submit', { ...target, text }));
+  /** A translation opens in front of the draft, so that it replaces nothing that the learner typed. */
+  async function showTranslation(result: SubmissionDetails) {
+    await showResult(result);
+    openSubmission(result.submission);
+  }
+  async function showResult(result: SubmissionDetails) {
     setLatestResult(result);
     if (result.submission.verdict.scenario) setChallengedId(result.submission.id);
     await update({ ...judged, status: result.status, submissions: [result.submission, ...submissions] });
@@ -118,7 +125,11 @@ export function ProblemWorkspace({
     if (!isWide) selectTab('design');
   }
   const openSubmission = (submission: DesignSubmission) =>
-    open({ title: 'Your submission', text: submission.text, submissionId: submission.id });
+    open({
+      title: submission.origin ? ORIGIN_LABELS[submission.origin] : 'Your submission',
+      text: submission.text,
+      submissionId: submission.id,
+    });
   function close() {
     setOpened(undefined);
     // Otherwise a reload would cover the draft with that design again.
@@ -127,6 +138,7 @@ export function ProblemWorkspace({
 
   const judgedDesign: JudgedDesign | undefined = shown && {
     text: shown.text,
+    origin: shown.origin,
     verdict: getShownVerdict(shown),
     diagram,
     challenge: !opened && shown.id === challengedId && (
@@ -178,6 +190,7 @@ export function ProblemWorkspace({
                   isWide && <span className="typing-hint">Press Ctrl+Space for suggestions.</span>
                 )}
               </span>
+              <DescribeDesignButton judged={judged} onJudged={showTranslation} />
               <ShareDesignButton judged={judged} text={text} />
               <ResetDesignButton
                 description="This replaces your draft with the starter. Your submissions are kept."

@@ -1,7 +1,7 @@
 import { formatVerdictTitle } from '@quorum/judge/report';
 import { formatDollars } from '@quorum/util';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
-import { getShownVerdict, isNoLongerPassing } from '../../src/features/design/browser.ts';
+import { getShownVerdict, isNoLongerPassing, ORIGIN_LABELS } from '../../src/features/design/browser.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { VERDICT_STYLES } from '../judge/VerdictView.tsx';
@@ -20,7 +20,7 @@ export function SubmissionList({ submissions, openedId, onOpen }: SubmissionList
   return (
     <ul className="submissions" aria-label="Submissions">
       {submissions.map((submission) => {
-        const { id, at, verdict, isAssisted, isDisputed } = submission;
+        const { id, at, verdict, isAssisted, isDisputed, origin } = submission;
         const { tone, Icon } = VERDICT_STYLES[verdict.verdict];
         const isAccepted = verdict.verdict === 'accepted';
         return (
@@ -39,6 +39,7 @@ export function SubmissionList({ submissions, openedId, onOpen }: SubmissionList
                   verdict.monthlyCost !== null &&
                   ` · ${formatDollars(verdict.monthlyCost)} per month`}
                 {isAccepted && isAssisted && ' · With help'}
+                {origin && ` · ${ORIGIN_LABELS[origin]}`}
                 {isDisputed && ' · Disputed'}
               </span>
             </button>

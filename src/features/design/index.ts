@@ -41,6 +41,7 @@ export type { DesignServices, SubmissionListener } from './services.ts';
 export type { DesignRepository } from './store/designs.ts';
 export type { OwnProblemRepository } from './store/own-problems.ts';
 export type { DesignSubmissionRepository, ProblemProgress } from './store/submissions.ts';
+export type { DesignTranslationRepository } from './store/translations.ts';
 export { requestTranslation } from './translation/model.ts';
 export { receiveTranslation } from './translation/practice.ts';
 export type { ReviewedTranslation } from './translation/review.ts';

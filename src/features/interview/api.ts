@@ -97,6 +97,7 @@ export interface RoomSubmission {
   readonly id: number;
   readonly text: string;
   readonly verdict: Verdict;
+  readonly origin?: 'translated' | 'assistant';
   readonly result: SubmissionResult;
   readonly isDisputed: boolean;
 }

@@ -3,7 +3,11 @@ import type { Outbox } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { DraftRepository, LearnerRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { DesignSubmissionRepository, OwnProblemRepository } from '../design/index.ts';
+import type {
+  DesignSubmissionRepository,
+  DesignTranslationRepository,
+  OwnProblemRepository,
+} from '../design/index.ts';
 import type { InterviewServices } from '../interview/index.ts';
 import type { PracticeServices } from '../practice/index.ts';
 import type { WeekEntryRepository } from './store/entries.ts';
@@ -15,6 +19,7 @@ interface WeekStore
     Pick<PracticeServices['store'], 'answers' | 'leaderboards'> {
   readonly weeks: WeekRepository;
   readonly weekEntries: WeekEntryRepository;
+  readonly designTranslations: DesignTranslationRepository;
   readonly designSubmissions: DesignSubmissionRepository;
   readonly ownProblems: OwnProblemRepository;
   readonly drafts: DraftRepository;

@@ -11,6 +11,7 @@ import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../src/content/questions/parse.ts';
 import { createAssistantTokens } from '../../../src/features/account/index.ts';
 import { chooseVariantIndex } from '../../../src/features/exam/design/variants.ts';
+import type { ModelTurnRequest } from '../../../src/infra/llm/interviewer-model.ts';
 import { getExerciseDraftName, getInterviewDraftName, getProblemDraftName } from '../../../src/lib/drafts.ts';
 import { qualifyForCertificate } from '../../support/exam.ts';
 import {
@@ -59,6 +60,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'design/attack': { id: 1, moves: [] },
     'design/audit-problem': ownProblem,
     'design/brief': { problem: '<ownProblem>' },
+    'design/confirm': { id: 1 },
     'design/deep-check': { id: 1 },
     'design/delete-problem': ownProblem,
     'design/own-problem': ownProblem,
@@ -88,6 +90,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'assess/progress': NO_INPUT,
     'assess/submit-design': { taskId: 0, text: 'on vote:' },
     'design/answer': problem,
+    'design/describe': { ...problem, message: 'Forged.', continues: true },
     'design/hint': { ...problem, index: 0 },
     'design/list': NO_INPUT,
     'design/listed': { problem: 'payments', path: 'accepted/1-outbox' },
@@ -130,6 +133,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'mock/problem': { problem: 'ticket-sales' },
     'mock/problems': NO_INPUT,
     'mock/speech': NO_INPUT,
+    'mock/translate': { problem: 'payments', design: RIGHT_DESIGN },
     'mock/transcribe': { audio: 'AAAAAAAA' },
     // The other endpoints have little to show without a plan.
     'plan/save': { interviewDate: '2027-03-01', level: 4, hoursPerWeek: 5 },
@@ -166,7 +170,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['design', 'traffic', 'payments::1:1=2'],
     ['design', 'kill', 'payments::1:1=db'],
     ['design', 'submission', '=1'],
-    ['design', 'explain deep attack move steps', '1'],
+    ['design', 'explain deep attack move steps confirm correct', '1'],
     ['design', 'play turn result', '<victim>:shelter-adoption:notation:0:call:0'],
     ['design', 'own compose download audit delete deleted', '<ownProblem>'],
     ['exercise', 'trace', '<attempt>'],
@@ -176,6 +180,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['mock', 'card star-summary', '=1'],
     ['mock', 'choose', '1:0:A'],
     ['mock', 'confirm', '1:clarify=none'],
+    ['mock', 'adopt correct', '1:readback'],
     ['mock', 'rate', '1:1'],
     ['mock', 'star-answer star-guide star-refresh star-feedback star-summary star-assess', '1'],
     ['mock', 'star-move star-steer', '1:0:end'],
@@ -215,7 +220,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['design', 'proof', 'burst-wait'],
     ['design', 'problems notation format review', ''],
     ['design', 'template', '=payments'],
-    ['design', 'brief recall answer history', 'payments'],
+    ['design', 'brief recall answer history describe', 'payments'],
     ['design', 'answer', 'payments::confirmed'],
     ['design', 'hint', 'payments::0'],
     ['design', 'write', 'payments::1:draft'],
@@ -317,6 +322,10 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
   await group.perform(ana, '/week start problem=payments');
   await group.perform(fay, '/week');
   await callAsVictim('design/submit', { ...problem, text: design });
+  await group.site.store.designTranslations.replace(await group.getLearnerId(ana), problem, {
+    design,
+    messages: [PRIVATE_MARKER],
+  });
   const ownProblemId = findOwnProblemId(await group.perform(ana, `/design problem\n${LOCKER_PROBLEM}`));
   await callAsVictim('design/submit', { problem: ownProblemId, followUp: 0, text: RIGHT_LOCKER_DESIGN });
   await group.advanceMinutes(7 * 24 * 60);
@@ -539,6 +548,7 @@ function enableAllFeatures({ site: { services } }: TestStudyGroup): void {
     assistantTokens: createAssistantTokens({ url: 'https://quorum.test' }, services),
     guestSessions: createTestGuestSessions(services),
     learning: { ...learning, bank: createQuestionBank([...learning.bank.questions, question]) },
+    translatorModel: { takeTurn: ({ tools }: ModelTurnRequest) => tools![0]!.run({ design: '' }) },
     speech: { transcribe: async () => 'Forged.' },
   });
 }

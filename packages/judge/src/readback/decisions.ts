@@ -36,6 +36,10 @@ const askForOrder = (operation: string) =>
 const isWrite = (statement: Statement) => isTableStatement(statement) && statement.verb !== 'select';
 const isEffect = (statement: Statement) => isWrite(statement) || ['call', 'send'].includes(statement.verb);
 
+const listLines = (flow: Flow) => [
+  ...new Set([flow, ...flattenStatements(flow.statements)].map(({ line }) => line)),
+];
+
 function describeFlow({ trigger, workflow, forEachRow }: Flow): { name: string; subject: string } {
   switch (trigger.kind) {
     case 'operation':
@@ -74,17 +78,20 @@ function listQuestions(design: FlowDesign, flow: Flow): Record<string, string | 
 
 /** @param design It must have no errors, but it need not pass any test. */
 export function listDecisions(design: FlowDesign): DesignDecision[] {
+  // A component that is only implied has the line of the flow that uses it, or none.
+  const flowLines = design.flows.flatMap(listLines);
+  const declared = design.components.filter(({ line }) => line > 0 && !flowLines.includes(line));
   const storage = {
     id: 'storage',
     question: STORAGE_QUESTION,
-    lines: [...new Set([...design.components, ...design.tables, ...design.caches].map(({ line }) => line))],
+    lines: [...new Set([...declared, ...design.tables, ...design.caches].map(({ line }) => line))],
   };
   const names = design.flows.map((flow) => describeFlow(flow).name);
   return [
     ...(storage.lines.length > 0 ? [storage] : []),
     ...design.flows.flatMap((flow, index) => {
       const number = names.slice(0, index + 1).filter((name) => name === names[index]).length;
-      const lines = [...new Set([flow, ...flattenStatements(flow.statements)].map(({ line }) => line))];
+      const lines = listLines(flow);
       const isBackground = flow.trigger.kind !== 'operation';
       return Object.entries(listQuestions(design, flow)).flatMap(([topic, question]) =>
         question

@@ -138,7 +138,8 @@ export async function exportInterviewTranscript(
     // A line that starts with a bracket is quoted, so that a message cannot impersonate a speaker label.
     return `[${formatUtcDateTime(line.at).slice(11, 16)}] ${speaker}\n${line.text.replace(/^\[/gm, '> [')}\n`;
   });
-  if (state.design !== undefined) entries.push(`Latest design\n${state.design}\n`);
+  if (state.design !== undefined)
+    entries.push(`Latest design${state.isTranslated ? ' (translated from words)' : ''}\n${state.design}\n`);
   // Other participants can export the transcript too, but the scorecard is the candidate's alone.
   const problem = getProblemCatalog().find(state.problem);
   const results =

@@ -243,7 +243,7 @@ function describeUncheckedPoint(
 }
 
 /** Says what the score is based on, and how mentions were detected. */
-export function formatScoringMethod(
+function describeScoring(
   { format, level, matcher, history }: InterviewState,
   { checks, isPractice }: Scorecard,
 ): string {
@@ -254,3 +254,7 @@ export function formatScoringMethod(
   const method = matcher === 'embeddings' ? 'by meaning with a local model' : 'by keywords';
   return `${format ? 'The interviewers’ votes are the result of this interview.' : `The score counts only verified answers, at the ${LEVEL_NAMES[level]} level. It doesn’t measure communication.${history ? ' This was a retake, so it leaves out the requirements and the questions that you had seen.' : ''}`} Mentions were matched ${method}, which can miss or mistake one.`;
 }
+
+/** Adds the mark of a translated design to the account of how an interview was scored. */
+export const formatScoringMethod = (interview: InterviewState, scorecard: Scorecard): string =>
+  `${describeScoring(interview, scorecard)}${interview.isTranslated ? ' The design was translated from the candidate’s words.' : ''}`;

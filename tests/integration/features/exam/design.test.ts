@@ -129,3 +129,9 @@ it.each([
   expect(await ana.press('Design exam')).toMatch(expected);
   expect((await ana.runCommand('/assess')).includes('✓ Pass the design exam')).toBe(passed === 1);
 });
+
+it('takes no design from an assistant', async () => {
+  const assistant = (await createFixture()).createExaminee('Ben', {}, 'mcp');
+  await assistant.runCommand('/assess design');
+  expect(await assistant.fill('Write design', {})).toContain('takes no design from an assistant');
+});

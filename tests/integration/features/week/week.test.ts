@@ -134,6 +134,17 @@ it('gives no rank for help, or for a copy of a design that an earlier week showe
   expect(await group.perform(cho, '/week')).not.toContain('counts as solved');
 });
 
+it('gives no rank to a translation, even once it is resized and submitted as text', async () => {
+  const id = await group.site.store.designTranslations.replace(await group.getLearnerId(ana), payments, {
+    design: createUnlistedDesign(8),
+  });
+  expect(await press(ana, `design:confirm:${id}`)).toContain('no rank, because it was translated');
+  await submit(ana, createUnlistedDesign(4));
+  expect(await group.perform(ana, '/week')).toMatch(
+    /\$2,336 a month. It has no rank, because it was translated/,
+  );
+});
+
 it('gives no rank to an answer that comes back a day later with another key', async () => {
   await press(ana, 'design:answer:payments::confirmed');
   await group.advanceMinutes(25 * 60);

@@ -72,6 +72,7 @@ async function describeSubmission(
     id: kept.id,
     text: kept.text,
     verdict: kept.verdict,
+    origin: kept.origin,
     result: latest.result,
     isDisputed: kept.isDisputed,
   };

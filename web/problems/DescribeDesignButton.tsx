@@ -1,0 +1,137 @@
+import { MessageSquareText } from 'lucide-react';
+import { lazy, type SubmitEvent, Suspense, useState } from 'react';
+import type {
+  JudgedProblemDetails,
+  PendingTranslation,
+  SubmissionDetails,
+} from '../../src/features/design/api.ts';
+import {
+  CORRECTION_PROMPT,
+  DESCRIPTION_PROMPT,
+  MAX_DESCRIPTION_LENGTH,
+  TRANSLATION_QUESTIONS_TITLE,
+} from '../../src/features/design/browser.ts';
+import { Dialog } from '../components/Dialog.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { InlineCode } from '../components/InlineCode.tsx';
+import { Loading } from '../components/Page.tsx';
+import { designApi } from '../design/api.ts';
+
+const TranslationReadback = lazy(() => import('./TranslationReadback.tsx'));
+
+interface DescribeDesignButtonProps {
+  readonly judged: JudgedProblemDetails;
+  onJudged(result: SubmissionDetails): Promise<void>;
+}
+
+/** Takes a design in words. Its state outlives the dialog, so closing that to reread the problem loses nothing. */
+export function DescribeDesignButton({ judged, onJudged }: DescribeDesignButtonProps) {
+  const { problem, followUp, submissions, translationNotice } = judged;
+  const [isOpen, setIsOpen] = useState(false);
+  const [message, setMessage] = useState('');
+  const [continues, setContinues] = useState(submissions[0]?.origin === 'translated');
+  const [pending, setPending] = useState<PendingTranslation>();
+  const [isBusy, setIsBusy] = useState(false);
+  const [error, setError] = useState<unknown>();
+  if (!translationNotice) return null;
+
+  function run(request: () => Promise<void>) {
+    setIsBusy(true);
+    setError(undefined);
+    request()
+      .catch(setError)
+      .finally(() => setIsBusy(false));
+  }
+  function describe(event: SubmitEvent) {
+    event.preventDefault();
+    run(async () => {
+      setPending(await designApi.callSlow('design/describe', { problem, followUp, message, continues }));
+      setMessage('');
+      setContinues(true);
+    });
+  }
+  const confirm = (id: number) =>
+    run(async () => {
+      const result = await designApi.callSlow('design/confirm', { id });
+      setPending(undefined);
+      setIsOpen(false);
+      await onJudged(result);
+    });
+  function startOver() {
+    setPending(undefined);
+    setContinues(false);
+  }
+
+  const errorMessage = error !== undefined && <ErrorMessage error={error} />;
+  const close = () => setIsOpen(false);
+  // Each step has its own key, so that the focus moves to it.
+  const dialog =
+    pending?.review.kind === 'readback' ? (
+      <Dialog key="readback" title="Is this your design?" className="describe" onClose={close}>
+        <Suspense fallback={<Loading />}>
+          <div className="stack">
+            <TranslationReadback review={pending.review} />
+            {errorMessage}
+            <div className="toolbar">
+              <button type="button" className="primary" disabled={isBusy} onClick={() => confirm(pending.id)}>
+                {isBusy ? 'Judging…' : 'Confirm'}
+              </button>
+              <button type="button" disabled={isBusy} onClick={() => setPending(undefined)}>
+                Correct it
+              </button>
+            </div>
+          </div>
+        </Suspense>
+      </Dialog>
+    ) : (
+      <Dialog key={pending?.id} title="Describe your design" className="describe" onClose={close}>
+        <form className="stack" onSubmit={describe}>
+          {pending && (
+            <div role="status">
+              <strong>{TRANSLATION_QUESTIONS_TITLE}</strong>
+              <ul className="questions">
+                {pending.review.questions.map((question) => (
+                  <li key={question}>
+                    <InlineCode text={question} />
+                  </li>
+                ))}
+              </ul>
+            </div>
+          )}
+          <label className="stack">
+            {pending ? 'Your answer' : continues ? CORRECTION_PROMPT : DESCRIPTION_PROMPT}
+            <textarea
+              rows={8}
+              required
+              readOnly={isBusy}
+              maxLength={MAX_DESCRIPTION_LENGTH}
+              value={message}
+              onChange={(event) => setMessage(event.target.value)}
+            />
+          </label>
+          <p className="hint">
+            <InlineCode text={translationNotice} />
+          </p>
+          {errorMessage}
+          <div className="toolbar">
+            <button type="submit" className="primary" disabled={isBusy}>
+              {isBusy ? 'Writing it down…' : 'Read it back'}
+            </button>
+            {continues && (
+              <button type="button" disabled={isBusy} onClick={startOver}>
+                Start over
+              </button>
+            )}
+          </div>
+        </form>
+      </Dialog>
+    );
+  return (
+    <>
+      <button type="button" onClick={() => setIsOpen(true)}>
+        <MessageSquareText /> Describe in words
+      </button>
+      {isOpen && dialog}
+    </>
+  );
+}
