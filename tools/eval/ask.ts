@@ -71,7 +71,7 @@ export async function measureAskAccuracy(
   if (model) await search.prepare(model);
   const findLessons = async (question: string): Promise<{ ranked: string[]; offered: string[] }> => {
     const entry = getGlossary(content).findEntry(question);
-    if (!entry && recognizeRequest(question)) return { ranked: [], offered: [] };
+    if (!entry && (await recognizeRequest(question, content))) return { ranked: [], offered: [] };
     const { answers, topLessons, method } = await search.ask(question, model);
     if (model && method === 'keywords') throw new Error(`${model.name} failed during the evaluation.`);
     const definedIn = entry?.location?.lesson;
@@ -95,6 +95,7 @@ export async function measureAskAccuracy(
     top1: countInTop(1),
     top3: countInTop(3),
     shown: answerable.filter(({ expected, offered }) => offered.some((id) => expected.includes(id))).length,
+    unanswered: answerable.filter(({ offered }) => offered.length === 0).length,
     offTopic: offTopic.length,
     declined: offTopic.filter(({ offered }) => offered.length === 0).length,
   };
@@ -108,7 +109,7 @@ export async function evaluateAsk(file: string): Promise<void> {
     cases.flatMap(({ expected }) => expected).filter((id) => !getCurriculum(content).get(id)),
   );
   if (unknownIds.size > 0) writeOutput(`These expected lessons don't exist: ${[...unknownIds].join(', ')}.`);
-  const { results, answerable, top1, top3, shown, offTopic, declined } = await measureAskAccuracy(
+  const { results, answerable, top1, top3, shown, unanswered, offTopic, declined } = await measureAskAccuracy(
     content,
     cases,
     model,
@@ -121,6 +122,6 @@ export async function evaluateAsk(file: string): Promise<void> {
       );
   }
   writeOutput(
-    `top-1 ${formatRate(top1, answerable)}, top-3 ${formatRate(top3, answerable)}, off-topic declined ${formatRate(declined, offTopic)}, right lesson shown ${formatRate(shown, answerable)}, method: ${model ? `${model.name} and keywords` : 'keywords only'}`,
+    `top-1 ${formatRate(top1, answerable)}, top-3 ${formatRate(top3, answerable)}, off-topic declined ${formatRate(declined, offTopic)}, right lesson shown ${formatRate(shown, answerable)}, on-topic with no answer ${formatRate(unanswered, answerable)}, method: ${model ? `${model.name} and keywords` : 'keywords only'}`,
   );
 }

@@ -1,4 +1,4 @@
-/** Ranks the lessons for a question, and rates whether the course covers the question at all. */
+/** Ranks the lessons for a question. */
 
 import { getElementOrThrow, getOrThrow } from '@quorum/util';
 import { sum, sumBy } from 'es-toolkit/math';
@@ -13,14 +13,6 @@ const TOP_PASSAGE_WEIGHTS = [1, 0.4, 0.25, 0.15, 0.1];
 const LESSON_RATE_WEIGHT = 0.5;
 /** These occurrences are added to the course's count of every word, so that a single mention isn't decisive. */
 const PRIOR_OCCURRENCES = 2;
-/** A lesson covers half of a word if this many of its passages use it, so a passing mention counts for little. */
-const HALF_COVERAGE_PASSAGES = 1.5;
-/** The weights of a logistic regression on the tuning sets in `tests/fixtures/search-queries`. */
-const RELEVANCE_WEIGHTS = { intercept: -8.9, vocabulary: 1.1, coverage: 6.9, termShare: 5.3 };
-/** In log-odds. A question between the two gets an answer with a warning. */
-const MIN_RELEVANCE = { loose: -0.3, close: 1 };
-
-export type Relevance = 'close' | 'loose' | 'none';
 
 /** How well a lesson as a whole matches a question. Unlike a passage's score, it rewards words that are pages apart. */
 interface LessonMatch {
@@ -29,10 +21,8 @@ interface LessonMatch {
    * Jelinek-Mercer smoothing.
    */
   vocabulary: number;
-  /** The fraction of the question that the lesson covers. Rare words count more. */
-  coverage: number;
-  /** The fraction of the question that consists of the lesson's glossary terms. */
-  termShare: number;
+  /** The weight of each word of the question that belongs to the lesson's name or one of its glossary terms. */
+  readonly termWeights: number[];
 }
 
 interface RankedLesson {
@@ -88,17 +78,18 @@ export function rankLessons(
 export function createLessonMatcher(
   passages: readonly LessonPassage[],
   find: PhraseLookup,
+  weighConcept: ConceptWeigher,
 ): (concepts: readonly SearchTermVariant[][]) => Map<Lesson, LessonMatch> {
   const sizes = new Map<Lesson, number>();
   for (const { lesson } of passages) sizes.set(lesson, (sizes.get(lesson) ?? 0) + 1);
   const glossaryTerms = passages.flatMap(({ lesson, heading, isDefinition }) =>
     isDefinition ? heading.split(', ').map((name) => ({ lesson, stems: extractSearchStems(name) })) : [],
   );
+  for (const lesson of sizes.keys()) glossaryTerms.push({ lesson, stems: extractSearchStems(lesson.id) });
   return (concepts) => {
     const questionStems = concepts.map(([own]) => own?.terms[0] ?? '');
     const phrase = ` ${questionStems.join(' ')} `;
     const usedTerms = glossaryTerms.filter(({ stems }) => phrase.includes(` ${stems.join(' ')} `));
-    const rarities = concepts.map((variants) => computeConceptRarity(variants, find, passages.length));
     const matches = new Map<Lesson, LessonMatch>();
     for (const [i, variants] of concepts.entries()) {
       const counts = new Map<Lesson, number>();
@@ -108,16 +99,14 @@ export function createLessonMatcher(
           counts.set(lesson, (counts.get(lesson) ?? 0) + weight);
         }
       const courseRate = (sum([...counts.values()]) + PRIOR_OCCURRENCES) / passages.length;
-      const share = getElementOrThrow(rarities, i) / sum(rarities);
+      const subjectWeight = weighConcept(variants);
       const stem = getElementOrThrow(questionStems, i);
       for (const [lesson, count] of counts) {
-        const match = matches.get(lesson) ?? { vocabulary: 0, coverage: 0, termShare: 0 };
-        match.vocabulary += Math.log(
-          1 + (LESSON_RATE_WEIGHT * count) / getOrThrow(sizes, lesson) / courseRate,
-        );
-        match.coverage += (share * count) / (count + HALF_COVERAGE_PASSAGES);
+        const match = matches.get(lesson) ?? { vocabulary: 0, termWeights: [] };
+        match.vocabulary +=
+          subjectWeight * Math.log(1 + (LESSON_RATE_WEIGHT * count) / getOrThrow(sizes, lesson) / courseRate);
         if (usedTerms.some((term) => term.lesson === lesson && term.stems.includes(stem)))
-          match.termShare += share;
+          match.termWeights.push(subjectWeight);
         matches.set(lesson, match);
       }
     }
@@ -137,27 +126,8 @@ export const computeConceptRarity = (
 ): number =>
   computeRarity(variants.map(({ terms }) => find(terms).size).find((size) => size > 0) ?? 0, passageCount);
 
-/**
- * Rates from keywords alone how well the course covers a question. No single signal decides, so an unknown word
- * only weakens the evidence.
- *
- * @param knownShare The fraction of the question's words that occur in the course.
- */
-export function rateKeywordRelevance(
-  bestLesson: Lesson,
-  matches: ReadonlyMap<Lesson, LessonMatch>,
-  knownShare: number,
-): Relevance {
-  const getHighest = (signal: keyof LessonMatch) =>
-    Math.max(0, ...[...matches.values()].map((match) => match[signal]));
-  const logOdds =
-    RELEVANCE_WEIGHTS.intercept +
-    RELEVANCE_WEIGHTS.vocabulary * getHighest('vocabulary') +
-    RELEVANCE_WEIGHTS.coverage * knownShare * getHighest('coverage') +
-    RELEVANCE_WEIGHTS.termShare * (matches.get(bestLesson)?.termShare ?? 0);
-  if (logOdds >= MIN_RELEVANCE.close) return 'close';
-  return logOdds >= MIN_RELEVANCE.loose ? 'loose' : 'none';
-}
+/** Returns how much a word of the question, given as its variants, says about the subject, from 0 to 1. */
+export type ConceptWeigher = (variants: readonly SearchTermVariant[]) => number;
 
 /** Returns the scores of the passages that contain these stems consecutively, keyed by passage index. */
 export type PhraseLookup = (terms: readonly string[]) => ReadonlyMap<number, number>;

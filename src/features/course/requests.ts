@@ -1,9 +1,15 @@
 /** Tells a request, such as "give me a mock interview", from a question about the course's content. */
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
+import { type CourseContent, getLessonSearch } from './course.ts';
 
 /** `subject` is what the learner wants to work on, in their own words. It is empty if they didn't say. */
 export type LearnerRequest =
-  | { readonly kind: 'plan'; readonly daysUntilInterview?: number }
+  | {
+      readonly kind: 'plan';
+      readonly daysUntilInterview?: number;
+      /** Whether the message only mentions an upcoming interview, and doesn't ask how to prepare. */
+      readonly isImplied?: boolean;
+    }
   | { readonly kind: 'behavioral' | 'web-app' }
   | { readonly kind: 'design'; readonly problem: Problem }
   | { readonly kind: 'mock' | 'quiz' | 'simulation' | 'exercise'; readonly subject: string };
@@ -43,7 +49,20 @@ const PERIOD_PATTERN = new RegExp(
 );
 
 /** Returns `undefined` for anything else, which is then treated as a question. */
-export function recognizeRequest(message: string): LearnerRequest | undefined {
+export async function recognizeRequest(
+  message: string,
+  content: CourseContent,
+): Promise<LearnerRequest | undefined> {
+  const request = matchRequest(message);
+  // In "my interview is tomorrow and I don't get Paxos", the date is only background.
+  const isQuestion =
+    request?.kind === 'plan' &&
+    request.isImplied &&
+    (await (await getLessonSearch(content)).hasTechnicalTerm(message));
+  return isQuestion ? undefined : request;
+}
+
+function matchRequest(message: string): LearnerRequest | undefined {
   const words = (
     message
       .toLowerCase()
@@ -55,8 +74,9 @@ export function recognizeRequest(message: string): LearnerRequest | undefined {
   const daysUntilInterview = parseDaysAhead(words);
   const isPlanning = START_PATTERN.test(words);
   if (daysUntilInterview !== undefined && (isPlanning || UPCOMING_INTERVIEW_PATTERN.test(words)))
-    return { kind: 'plan', daysUntilInterview };
-  if (isPlanning || /\binterview (?:is )?(?:coming up|soon)$/.test(words)) return { kind: 'plan' };
+    return { kind: 'plan', daysUntilInterview, isImplied: !isPlanning };
+  if (isPlanning || /\binterview (?:is )?(?:coming up|soon)$/.test(words))
+    return { kind: 'plan', isImplied: !isPlanning };
   if (WEB_APP_PATTERN.test(words)) return { kind: 'web-app' };
   if (BEHAVIORAL_PATTERN.test(wish)) return { kind: 'behavioral' };
   for (const phrase of [wish, wish.replace(TRAILING_ACTIVITY, '$2$1')])

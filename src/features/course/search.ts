@@ -7,22 +7,26 @@
  * words, and yields to the event loop after each small step.
  */
 import { setImmediate } from 'node:timers/promises';
-import { getElementOrThrow, getOrThrow } from '@quorum/util';
+import { computeEditDistance, getElementOrThrow, getOrThrow } from '@quorum/util';
 import Database from 'better-sqlite3';
+import { sum } from 'es-toolkit/math';
 import { LRUCache } from 'lru-cache';
 import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
 import type { Glossary } from '../../content/lessons/glossary.ts';
 import { getWordStem, isOneEditAway, type QuestionBank } from '../../content/questions/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
+import { createKeynessMeasure, loadEverydayRates, toSubjectWeight } from './everyday-english.ts';
 import {
+  type ConceptWeigher,
   computeConceptRarity,
   computeRarity,
   createLessonMatcher,
   type PhraseLookup,
   rankLessons,
-  rateKeywordRelevance,
 } from './lesson-ranking.ts';
+import { loadOtherSubjects } from './other-subjects.ts';
 import { collectDefinitionPassages, collectLessonPassages, type LessonPassage } from './passages.ts';
+import { rateRelevance } from './relevance.ts';
 import {
   getLessonIntroduction,
   type LessonSearchAnswer,
@@ -30,7 +34,7 @@ import {
   type PassageSearchHit,
   selectBestLessonPassage,
 } from './search-answer.ts';
-import { blendHits, createSemanticIndex, rateSemanticRelevance } from './semantic-search.ts';
+import { blendHits, createSemanticIndex } from './semantic-search.ts';
 import {
   createSynonymExpander,
   extractSearchStems,
@@ -65,6 +69,8 @@ export interface LessonSearch {
   findMostSimilar(query: string, isEligible: (passage: LessonPassage) => boolean): LessonPassage | undefined;
   /** Returns whether the word occurs in the index without spelling correction. */
   hasWord(word: string): boolean;
+  /** Returns whether the text has a lesson's name or a glossary term that is rare in conversation. */
+  hasTechnicalTerm(text: string): Promise<boolean>;
 }
 
 /** Any further words of a question are ignored. */
@@ -77,6 +83,11 @@ const MAX_SOURCES = 8;
 /** A lesson clearly wins if no other reaches this fraction of its score. */
 const MIN_RUNNER_UP_RATIO = 0.5;
 const MAX_TYPO_CANDIDATES = 5;
+/** Per million spoken words. */
+const MIN_REAL_WORD_RATE = 1;
+const MIN_LENGTH_FOR_TWO_EDITS = 9;
+/** A word has this weight if the course uses it about 30 times as often as conversation does. */
+const MIN_TECHNICAL_TERM_WEIGHT = 0.98;
 const BIGRAM_WEIGHT = 0.5;
 /** How much a lesson as a whole adds to the score of its best passages, which is at most 1. */
 const WHOLE_LESSON_WEIGHTS = {
@@ -96,7 +107,13 @@ export async function createLessonSearch(
 ): Promise<LessonSearch> {
   const { passages, vocabulary, find } = await buildIndex(course, bank, glossary);
   const semanticIndex = createSemanticIndex(passages);
-  const matchLessons = createLessonMatcher(passages, find);
+  const everydayRates = await loadEverydayRates();
+  const otherSubjects = await loadOtherSubjects(find);
+  const isRealWord = (stem: string) =>
+    otherSubjects.has(stem) || (everydayRates.get(stem) ?? 0) >= MIN_REAL_WORD_RATE;
+  const measureKeyness = createKeynessMeasure(everydayRates, find, passages.length);
+  const weighConcept: ConceptWeigher = (variants) => toSubjectWeight(measureKeyness(variants));
+  const matchLessons = createLessonMatcher(passages, find, weighConcept);
   const expandSynonyms = createSynonymExpander();
   const isIndexed = (variants: readonly SearchTermVariant[]) =>
     variants.some(({ terms }) => find(terms).size > 0);
@@ -105,7 +122,7 @@ export async function createLessonSearch(
       isIndexed(variants) ? [] : getElementOrThrow(words, i),
     );
   const searchStems = (stems: readonly string[], bigrams = toBigrams(stems)) =>
-    scorePassages(expandSynonyms(stems), bigrams, find, passages);
+    scorePassages(expandSynonyms(stems), bigrams, find, passages, weighConcept);
   /** Queries the index for one phrase at a time, so that scoring finds them all in the cache. */
   const prefetch = (stems: readonly string[], bigrams: readonly string[] = []) =>
     mapYielding(
@@ -123,6 +140,13 @@ export async function createLessonSearch(
       searchStems(extractSearchStems(query).slice(0, MAX_QUERY_WORDS)).find(({ passage }) =>
         isEligible(passage),
       )?.passage,
+    async hasTechnicalTerm(text) {
+      const stems = extractSearchStems(text).slice(0, MAX_QUERY_WORDS);
+      await prefetch(stems);
+      return [...matchLessons(expandSynonyms(stems)).values()].some(
+        ({ termWeights }) => Math.max(...termWeights) >= MIN_TECHNICAL_TERM_WEIGHT,
+      );
+    },
     prepare: semanticIndex.prepare,
     async ask(question, model) {
       const similarities = model && (await semanticIndex.compare(question, model));
@@ -136,14 +160,14 @@ export async function createLessonSearch(
         .filter((word) => !/^\d/.test(word) || findUnknownWords([word]).length === 0);
       const unknownWords = findUnknownWords(queryWords);
       const corrections = await mapYielding(queryWords, (word, i) =>
-        unknownWords.includes(word)
+        // A real word, such as "poem", is not a typo just because no lesson uses it.
+        unknownWords.includes(word) && !isRealWord(getWordStem(word))
           ? correctTypo(word, [queryWords[i - 1], queryWords[i + 1]], vocabulary, find)
           : [word],
       );
       const words = corrections.flat();
       const unknown = [...new Set(findUnknownWords(words))];
       const stems = words.filter((word) => !unknown.includes(word)).map(getWordStem);
-      const knownShare = stems.length / (words.length || 1);
       const comparedSides = question.split(/\b(?:vs|versus|or)\b/i);
       const bigrams =
         comparedSides.length > 1
@@ -174,15 +198,13 @@ export async function createLessonSearch(
         method,
       };
       if (!best) return noAnswer;
-      const coverage = knownShare * Math.max(0, ...keywordHits.map((hit) => hit.queryCoverage));
-      const byMeaning =
-        similarities &&
-        rateSemanticRelevance(similarities.passageSimilarities, coverage, bestVocabularyScore);
-      // Keywords decide unless the meaning settles it, because many off-topic questions are loosely similar to a lesson.
-      const measuredRelevance =
-        byMeaning && byMeaning !== 'loose'
-          ? byMeaning
-          : rateKeywordRelevance(best.lesson, matches, knownShare);
+      const measuredRelevance = rateRelevance({
+        passageScore: keywordHits[0]?.score ?? 0,
+        vocabulary: bestVocabularyScore,
+        termWords: sum(matches.get(best.lesson)?.termWeights ?? []),
+        otherTerms: otherSubjects.countTerms(words.map(getWordStem)),
+        similarity: similarities && Math.max(...similarities.passageSimilarities.values()),
+      });
       const relevance = best.matchesWholeQuery && unknown.length === 0 ? 'close' : measuredRelevance;
       if (relevance === 'none') return noAnswer;
       const leaders = ranking.slice(0, MAX_ANSWERS);
@@ -278,7 +300,7 @@ async function buildIndex(course: Curriculum, bank: QuestionBank, glossary: Glos
 
 /**
  * Returns a word one edit away that forms a known phrase with a neighbor. Failing that, it splits two words that were
- * run together, or returns the most common word that is one edit away.
+ * run together, or returns the most common word that is one edit away, or two for a long word.
  */
 function correctTypo(
   word: string,
@@ -301,7 +323,12 @@ function correctTypo(
     const halves = [word.slice(0, at), word.slice(at)];
     if (isPhrase(...halves)) return halves;
   }
-  return [candidates[0] ?? word];
+  const isTwoEditsAway = (other: string) =>
+    word.length >= MIN_LENGTH_FOR_TWO_EDITS &&
+    other.startsWith(word.slice(0, 2)) &&
+    Math.abs(other.length - word.length) <= 2 &&
+    computeEditDistance(word, other) <= 2;
+  return [candidates[0] ?? vocabulary.find(isTwoEditsAway) ?? word];
 }
 
 function scorePassages(
@@ -309,26 +336,30 @@ function scorePassages(
   bigrams: readonly string[],
   find: PhraseLookup,
   passages: readonly LessonPassage[],
+  weighConcept: ConceptWeigher,
 ): PassageSearchHit[] {
   const hits = passages.map((passage): PassageSearchHit => ({ passage, score: 0, queryCoverage: 0 }));
   let totalWeight = 0;
   for (const variants of concepts) {
     const matches = variants.map(({ terms, weight }) => ({ weight, scores: find(terms) }));
     const conceptWeight = computeConceptRarity(variants, find, passages.length);
-    totalWeight += conceptWeight;
+    const subjectWeight = weighConcept(variants);
+    totalWeight += subjectWeight * conceptWeight;
     for (const id of new Set(matches.flatMap(({ scores }) => [...scores.keys()]))) {
       const passageMatches = matches.filter(({ scores }) => scores.has(id));
       // A rare synonym must not score higher than the common word that it stands for.
       const hit = getElementOrThrow(hits, id);
-      hit.score += Math.max(
-        ...passageMatches.map(
-          ({ weight, scores }) =>
-            weight *
-            getOrThrow(scores, id) *
-            Math.min(1, conceptWeight / computeRarity(scores.size, passages.length)),
-        ),
-      );
-      hit.queryCoverage += conceptWeight * getElementOrThrow(passageMatches, 0).weight;
+      hit.score +=
+        subjectWeight *
+        Math.max(
+          ...passageMatches.map(
+            ({ weight, scores }) =>
+              weight *
+              getOrThrow(scores, id) *
+              Math.min(1, conceptWeight / computeRarity(scores.size, passages.length)),
+          ),
+        );
+      hit.queryCoverage += subjectWeight * conceptWeight * getElementOrThrow(passageMatches, 0).weight;
     }
   }
   for (const bigram of bigrams)

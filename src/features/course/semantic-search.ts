@@ -3,7 +3,6 @@
 import { getElementOrThrow, stripMarkdown } from '@quorum/util';
 import type { Lesson } from '../../content/lessons/curriculum.ts';
 import { cosineSimilarity, type EmbeddingModel } from '../../infra/embeddings/index.ts';
-import type { Relevance } from './lesson-ranking.ts';
 import type { LessonPassage } from './passages.ts';
 import type { PassageSearchHit } from './search-answer.ts';
 
@@ -30,11 +29,6 @@ const SEMANTIC_SHARE = 0.45;
 const SIMILARITY_SCALE = 0.15;
 /** A passage that is further than this below the most similar one gets no semantic score. */
 const MAX_SIMILARITY_GAP = 0.25;
-const COVERAGE_WEIGHT = 0.3;
-/** The vocabulary score is capped, because it grows with the length of the question. */
-const VOCABULARY = { weight: 0.03, maxScore: 6 };
-/** Between these two, answerable questions are mixed with system design questions that have no lesson. */
-const MIN_RELEVANCE = { loose: 0.65, close: 0.8 };
 
 export function createSemanticIndex(passages: readonly LessonPassage[]): SemanticIndex {
   let vectors: readonly Float32Array[] | undefined;
@@ -99,26 +93,6 @@ function computeCentroids(
       return [lesson, sum.map((value) => value / length)];
     }),
   );
-}
-
-/**
- * Rates how well the course covers the question. A close paraphrase needs no shared words, while a question whose words
- * all occur in one passage still needs some similarity: "Where do I start?" is not about cold starts.
- *
- * @param coverage The largest fraction of the question's words that one passage covers.
- * @param vocabularyScore The highest `vocabulary` score of any lesson.
- */
-export function rateSemanticRelevance(
-  similarities: PassageSimilarities,
-  coverage: number,
-  vocabularyScore: number,
-): Relevance {
-  const relevance =
-    Math.max(...similarities.values()) +
-    COVERAGE_WEIGHT * coverage +
-    VOCABULARY.weight * Math.min(vocabularyScore, VOCABULARY.maxScore);
-  if (relevance >= MIN_RELEVANCE.close) return 'close';
-  return relevance >= MIN_RELEVANCE.loose ? 'loose' : 'none';
 }
 
 /**

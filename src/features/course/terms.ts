@@ -20,6 +20,7 @@ export const tokenizeForSearch = (text: string): string[] =>
       // An error name such as ProvisionedThroughputExceeded is split into words, but EventBridge is not.
       .replace(/\b(?:[A-Z][a-z]+){3,}\b/g, (name) => name.replace(/\B(?=[A-Z])/g, ' '))
       .toLowerCase()
+      .replace(/(?<=\w)['’](?:m|re|ve|ll|d)\b/g, '')
       .replace(/happen\w+[ -]before/g, 'happenedbefore')
       .match(/[\p{L}\p{N}]+/gu) ?? []
   )

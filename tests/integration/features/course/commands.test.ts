@@ -216,6 +216,7 @@ describe('free-text questions', () => {
     ['I have an Amazon interview in 4 weeks, what should I study?', 'plan:setup:28'],
     ['Hi! My onsite is ten days away', 'plan:setup:10'],
     ['my interview is tomorrow', 'plan:setup:1'],
+    ['I have a system design interview at AWS in 2 weeks', 'plan:setup:14'],
     ['give me a mock interview', 'mock:solo'],
     ['mock interview on TinyURL, please', 'mock:solo:url-shortener'],
     ['can we do a mock interview about parking lots?', 'mock:solo'],
@@ -245,8 +246,10 @@ describe('free-text questions', () => {
     'what is a behavioral interview',
     'where do I start reading a Kinesis shard',
     'should I mock the database in tests',
-  ])('treats "%s" as a question', (text) => {
-    expect(recognizeRequest(text)).toBeUndefined();
+    'my interview is tomorrow and i still dont get consistent hashing',
+    'i have an onsite in 2 weeks, how deep do they go on dynamodb',
+  ])('treats "%s" as a question', async (text) => {
+    expect(await recognizeRequest(text, core.services)).toBeUndefined();
   });
 
   it('says how to reach the web app when sign-in links are not set up', async () => {

@@ -32,7 +32,11 @@ describe('lesson search', () => {
     ['fencing tokn purpose', /^lock$/],
     ['is redlock ok for a cron job', /^lock$/],
     ['write skew example pls', /^isolation$/],
-  ])('is not defeated by one unfamiliar word in "%s"', async (question, lessonId) => {
+    ['how do i explain paxos in 2 min on a whiteboard', /^paxos$/],
+    ['how do i explain paxos on a whiteboard', /^paxos$/],
+    ['got grilled on sharding yesterday and totally blanked', /^sharding$/],
+    ['linerizabilty in plain english plz', /^consistency/],
+  ])('is not defeated by the unfamiliar words in "%s"', async (question, lessonId) => {
     expect((await search.ask(question)).answers[0]?.passage.lesson.id).toMatch(lessonId);
   });
 
@@ -58,7 +62,19 @@ describe('lesson search', () => {
     expect(declined / offTopic).toBeGreaterThanOrEqual(0.8);
   });
 
+  it('answers nearly every on-topic question in the tuning sets, including chatty ones', async ({ skip }) => {
+    skip(!IS_FULL_SWEEP, 'asks 490 questions: `npm run test:full`');
+    const cases = ['chatty', 'model-written'].flatMap((name) =>
+      readAskCases(`tests/fixtures/search-queries/${name}.tsv`),
+    );
+    const { unanswered, answerable, declined, offTopic } = await measureAskAccuracy(content, cases);
+    expect(unanswered / answerable).toBeLessThan(0.03);
+    expect(declined / offTopic).toBeGreaterThanOrEqual(0.75);
+  });
+
   it.each([
+    ['cheap ferry to paxos in june', 0],
+    ['explain photosynthesis on a whiteboard', 0],
     ['geohash vs quadtree', 1],
     ['how should I handle duplicate messages', 3],
     ['inner join returns duplicate rows', 0],

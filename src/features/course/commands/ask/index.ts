@@ -114,7 +114,7 @@ async function answerQuestion(
     );
   const entry = getGlossary(context).findEntry(question);
   if (entry) return showDefinition(entry, question, openAction, context);
-  const request = recognizeRequest(question);
+  const request = await recognizeRequest(question, context);
   if (request) return offerAction(request, context);
   const search = await getLessonSearch(context);
   const [firstWord = ''] = question.toLowerCase().split(/\s/);
