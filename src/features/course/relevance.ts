@@ -3,7 +3,16 @@
  * subject. Words that are neither, such as small talk, have little effect.
  */
 
+interface WordUsage {
+  readonly keyness: number;
+  readonly passageCount: number;
+  /** Per million spoken words. */
+  readonly everydayRate: number;
+}
+
 interface RelevanceEvidence {
+  /** The words of the question that the course uses. */
+  readonly words: readonly WordUsage[];
   /** The keyword score of the best passage. */
   readonly passageScore: number;
   /** The highest `vocabulary` score of any lesson. */
@@ -22,27 +31,37 @@ interface RelevanceEvidence {
  */
 const REGRESSIONS = {
   keywords: {
-    intercept: -5.16,
-    passage: 1.78,
-    vocabulary: 0.69,
-    termWords: 1.48,
-    otherTerms: -3.65,
+    intercept: -7.03,
+    passage: 2.06,
+    vocabulary: 0.68,
+    termWords: 1.52,
+    otherTerms: -3.28,
+    jargon: 0.14,
+    rareWords: 0.9,
+    fillerWords: 0.55,
     similarity: 0,
-    minLogOdds: -0.9,
+    minLogOdds: -0.95,
   },
   meaning: {
-    intercept: -8.01,
-    passage: 1.17,
-    vocabulary: 0.54,
-    termWords: 1.25,
-    otherTerms: -3.21,
-    similarity: 10.66,
-    minLogOdds: -1.3,
+    intercept: -10.43,
+    passage: 1.44,
+    vocabulary: 0.46,
+    termWords: 1.19,
+    otherTerms: -2.84,
+    jargon: 0.09,
+    rareWords: 1.17,
+    fillerWords: 0.65,
+    similarity: 12.49,
+    minLogOdds: -0.5,
   },
 };
 const MIN_CLOSE_LOG_ODDS = 1;
 /** A long question can list its whole tech stack and still be on topic. */
 const MAX_OTHER_TERMS = 2;
+
+const isJargon = ({ everydayRate }: WordUsage) => everydayRate < 1;
+const isRare = ({ passageCount, everydayRate }: WordUsage) => passageCount < 6 && everydayRate < 30;
+const isFiller = ({ keyness, everydayRate }: WordUsage) => keyness < 0 && everydayRate > 100;
 
 /** A `loose` match gets an answer with a warning. */
 export function rateRelevance(evidence: RelevanceEvidence): 'close' | 'loose' | 'none' {
@@ -50,6 +69,10 @@ export function rateRelevance(evidence: RelevanceEvidence): 'close' | 'loose' | 
   const logOdds =
     weights.intercept +
     weights.passage * Math.log1p(evidence.passageScore) +
+    // Rare words and filler lower the passage's score, because no passage has them all. These two make up for that.
+    weights.rareWords * evidence.words.filter(isRare).length +
+    weights.fillerWords * evidence.words.filter(isFiller).length +
+    weights.jargon * Math.max(0, ...evidence.words.filter(isJargon).map(({ keyness }) => keyness)) +
     weights.vocabulary * evidence.vocabulary +
     weights.termWords * evidence.termWords +
     weights.otherTerms * Math.min(evidence.otherTerms, MAX_OTHER_TERMS) +

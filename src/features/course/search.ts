@@ -199,6 +199,11 @@ export async function createLessonSearch(
       };
       if (!best) return noAnswer;
       const measuredRelevance = rateRelevance({
+        words: stems.map((stem, i) => ({
+          keyness: measureKeyness(getElementOrThrow(concepts, i)),
+          passageCount: find([stem]).size,
+          everydayRate: everydayRates.get(stem) ?? 0,
+        })),
         passageScore: keywordHits[0]?.score ?? 0,
         vocabulary: bestVocabularyScore,
         termWords: sum(matches.get(best.lesson)?.termWeights ?? []),

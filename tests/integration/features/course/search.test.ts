@@ -63,11 +63,14 @@ describe('lesson search', () => {
   });
 
   it('answers nearly every on-topic question in the tuning sets, including chatty ones', async ({ skip }) => {
-    skip(!IS_FULL_SWEEP, 'asks 490 questions: `npm run test:full`');
+    skip(!IS_FULL_SWEEP, 'asks 668 questions: `npm run test:full`');
     const cases = ['chatty', 'model-written'].flatMap((name) =>
       readAskCases(`tests/fixtures/search-queries/${name}.tsv`),
     );
-    const { unanswered, answerable, declined, offTopic } = await measureAskAccuracy(content, cases);
+    const { unanswered, answerable, declined, offTopic } = await measureAskAccuracy(content, [
+      ...cases,
+      ...readSearchQueries('open'),
+    ]);
     expect(unanswered / answerable).toBeLessThan(0.03);
     expect(declined / offTopic).toBeGreaterThanOrEqual(0.75);
   });
@@ -143,7 +146,8 @@ describe('lesson search', () => {
     skip(!IS_FULL_SWEEP, WHOLE_COURSE_MESSAGE);
     const model = await getRealModel();
     await search.prepare(model);
-    expect((await search.ask('how do i clear the npm cache', model)).isLooseMatch).toBe(true);
+    expect((await search.ask('how do i clear the npm cache', model)).answers).toEqual([]);
+    expect((await search.ask('locked myself out of my apartment', model)).isLooseMatch).toBe(true);
     expect((await search.ask('how does raft elect a leader', model)).isLooseMatch).toBe(false);
   });
 });
