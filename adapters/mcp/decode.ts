@@ -6,7 +6,8 @@ import type { ChannelRef, ChatEvent, ChatUser, Form } from '../../src/chat/index
 import { UserError } from '../../src/chat/user-error.ts';
 import { createFormSchema, type McpCommandTool, type McpUpload } from './register.ts';
 
-export const MCP_CHANNEL: ChannelRef = {
+/** The conversation over stdio. Over HTTP, `McpConversation` replaces it and its user with the member's own. */
+const MCP_CHANNEL: ChannelRef = {
   platform: 'mcp',
   workspaceId: 'assistant',
   channel: 'assistant',

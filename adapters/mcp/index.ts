@@ -14,15 +14,9 @@ import type { AppLogger, AssistantEndpointSpec, Bot, PlatformAdapter } from '../
 import { text } from '../../src/chat/index.ts';
 import { throttleLatest } from '../../src/chat/throttle.ts';
 import { UserError } from '../../src/chat/user-error.ts';
-import { McpConversation, type ToolCallSignalAndProgress } from './answer.ts';
+import { McpConversation, type McpSender, type ToolCallSignalAndProgress } from './answer.ts';
 import { OfferedControls } from './controls.ts';
-import {
-  createMcpEventBase,
-  decodeMcpCommandCall,
-  decodeMcpCommandLine,
-  MCP_CHANNEL,
-  MCP_USER,
-} from './decode.ts';
+import { createMcpEventBase, decodeMcpCommandCall, decodeMcpCommandLine } from './decode.ts';
 import { encodeToolResult, formatSelectOptionLine, type McpMessage } from './encode.ts';
 import { MCP_LIMITS } from './limits.ts';
 import { createMcpMessageId } from './outbox.ts';
@@ -143,7 +137,9 @@ export function createServer(
     conversation.answer(decodeMcpCommandLine(args), call),
   );
   registerTool('wait', MCP_INTERACTION_TOOLS.wait, () => conversation.wait());
-  registerTool('suggest', MCP_INTERACTION_TOOLS.suggest, (args) => suggest(args, tools, bot));
+  registerTool('suggest', MCP_INTERACTION_TOOLS.suggest, (args) =>
+    suggest(args, tools, bot, conversation.sender),
+  );
   registerView(server, addTool, bot, conversation.sender);
   return server;
 }
@@ -185,6 +181,7 @@ async function suggest(
   { tool, ...request }: z.infer<typeof MCP_INTERACTION_TOOLS.suggest.inputSchema>,
   tools: readonly McpCommandTool[],
   bot: Bot,
+  { user, channelRef }: McpSender,
 ): Promise<McpMessage[]> {
   const found = tools.find((commandTool) => commandTool.tool === tool);
   if (!found)
@@ -199,8 +196,8 @@ async function suggest(
     option: request.option,
     partialValue: request.typed,
     enteredOptions: request.given,
-    user: MCP_USER,
-    channelRef: MCP_CHANNEL,
+    user,
+    channelRef,
   });
   return [
     {
