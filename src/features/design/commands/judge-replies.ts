@@ -79,9 +79,6 @@ import { createDesignFileBlock } from './design-file.ts';
 /** Slack's limit for the label of a select's option. */
 export const MAX_OPTION_LENGTH = 75;
 
-/** This many characters fit in one message on Slack, and take about four on Discord. */
-export const MAX_INLINE_LENGTH = 7000;
-
 const EDIT_LABEL = 'Edit design';
 const NOTATION_BUTTON: Button = { action: judgeActions.notation.id(), label: 'Notation help' };
 const PROBLEMS_BUTTON: Button = { action: judgeActions.problems.id(), label: 'All problems' };

@@ -1,4 +1,5 @@
 /** The private replies of `/design problem` and its buttons. */
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { MAX_PROBLEM_CHARS, type ProblemMessage } from '@quorum/judge/problem-text';
@@ -24,7 +25,7 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { projectRoot } from '../../../infra/content-loader.ts';
 import { ownProblemActions } from '../actions.ts';
 import type { OwnProblem } from '../api.ts';
-import { buildJudgeText } from '../judge/verdicts.ts';
+import { buildJudgeText, MAX_INLINE_LENGTH } from '../judge/verdicts.ts';
 import { auditOwnProblem, listOwnProblems, listProblemTemplates } from '../own-problems/library.ts';
 import {
   MAX_OWN_PROBLEMS,
@@ -38,7 +39,6 @@ import {
   createAuditButton,
   createBriefButton,
   createManageButton,
-  MAX_INLINE_LENGTH,
   MAX_OPTION_LENGTH,
   OWN_PROBLEMS_BUTTON,
 } from './judge-replies.ts';

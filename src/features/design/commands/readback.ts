@@ -1,46 +1,16 @@
 /** The button under a verdict that shows the submitted design in plain English. */
 
-import { formatReadback, type ReadbackSection } from '@quorum/judge/readback';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import {
-  buttons,
-  footnote,
-  heading,
-  type MessageBlock,
-  type Platform,
-  privateReply,
-  text,
-} from '../../../chat/index.ts';
+import { buttons, footnote, heading, privateReply } from '../../../chat/index.ts';
 import type { readbackActions } from '../actions.ts';
 import { readbackJob } from '../jobs.ts';
 import { requireSubmission } from '../judge/submissions.ts';
 import { requireTarget, toJobInput } from '../judge/targets.ts';
-import { buildJudgeText } from '../judge/verdicts.ts';
+import { buildReadbackBlocks } from '../judge/verdicts.ts';
 import type { DesignServices } from '../services.ts';
-import { createBriefButton, MAX_INLINE_LENGTH } from './judge-replies.ts';
-
-/** Steps are not a Markdown list, because a chat client would renumber them, and has no way to write `2.1`. */
-const formatSection = ({ title, sentences }: ReadbackSection): string =>
-  [`**${title}**`, ...sentences.map((one) => `${one.step ? `**${one.step}.**` : '-'} ${one.text}`)].join(
-    '\n',
-  );
-
-export function buildReadbackBlocks(
-  sections: readonly ReadbackSection[],
-  platform: Platform,
-): MessageBlock[] {
-  const paragraphs = sections.map(formatSection);
-  const hasLengthLimit = platform === 'discord' || platform === 'slack';
-  if (!hasLengthLimit || paragraphs.join('').length <= MAX_INLINE_LENGTH)
-    return paragraphs.map(buildJudgeText);
-  const bytes = new TextEncoder().encode(formatReadback(sections));
-  return [
-    text('It is too long for a message, so here it is as a file.'),
-    { kind: 'file', name: 'design-in-english.txt', bytes },
-  ];
-}
+import { createBriefButton } from './judge-replies.ts';
 
 export const readbackActionHandlers: ActionHandlers<typeof readbackActions, DesignServices> = {
   explain: {

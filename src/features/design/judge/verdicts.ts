@@ -1,9 +1,10 @@
 /** Gets verdicts from the worker pool, and presents briefs and verdicts in chat. */
 
 import { type Brief, type BriefSection, listBriefSections } from '@quorum/judge/notation';
+import { formatReadback, type ReadbackSection } from '@quorum/judge/readback';
 import { describeVerdict } from '@quorum/judge/report';
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
-import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import { footnote, heading, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
 import { offerPlayable } from '../../../chat/request-context.ts';
 import type { ImageWithAltText } from '../../../infra/render/index.ts';
 import { buildSequenceView } from '../../../infra/render/judge/sequence.ts';
@@ -84,4 +85,28 @@ export async function buildVerdictBlocks(
     ...(await buildCounterexampleBlocks(verdict, services)),
   ];
   return note === undefined ? blocks : [...blocks, footnote(note)];
+}
+
+/** This many characters fit in one message on Slack, and take about four on Discord. */
+export const MAX_INLINE_LENGTH = 7000;
+
+/** Steps are not a Markdown list, because a chat client would renumber them, and has no way to write `2.1`. */
+const formatSection = ({ title, sentences }: ReadbackSection): string =>
+  [`**${title}**`, ...sentences.map((one) => `${one.step ? `**${one.step}.**` : '-'} ${one.text}`)].join(
+    '\n',
+  );
+
+export function buildReadbackBlocks(
+  sections: readonly ReadbackSection[],
+  platform: Platform,
+): MessageBlock[] {
+  const paragraphs = sections.map(formatSection);
+  const hasLengthLimit = platform === 'discord' || platform === 'slack';
+  if (!hasLengthLimit || paragraphs.join('').length <= MAX_INLINE_LENGTH)
+    return paragraphs.map(buildJudgeText);
+  const bytes = new TextEncoder().encode(formatReadback(sections));
+  return [
+    text('It is too long for a message, so here it is as a file.'),
+    { kind: 'file', name: 'design-in-english.txt', bytes },
+  ];
 }

@@ -4,7 +4,7 @@ import { buttons, footnote, heading, type MessageBlock, type Platform, text } fr
 import { translationActions } from '../actions.ts';
 import type { PendingTranslation, TranslationReview } from '../api.ts';
 import { READBACK_EXPLANATION, TRANSLATION_QUESTIONS_TITLE } from '../browser.ts';
-import { buildReadbackBlocks } from '../commands/readback.ts';
+import { buildReadbackBlocks } from '../judge/verdicts.ts';
 import { breakLinks } from '../own-problems/escape.ts';
 
 export const formatTranslationQuestions = (questions: readonly string[]): string =>
