@@ -13,9 +13,11 @@ import {
 } from '../../src/features/design/browser.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { IconButton } from '../components/IconButton.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
+import { useIsWideScreen } from '../lib/media-query.ts';
 
 const TranslationReadback = lazy(() => import('./TranslationReadback.tsx'));
 
@@ -27,6 +29,7 @@ interface DescribeDesignButtonProps {
 /** Takes a design in words. Its state outlives the dialog, so closing that to reread the problem loses nothing. */
 export function DescribeDesignButton({ judged, onJudged }: DescribeDesignButtonProps) {
   const { problem, followUp, submissions, translationNotice } = judged;
+  const isWide = useIsWideScreen();
   const [isOpen, setIsOpen] = useState(false);
   const [message, setMessage] = useState('');
   const [continues, setContinues] = useState(submissions[0]?.origin === 'translated');
@@ -128,9 +131,13 @@ export function DescribeDesignButton({ judged, onJudged }: DescribeDesignButtonP
     );
   return (
     <>
-      <button type="button" onClick={() => setIsOpen(true)}>
-        <MessageSquareText /> Describe in words
-      </button>
+      {isWide ? (
+        <button type="button" onClick={() => setIsOpen(true)}>
+          <MessageSquareText /> Describe in words
+        </button>
+      ) : (
+        <IconButton icon={MessageSquareText} label="Describe in words" onClick={() => setIsOpen(true)} />
+      )}
       {isOpen && dialog}
     </>
   );
