@@ -52,7 +52,7 @@ const REGRESSIONS = {
     rareWords: 1.17,
     fillerWords: 0.65,
     similarity: 12.49,
-    minLogOdds: -0.5,
+    minLogOdds: -0.8,
   },
 };
 const MIN_CLOSE_LOG_ODDS = 1;
