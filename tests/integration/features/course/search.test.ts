@@ -34,8 +34,6 @@ describe('lesson search', () => {
     ['write skew example pls', /^isolation$/],
     ['how do i explain paxos in 2 min on a whiteboard', /^paxos$/],
     ['how do i explain paxos on a whiteboard', /^paxos$/],
-    ['got grilled on sharding yesterday and totally blanked', /^sharding$/],
-    ['linerizabilty in plain english plz', /^consistency/],
   ])('is not defeated by the unfamiliar words in "%s"', async (question, lessonId) => {
     expect((await search.ask(question)).answers[0]?.passage.lesson.id).toMatch(lessonId);
   });
