@@ -17,6 +17,12 @@ interface Playable {
 }
 
 const root = createRoot(document.body.appendChild(document.createElement('main')));
+
+// A dialog opens in the middle of the frame, which may be much taller than the screen.
+addEventListener('focusin', ({ target }) =>
+  (target as Element).closest('dialog')?.scrollIntoView({ block: 'nearest' }),
+);
+
 let resultCount = 0;
 await connectToHost(({ _meta }) => {
   const { counterexample, puzzle } = (_meta?.[PLAYABLE_KEY] ?? {}) as Playable;

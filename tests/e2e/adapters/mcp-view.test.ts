@@ -110,6 +110,14 @@ it('plays a scored puzzle without learning its answer early', async () => {
   );
   await click('B: read dogs');
   await click('Play on the diagram');
+  await expect
+    .poll(() =>
+      view
+        .getByRole('dialog')
+        .boundingBox()
+        .then((box) => Math.floor(box!.y + box!.height)),
+    )
+    .toBeLessThanOrEqual(page.viewportSize()!.height);
   await click('Close');
   await click(fix);
   await view.getByRole('heading', { name: puzzle.kind.name }).waitFor();
