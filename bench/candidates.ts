@@ -39,6 +39,8 @@ export interface SimulatedCandidate {
   choose(question: ChoiceQuestion): number;
   /** True if the candidate enters a listed right design when asked for one. */
   readonly knowsDesign?: boolean;
+  /** The design to enter instead of a listed one, except for a follow-up. */
+  readonly design?: string;
 }
 
 /** An interview that takes more messages than this is going in circles. */
@@ -67,7 +69,7 @@ export async function playInterview(
   const turns: { message: string; reply: string; elapsedMs: number }[] = [];
   while (!isInterviewOver(interview)) {
     if (turns.length === MAX_MESSAGES) throw new Error(`The interview on ${problem.id} does not end.`);
-    const designMove = candidate.knowsDesign && (await enterListedDesign(interview, problem));
+    const designMove = candidate.knowsDesign && (await enterDesign(interview, problem, candidate.design));
     // The judge's verdict on a design that was submitted is not a question.
     const isLate =
       ['dive', 'failure', 'wrap'].includes(interview.stage) && interview.openQuestion?.kind !== 'design';
@@ -101,14 +103,15 @@ export async function playInterview(
 }
 
 /** Makes the move that `checkCandidateDesign` would make, without a database. */
-async function enterListedDesign(
+async function enterDesign(
   interview: InterviewState,
   problem: Problem,
+  ownDesign?: string,
 ): Promise<InterviewMove | undefined> {
   const { openQuestion, submissions, seed } = interview;
   if (!asksForDesign(openQuestion)) return undefined;
   const { specification, answers } = await requireJudgedTarget(problem.id, getFollowUpNumber(interview));
-  const design = answers[seed % answers.length]?.text;
+  const design = (getFollowUpNumber(interview) === 0 && ownDesign) || answers[seed % answers.length]?.text;
   if (design === undefined || submissions.at(-1)?.result.match(/rejected|not-judged/)) return undefined;
   const features = listDesignFeatures(readFlowDesign(createBrief(specification), design).design);
   const entered = { type: 'enter-design', design, designId: design, note: '', features } as const;

@@ -11,6 +11,7 @@ import { printPlans } from './plans.ts';
 import { evaluatePuzzles, evaluatePuzzleTrials } from './puzzles.ts';
 import { evaluateQuestions, QUESTION_MATCHERS } from './questions.ts';
 import { evaluateRubric, RUBRIC_MATCHERS } from './rubric.ts';
+import { evaluateTranslations } from './translations.ts';
 
 const MATCHER_HELP = 'what reads the text (default: the first of these that is configured)';
 
@@ -51,6 +52,11 @@ program
   )
   .argument('<file>', 'a TSV file with the columns id, solved (yes or no), presses and kind')
   .action((file) => evaluatePuzzleTrials(resolve(process.env.INIT_CWD ?? '.', file)));
+program
+  .command('translations')
+  .description('Judge recorded translations of spoken designs, and score interviews with them')
+  .argument('<file>', 'a JSONL file like tools/eval/translations.jsonl')
+  .action((file) => evaluateTranslations(resolve(process.env.INIT_CWD ?? '.', file)));
 program
   .command('ask')
   .description('Measure how often /ask finds the right lesson and declines off-topic questions')
