@@ -28,7 +28,9 @@ const trialSchema = translationSchema.extend({
   /** Everything that the candidate said. */
   messages: z.array(z.string()),
   toolCalls: z.int(),
-  /** The candidate got a neutral question about the decisive point before any readback. */
+  /** The calls that only replaced a readback that was dropped, because many conversations shared one learner. */
+  repeatedCalls: z.int().default(0),
+  /** The candidate got a neutral question, whose answer settled the decisive point, before any readback. */
   isAsked: z.boolean().optional(),
 });
 type Trial = z.infer<typeof trialSchema>;
@@ -86,7 +88,7 @@ export async function evaluateTranslations(file: string): Promise<void> {
       `Right designs accepted ${rate('right')}`,
       `buggy ones accepted ${rate('buggy')}`,
       `vague ones asked about ${rate('vague', ({ isAsked }) => isAsked)}`,
-      `median tool calls ${median(trials.map(({ toolCalls }) => toolCalls))}`,
+      `median tool calls ${median(trials.map(({ toolCalls }) => toolCalls))} (${median(trials.map((one) => one.toolCalls - one.repeatedCalls))} without repeats)`,
       `most points lost by talking ${Math.max(...interviews.map(({ typed, spoken }) => typed - spoken))}`,
       `best lazy score ${Math.max(...interviews.map(({ lazy }) => lazy))}`,
     ].join(', '),

@@ -94,7 +94,7 @@ export const ownProblemActions = defineActions('design', {
 export const translationActions = defineActions('design', {
   /** With a `step`, the form adds to the last description instead of starting a new one. */
   describe: judgedProblemArgs.extend({ step: z.enum(['answer', 'change']).optional() }),
-  /** `confirm` submits a translation that was read back, and `correct` withdraws it. */
+  /** `confirm` submits a translation that was read back, and `amend` withdraws it. */
   confirm: z.object({ id: integerArg }),
-  correct: z.object({ id: integerArg }),
+  amend: z.object({ id: integerArg }),
 });

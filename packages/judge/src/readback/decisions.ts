@@ -54,7 +54,7 @@ function describeFlow({ trigger, workflow, forEachRow }: Flow): { name: string; 
     case 'timer':
       return {
         name: 'timer',
-        subject: `the background work${forEachRow ? ` for ${quote(forEachRow.table)}` : ''}`,
+        subject: `the periodic work${forEachRow ? ` for ${quote(forEachRow.table)}` : ''}`,
       };
   }
 }

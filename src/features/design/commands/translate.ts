@@ -77,7 +77,7 @@ export const translationActionHandlers: ActionHandlers<typeof translationActions
     ackMode: 'private',
     run: async ({ args }, context) => replyWithVerdict(await confirmTranslation(args.id, context), context),
   },
-  correct: {
+  amend: {
     policy: allowAll,
     ackMode: 'private',
     async run({ args }, context) {

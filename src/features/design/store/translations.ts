@@ -7,7 +7,7 @@ import type { JudgeTarget } from '../api.ts';
 import { isSameTarget } from '../judge/rules.ts';
 import type { TranslationSource } from '../translation/review.ts';
 
-const MAX_KEPT_TRANSLATIONS = 10;
+const MAX_KEPT_TRANSLATIONS = 25;
 
 export interface TranslationContent
   extends Pick<TranslationSource, 'messages' | 'previousDesign' | 'judgedMessageCount'> {

@@ -6,6 +6,7 @@ import { type Brief, extractDesign, readFlowDesign } from '@quorum/judge/notatio
 import { createReadback, type DesignDecision, listDecisions, listOmissions } from '@quorum/judge/readback';
 import { formatNotationErrors } from '@quorum/judge/report';
 import { InvalidInputError } from '@quorum/util';
+import { groupBy, uniq } from 'es-toolkit';
 import type { TranslationReview } from '../api.ts';
 import { MAX_DECISIONS_PER_QUOTE, MAX_QUOTE_LENGTH, MIN_QUOTE_WORDS, type Translation } from './rules.ts';
 
@@ -98,7 +99,10 @@ export function reviewTranslation({
     review: {
       kind: 'readback',
       sections: createReadback(brief, design),
-      decisions: changed.map((one) => ({ question: one.question, quotes: listQuotes(one) })),
+      decisions: Object.values(groupBy(changed, (one) => JSON.stringify(listQuotes(one)))).map((group) => ({
+        question: group.map(({ question }) => question).join(' '),
+        quotes: uniq(group.flatMap(listQuotes)),
+      })),
       areQuotesVerified: messages !== undefined,
     },
     notes: [],
@@ -151,7 +155,10 @@ function checkQuotes(
     if (DEFERRAL.test(words)) return 'leaves the decision to someone else';
     if (quorumWords.includes(words)) return 'repeats the brief or a question';
     if (candidateWords?.includes(words) === false) return 'is in none of the candidate’s recorded messages';
-    const supported = new Set(cited.flatMap((one) => (one.words.includes(words) ? one.decision : [])));
+    // The stores are often named in the middle of a flow's description, so their quote may overlap any other.
+    const supported = new Set(
+      cited.flatMap((one) => (one.decision !== 'storage' && one.words.includes(words) ? one.decision : [])),
+    );
     return supported.size > MAX_DECISIONS_PER_QUOTE
       ? `is used for more than ${MAX_DECISIONS_PER_QUOTE} decisions`
       : undefined;

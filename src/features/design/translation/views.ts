@@ -38,6 +38,6 @@ export const buildConfirmationButtons = (confirmAction: string, correctAction: s
 export const buildAssistantTranslationBlocks = ({ id, review }: PendingTranslation): MessageBlock[] => [
   ...buildTranslationBlocks(review, 'mcp'),
   ...(review.kind === 'readback'
-    ? [buildConfirmationButtons(translationActions.confirm.id({ id }), translationActions.correct.id({ id }))]
+    ? [buildConfirmationButtons(translationActions.confirm.id({ id }), translationActions.amend.id({ id }))]
     : []),
 ];
