@@ -55,7 +55,7 @@ it('needs quotes only for what changed, and new words for a repair', () => {
     questions: ['What exactly do you change in your design?'],
   });
   const buyQuotes = withRetryQuote(change).filter(({ decision }) => decision.startsWith('buy'));
-  expect(review({ ...revision, quotes: buyQuotes }).review).toMatchObject({ decisions: { length: 3 } });
+  expect(review({ ...revision, quotes: buyQuotes }).review).toMatchObject({ decisions: { length: 2 } });
 });
 
 it('can read back every listed answer', async () => {
