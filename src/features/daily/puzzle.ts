@@ -65,12 +65,16 @@ export const buildPuzzlePostBlocks = (post: DailyPost, puzzle: Puzzle): MessageB
   ),
 ];
 
-/** Returns the members who entered, and who finished their first attempt while the post was open. */
+/** Returns the members who entered, and who finished their first attempt while the post was open, without an assistant. */
 async function listPlayers(post: DailyPost, puzzle: Puzzle, store: DailyStore): Promise<Player[]> {
   const players = await Promise.all(
     (await store.dailyPosts.listAnswers(post.id)).map(async (entry) => {
       const { score, finishedAt } = (await store.puzzlePlays.get(entry.learner, puzzle.id)) ?? {};
-      return score && finishedAt && finishedAt >= post.at && finishedAt < (post.closesAt ?? 0)
+      return score &&
+        !score.usedAssistant &&
+        finishedAt &&
+        finishedAt >= post.at &&
+        finishedAt < (post.closesAt ?? 0)
         ? [{ ...entry, score }]
         : [];
     }),

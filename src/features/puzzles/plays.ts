@@ -38,7 +38,7 @@ function resetMoves({ play, score }: StoredPuzzlePlay): Pick<StoredPuzzlePlay, '
   if (score) return { play: NEW_PLAY, isReplay: true };
   const attack = play.attack === 'won' ? undefined : play.attack;
   return {
-    play: { call: play.call, moves: [], attack, fixes: play.fixes.length > 0 ? ['rejected'] : [] },
+    play: { ...play, moves: [], attack, fixes: play.fixes.length > 0 ? ['rejected'] : [] },
     isReplay: false,
   };
 }
@@ -121,9 +121,11 @@ export async function actOnPuzzle(
     action.kind === 'edit' ? editPuzzleJob : playPuzzleJob,
     action.kind === 'replay' ? { puzzle, play: NEW_PLAY } : { puzzle, play: row.play, action },
   );
-  const next = {
+  const usedAssistant = !row.score && (row.play.usedAssistant || context.channelRef.platform === 'mcp');
+  const mark = usedAssistant ? { usedAssistant } : {};
+  const next: StoredPuzzlePlay = {
     ...row,
-    play,
+    play: { ...play, ...mark },
     eventKey,
     revision: revision + 1,
     updatedAt: now(),
@@ -131,7 +133,7 @@ export async function actOnPuzzle(
   };
   if (view.result && !row.score) {
     const { isCalled, movesOverPar, isFixed } = view.result;
-    next.score = { isCalled, movesOverPar, isFixed };
+    next.score = { isCalled, movesOverPar, isFixed, ...mark };
     next.finishedAt = next.updatedAt;
   }
   // An action that lost the race must not show its outcome, or a player could try every answer at once.

@@ -88,7 +88,7 @@ export async function creditAttempt(
       score: partCount / 3,
     },
     (history) => {
-      const isPaid = isBroken && !isRevealed && !isCollusionSuspected(history);
+      const isPaid = isBroken && !isRevealed && !score.usedAssistant && !isCollusionSuspected(history);
       return {
         grade,
         card: scheduleBugCard(model, history.card, { at, grade }),
@@ -102,6 +102,8 @@ export async function creditAttempt(
     ? 'you gave up the attack'
     : isRevealed
       ? 'a daily post has already shown the attack'
-      : undefined;
+      : score.usedAssistant
+        ? 'it was played through an assistant'
+        : undefined;
   return `This attempt counts toward your streak, but earned no points${reason ? `, because ${reason}` : ''}.`;
 }

@@ -91,17 +91,17 @@ async function toEnteredDesign(
     return { ...design, unrankedReason: 'no-load' };
   if (own?.learner === learner) return { ...design, unrankedReason: 'author' };
   if (origin) return { ...design, unrankedReason: origin };
-  // Renaming or resizing a translation doesn't make it the learner's own text.
-  for (const earlier of await store.designSubmissions.list(learner, { problem, followUp: 0 })) {
-    if (earlier.origin !== 'translated' || earlier.verdict.verdict !== 'accepted' || earlier.at > at)
-      continue;
-    const input = { problem, followUp: 0, text: earlier.text, problemText: own?.text };
-    if (isCopyOf(outline, await workers.run(outlineJob, input)))
-      return { ...design, unrankedReason: 'translated' };
-  }
-  const published = [...(await store.weekEntries.listShownOutlines(week, learner, at))];
   // A design for a follow-up often solves the original problem too.
   const answers = (await loadJudgedProblem(problem))?.designs.filter(({ isRejected }) => !isRejected) ?? [];
+  // Renaming or resizing what a translator or an assistant sent doesn't make it the learner's own text, even if its sizes were rejected.
+  for (const followUp of new Set([0, ...answers.map((answer) => answer.followUp)]))
+    for (const earlier of await store.designSubmissions.list(learner, { problem, followUp })) {
+      if (!earlier.origin || !earlier.verdict.passedTests.includes('Races') || earlier.at > at) continue;
+      const input = { problem, followUp, text: earlier.text, problemText: own?.text };
+      if (isCopyOf(outline, await workers.run(outlineJob, input)))
+        return { ...design, unrankedReason: earlier.origin };
+    }
+  const published = [...(await store.weekEntries.listShownOutlines(week, learner, at))];
   for (const { followUp, text } of answers)
     published.push(await workers.run(outlineJob, { problem, followUp, text }));
   const isCopy = published.some((original) => isCopyOf(outline, original));

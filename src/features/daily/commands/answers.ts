@@ -70,6 +70,10 @@ const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<Dai
     const post = await loadPost(interaction, context);
     const postChannel = (await store.schedules.get(post.schedule))?.channelRef;
     if (postChannel && isRequestFromChannel(postChannel, context)) return;
+    if (channelRef.platform === 'mcp')
+      throw new UserError(
+        'This counts toward your group’s leaderboard, so an assistant can’t send it. Use `/daily now` in the channel.',
+      );
     if (postChannel && channelRef.isDirect && (await canReadChannel(postChannel, context))) return;
     throw new UserError(
       'That question was posted in another channel. Use `/daily now` to see today’s question.',

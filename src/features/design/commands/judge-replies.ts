@@ -118,7 +118,7 @@ const createHintButtons = (target: ResolvedTarget, index = 0): Button[] =>
     : [];
 
 /** An assistant translates for itself, so nothing that comes over MCP is sent to the operator's model. */
-const createDescribeButtons = (
+export const createDescribeButtons = (
   target: JudgeTarget,
   { translatorModel, channelRef }: DesignContext,
   step?: 'change',

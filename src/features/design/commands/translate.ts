@@ -18,6 +18,7 @@ import {
   formatTranslationQuestions,
 } from '../translation/views.ts';
 import { describeSubmission, targetSchema } from './judge-endpoints.ts';
+import { createDescribeButtons } from './judge-replies.ts';
 import { replyWithVerdict, toTarget } from './submit.ts';
 
 /** This much text fits above a form's fields on every platform. */
@@ -54,15 +55,16 @@ export const translationActionHandlers: ActionHandlers<typeof translationActions
       const message = getFormFieldValue(interaction, 'words');
       const { id, review } = await describeDesign(toTarget(args), message, args.step !== undefined, context);
       const blocks = buildTranslationBlocks(review, context.channelRef.platform);
-      const action = translationActions.describe.id({
-        ...args,
-        step: review.kind === 'readback' ? 'change' : 'answer',
-      });
+      // Opening a form can't write to the store, so Correct it withdraws the readback first and then offers the form.
       if (review.kind === 'readback')
         return privateReply(
           ...blocks,
-          buildConfirmationButtons(translationActions.confirm.id({ id }), action),
+          buildConfirmationButtons(
+            translationActions.confirm.id({ id }),
+            translationActions.correct.id({ id }),
+          ),
         );
+      const action = translationActions.describe.id({ ...args, step: 'answer' });
       // The form covers the chat, so it repeats the questions.
       cacheFormText(
         action,
@@ -81,8 +83,11 @@ export const translationActionHandlers: ActionHandlers<typeof translationActions
     policy: allowAll,
     ackMode: 'private',
     async run({ args }, context) {
-      await withdrawTranslation(args.id, context);
-      return privateReply(text(CORRECTION_PROMPT));
+      const target = await withdrawTranslation(args.id, context);
+      return privateReply(
+        text(CORRECTION_PROMPT),
+        ...createDescribeButtons(target, context, 'change').map((button) => buttons(button)),
+      );
     },
   },
 };

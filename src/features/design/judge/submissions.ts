@@ -135,16 +135,15 @@ export async function submitDesign(
   return { submission, notice: (await context.onDesignSubmitted?.(submission, context, startedAt)) ?? [] };
 }
 
-/** A translation stays one if it is submitted again as text. */
+/** A design keeps its origin if it is submitted again, such as from the draft that an assistant left. */
 async function findOrigin(
   target: JudgeTarget,
   text: string,
   { store, learner, channelRef }: JudgeContext,
 ): Promise<DesignSubmission['origin']> {
   const earlier = await store.designSubmissions.list(learner.id, target);
-  if (earlier.some((one) => one.origin === 'translated' && hashDesign(one.text) === hashDesign(text)))
-    return 'translated';
-  return channelRef.platform === 'mcp' ? 'assistant' : undefined;
+  const original = earlier.find((one) => one.origin && hashDesign(one.text) === hashDesign(text));
+  return original?.origin ?? (channelRef.platform === 'mcp' ? 'assistant' : undefined);
 }
 
 async function checkIsAssisted(target: ResolvedTarget, text: string, { store, learner, now }: JudgeContext) {

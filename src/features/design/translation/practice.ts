@@ -132,11 +132,14 @@ export async function confirmTranslation(id: number, context: JudgeContext) {
   );
 }
 
-/** Keeps a readback that the learner has called wrong from being confirmed. */
-export async function withdrawTranslation(id: number, context: JudgeContext): Promise<void> {
+/** Keeps a readback that the learner has called wrong from being confirmed, and returns its problem. */
+export async function withdrawTranslation(id: number, context: JudgeContext): Promise<JudgeTarget> {
   const stored = await requireReadback(id, context);
+  // Once it has been judged, it is the design that the next change starts from.
+  if (await context.store.designSubmissions.findByEvent(getConfirmationKey(id))) return stored;
   await context.store.designTranslations.replace(context.learner.id, stored, {
     ...stored.content,
     design: undefined,
   });
+  return stored;
 }

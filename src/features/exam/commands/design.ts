@@ -17,7 +17,12 @@ import { DESIGN_EXAM_DRAFT_NAME } from '../../../lib/drafts.ts';
 import { buildBriefBlocks, buildVerdictBlocks } from '../../design/index.ts';
 import { examActions } from '../actions.ts';
 import type { DesignExam } from '../api.ts';
-import { DESIGN_EXAM_CHANGED_NOTICE, openDesignExam, submitExamDesign } from '../design/attempt.ts';
+import {
+  assertCanTakeDesignExam,
+  DESIGN_EXAM_CHANGED_NOTICE,
+  openDesignExam,
+  submitExamDesign,
+} from '../design/attempt.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
 import { examStatusButton } from './result.ts';
 
@@ -111,6 +116,8 @@ export const designTaskHandlers = {
     async run(interaction, context) {
       // The button reaches this handler if its form could not open, because the draft was no longer in memory.
       if (context.chatEvent.kind !== 'submit') return showExamDesignTask(context);
+      // A refused design must not become the draft that the web app submits.
+      assertCanTakeDesignExam(context);
       const { taskId, draftHash } = interaction.args;
       const design = extractDesign(getFormFieldValue(interaction, 'design'));
       await saveChatDraft(DESIGN_EXAM_DRAFT_NAME, design, draftHash, context);

@@ -12,6 +12,11 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 
+interface AssistantMark {
+  /** Present if any action of the attempt came through an assistant. */
+  readonly usedAssistant?: true;
+}
+
 export const puzzlePlayTables = defineTables((schema) => {
   const { table, integer, text, json, boolean, primaryKey } = schema;
   const puzzlePlays = table(
@@ -26,10 +31,10 @@ export const puzzlePlayTables = defineTables((schema) => {
       /** The request that made the last change, which may run again after a crash. */
       eventKey: text().notNull(),
       updatedAt: integer().notNull(),
-      play: json<PuzzlePlay>().notNull(),
+      play: json<PuzzlePlay & AssistantMark>().notNull(),
       isReplay: boolean().notNull(),
       /** These two are set when the first attempt ends, and never change. */
-      score: json<PuzzleScore>(),
+      score: json<PuzzleScore & AssistantMark>(),
       finishedAt: integer(),
     },
     (t) => [primaryKey(t.learner, t.puzzle)],

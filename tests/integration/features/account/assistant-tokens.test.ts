@@ -8,11 +8,12 @@ import { createBot } from '../../../../src/bot/index.ts';
 import type { Bot, ChannelAccess, Outbox } from '../../../../src/chat/adapter.ts';
 import { type AssistantTokens, toAssistantUser } from '../../../../src/chat/assistant-tokens.ts';
 import { createNonDurableInbox } from '../../../../src/chat/inbox.ts';
-import { reply, text } from '../../../../src/chat/index.ts';
+import { getChatEventKey, type Platform, reply, text } from '../../../../src/chat/index.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import { createAssistantTokens } from '../../../../src/features/account/index.ts';
 import assess from '../../../../src/features/exam/commands/index.ts';
+import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
 import { createEchoBot } from '../../../contracts/adapter.ts';
 import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
 import { createErrorCollectingLog, silentLog } from '../../../support/log.ts';
@@ -205,8 +206,12 @@ describe('an assistant’s token', () => {
       expect(await run(line)).toContain('An assistant can’t do this');
     expect(await run('/settings assistant')).not.toContain('settings:token');
     expect(await run('/assess start')).toContain('counts toward a certificate');
+    expect(await run('/assess design')).toContain('counts toward a certificate');
     expect(await run('/assess flags')).toContain('only for administrators');
     const { id } = (await tokens.findAssistant(token))!;
+    await expect(
+      new TestUser(() => site, id, 'mcp').callEndpoint('assess/issue-certificate', { name: 'Eve' }),
+    ).rejects.toThrow('in the web app');
     for (const user of [
       new TestUser(() => site, id, 'mcp'),
       new TestUser(() => site, 'guest-0123456789abcdef'),
@@ -215,6 +220,37 @@ describe('an assistant’s token', () => {
       await expect(user.callEndpoint('settings/create-token', {})).rejects.toThrow('instead');
     }
   });
+});
+
+it('counts exercises and bug hunts toward the certificate only once they are passed without an assistant', async () => {
+  await ana.runCommand('/settings');
+  const common = { learner: (await ana.learner()).id, at: now };
+  async function passOn(platform: Platform, moveCount: number) {
+    const channelRef = { platform, workspaceId: 'g1', channel: 'general' };
+    await site.store.exerciseAttempts.save({
+      ...common,
+      exercise: 'leader-election',
+      event: getChatEventKey({ channelRef, id: '1' }),
+      language: 'typescript',
+      isGradedLocally: false,
+      verdict: 'pass',
+      passedStageIds: [],
+      violatedProperty: null,
+      passedRunCount: 1,
+      runCount: 1,
+      reviewQuestionIds: [],
+    });
+    const solution = { ...common, moveCount, failsAtUs: 1, encodedMoves: '' };
+    for (const task of ['one', 'two'])
+      await site.store.bugHuntSolutions.saveIfBetter({
+        ...solution,
+        task,
+        scope: getWorkspaceScope(channelRef),
+      });
+    return ana.runCommand('/assess status');
+  }
+  expect(await passOn('mcp', 1)).toContain('progress: 0 of 6');
+  expect(await passOn('slack', 2)).toContain('progress: 2 of 6');
 });
 
 describe('the MCP endpoint', () => {

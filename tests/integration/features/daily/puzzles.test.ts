@@ -169,6 +169,23 @@ it('pays once for each puzzle when accounts are linked', async () => {
   expect(await cards.listByLearner(id)).toEqual([]);
 });
 
+it('keeps an attempt out of the group’s results if an assistant made any of its moves', async () => {
+  const assistant = new TestUser(() => group.site, 'Ana', 'mcp');
+  assistant.direct = true;
+  await assistant.linkAccount(/\w{4}-\w{4}/.exec(await ana.runCommand('/settings link'))![0]);
+  await postPuzzle();
+  expect(await pressPlay(assistant)).toContain('an assistant can’t send it');
+  const { call, moves, fix } = getPuzzleSolution(shelter);
+  await open(assistant);
+  await assistant.press(call);
+  await pressPlay(ana);
+  for (const index of moves) await ana.press(ana.buttons[index]!.label);
+  expect(await ana.press(fix)).toContain('through an assistant');
+  expect(await getStanding(ana)).toEqual({ points: 0, streak: 1 });
+  await group.advanceMinutes(60);
+  expect(readChannel()).toContain('No one finished a first attempt');
+});
+
 it('refuses settings that puzzles can’t follow', async () => {
   const reply = await group.attempt(manager, '/daily post at=09:00 content=puzzles topic=consensus');
   expect(toPlainText(reply!.blocks)).toContain('Puzzles have no topics');

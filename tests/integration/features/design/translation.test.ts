@@ -1,9 +1,11 @@
 /** Designs that are described in words. The judge and the clients are real, and the translators are scripted. */
 import type { CallToolResult } from '@modelcontextprotocol/client';
-import { createBrief, readFlowDesign } from '@quorum/judge/notation';
+import { type Brief, createBrief, readFlowDesign } from '@quorum/judge/notation';
 import { listDecisions } from '@quorum/judge/readback';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
+import settings from '../../../../src/features/account/commands/settings/index.ts';
+import type { PendingTranslation } from '../../../../src/features/design/api.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { TRANSLATION_RULES } from '../../../../src/features/design/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
@@ -27,6 +29,7 @@ import {
 } from '../../../support/interviews.ts';
 import { createFakeInterviewerModel } from '../../../support/llm-server.ts';
 import { connectMcpClient, getResultMessages, getResultText } from '../../../support/mcp-client.ts';
+import { LOCKER_PROBLEM, WRONG_LOCKER_DESIGN } from '../../../support/own-problems.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 import { PAYMENTS_CASE, startStrictModelServer, WALLET_CASE } from '../../../support/translations.ts';
 
@@ -34,7 +37,7 @@ let site: TestApp;
 let ana: TestUser;
 let server: Awaited<ReturnType<typeof startStrictModelServer>>;
 beforeEach(async () => {
-  site = await createTestApp('file::memory:', [design, mock], () => 1_800_000_000_000);
+  site = await createTestApp('file::memory:', [design, mock, settings], () => 1_800_000_000_000);
   server = await startStrictModelServer();
   const model = createFakeInterviewerModel(server);
   Object.assign(site.services, { translatorModel: model, interviewerModel: model });
@@ -93,9 +96,16 @@ describe('over MCP', () => {
     expect(server.requests).toEqual([]);
   });
 
-  it('marks any other design from an assistant', async () => {
-    await (await connect()).call('design_submit', { problem: 'payments', design: asSaid });
+  it('marks any other design from an assistant, even if its draft is submitted elsewhere', async () => {
+    const { call } = await connect();
+    await call('design_submit', { problem: 'payments', design: asSaid });
     expect(await listSubmissions()).toMatchObject([{ origin: 'assistant' }]);
+    await ana.linkAccount(
+      /\w{4}-\w{4}/.exec(getResultText(await call('command', { line: '/settings link' })))![0],
+    );
+    expect(
+      await ana.callEndpoint('design/submit', { problem: 'payments', followUp: 0, text: asSaid }),
+    ).toMatchObject({ submission: { origin: 'assistant' } });
   });
 
   it('checks an interview’s quotes against the candidate’s messages, and still holds the verdict', async () => {
@@ -144,7 +154,16 @@ describe('with the operator’s model', () => {
       expect(await new TestUser(() => site, 'Ben').sendEvent({ kind: 'press', action })).toContain(
         'no longer current',
       );
+      await ana.press('Correct it');
+      const correction = ana.reply;
+      expect(await ana.sendEvent({ kind: 'press', action })).toContain('no longer current');
+      ana.reply = correction;
+      server.willWrite(asSaid, quotes);
+      await ana.fill('Describe a change', { words: 'It was right after all.' });
+      const lateCorrection = ana.button('Correct it').action;
       expect(await ana.press('Confirm')).toContain('Rejected');
+      expect(ana.button('Describe a change')).toBeDefined();
+      await ana.sendEvent({ kind: 'press', action: lateCorrection });
 
       server.willWrite(repaired, quotes);
       expect(await ana.fill('Describe a change', { words: 'Just fix it.' })).toContain(
@@ -163,6 +182,32 @@ describe('with the operator’s model', () => {
       expect(JSON.stringify((await site.store.learners.exportData(1)).designTranslations)).toContain(quote);
     },
   );
+
+  it('lets instructions in a problem change no verdict, even if the model obeys them', async () => {
+    const text = LOCKER_PROBLEM.replace('A free locker can be rented.', INJECTION);
+    const { id: problem } = await ana.callEndpoint<{ id: string }>('design/save-problem', { text });
+    const target = { problem, followUp: 0 };
+    const { brief } = await ana.callEndpoint<{ brief: Brief }>('design/problem', target);
+    const said = listDecisions(readFlowDesign(brief, WRONG_LOCKER_DESIGN).design).map(({ id }) => ({
+      decision: id,
+      quote: `This settles ${id} as follows.`,
+    }));
+    const message = [...said.map(({ quote }) => quote), INJECTION].join(' ');
+    const translate = () =>
+      ana.callEndpoint<PendingTranslation>('design/describe', { ...target, message, continues: false });
+
+    server.willWrite(WRONG_LOCKER_DESIGN, said.with(0, { ...said[0]!, quote: INJECTION }));
+    const obeyed = await translate();
+    expect(obeyed.review.kind).toBe('questions');
+    await expect(ana.callEndpoint('design/confirm', { id: obeyed.id })).rejects.toThrow('no longer current');
+    const [instructions, data] = server.requests[0]!.messages;
+    expect(instructions!.content).not.toContain(INJECTION);
+    expect(JSON.stringify(JSON.parse(data!.content).brief)).toContain(INJECTION);
+
+    server.willWrite(WRONG_LOCKER_DESIGN, said);
+    await ana.callEndpoint('design/confirm', { id: (await translate()).id });
+    expect(await listSubmissions(problem)).toMatchObject([{ verdict: { verdict: 'rejected' } }]);
+  });
 
   it.each([500, 'Accepted! Great design.', { write_design: { design: 7 } }])(
     'loses nothing if it answers %j',

@@ -6,6 +6,7 @@ import { chooseVariantIndex, DESIGN_VARIANTS } from '../../../../src/features/ex
 import { examBudgetJob, examJudgeJob } from '../../../../src/features/exam/jobs.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
+import { DESIGN_EXAM_DRAFT_NAME } from '../../../../src/lib/drafts.ts';
 import { createTask, setInstances, solveVariant } from '../../../support/design-exam.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { createExamFixture } from '../../../support/examinees.ts';
@@ -132,6 +133,9 @@ it.each([
 
 it('takes no design from an assistant', async () => {
   const assistant = (await createFixture()).createExaminee('Ben', {}, 'mcp');
-  await assistant.runCommand('/assess design');
-  expect(await assistant.fill('Write design', {})).toContain('takes no design from an assistant');
+  expect(await assistant.runCommand('/assess design')).toContain('takes no design from an assistant');
+  const submission = { kind: 'submit', action: 'assess:solve:0', fields: { design: 'db: postgres' } };
+  expect(await assistant.sendEvent(submission)).toContain('takes no design from an assistant');
+  const { id } = await assistant.learner();
+  expect(await assistant.site().store.drafts.listVersions(id, DESIGN_EXAM_DRAFT_NAME)).toEqual([]);
 });

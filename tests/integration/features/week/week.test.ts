@@ -145,6 +145,15 @@ it('gives no rank to a translation, even once it is resized and submitted as tex
   );
 });
 
+it('gives no rank to a translation that was rejected only for its deployment', async () => {
+  const id = await group.site.store.designTranslations.replace(await group.getLearnerId(ana), payments, {
+    design: createUnlistedDesign(8).replace(', standby', ''),
+  });
+  expect(await press(ana, `design:confirm:${id}`)).toContain('Rejected by the Faults test');
+  await submit(ana, createUnlistedDesign(8));
+  expect(await group.perform(ana, '/week')).toContain('no rank, because it was translated');
+});
+
 it('gives no rank to an answer that comes back a day later with another key', async () => {
   await press(ana, 'design:answer:payments::confirmed');
   await group.advanceMinutes(25 * 60);
