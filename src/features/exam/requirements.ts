@@ -13,26 +13,13 @@ export interface CertificateRequirementStatus {
   readonly command: string;
 }
 
-/** Event keys and workspace scopes both start with their platform. */
-const isFromAssistant = (key: string) => key.startsWith('mcp:');
-
-/** Work that was sent through an assistant meets no requirement, because Quorum can't tell who did it. */
 export async function evaluateCertificateRequirements(
   learner: number,
   { exams, certificates, exerciseAttempts, bugHuntSolutions }: ExamStore,
 ): Promise<CertificateRequirementStatus[]> {
-  const passed = (await exerciseAttempts.listByLearner(learner))
-    .filter(
-      ({ verdict, isGradedLocally, event }) =>
-        verdict === 'pass' && !isGradedLocally && !isFromAssistant(event),
-    )
-    .map((one) => one.exercise);
-  const solved = await Promise.all(
-    listExerciseIds()
-      .filter((id) => passed.includes(id))
-      .sort()
-      .map(loadExercise),
-  );
+  const passed = (await exerciseAttempts.listPassed(learner)).map((one) => one.exercise);
+  const ids = listExerciseIds();
+  const solved = await Promise.all(passed.filter((id) => ids.includes(id)).map(loadExercise));
   const [consensus, pattern] = ['consensus', 'patterns'].map((topic) =>
     solved.find((one) => one.topic === topic),
   );
@@ -43,9 +30,7 @@ export async function evaluateCertificateRequirements(
     evidence: solvedExercise ? [solvedExercise.title] : [],
     command,
   });
-  const exposedFlaws = (await bugHuntSolutions.listSolved(learner, (scope) => !isFromAssistant(scope)))
-    .slice(0, 2)
-    .map(({ task }) => task);
+  const exposedFlaws = (await bugHuntSolutions.listSolved(learner)).slice(0, 2).map(({ task }) => task);
   const hasPassedKnowledge =
     findQualifyingAttempt(await exams.listByLearner(learner), await certificates.listByLearner(learner)) !==
     undefined;

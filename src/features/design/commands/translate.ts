@@ -61,7 +61,7 @@ export const translationActionHandlers: ActionHandlers<typeof translationActions
           ...blocks,
           buildConfirmationButtons(
             translationActions.confirm.id({ id }),
-            translationActions.correct.id({ id }),
+            translationActions.amend.id({ id }),
           ),
         );
       const action = translationActions.describe.id({ ...args, step: 'answer' });

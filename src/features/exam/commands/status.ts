@@ -35,9 +35,6 @@ export async function showCertificationProgress(context: ExamContext): Promise<R
   return reply(
     heading(`Certificate progress: ${metCount} of ${requirements.length}`),
     text(requirements.map(formatCertificateRequirement).join('\n')),
-    ...(context.channelRef.platform === 'mcp'
-      ? [footnote('Exercises and bug hunts that are sent through an assistant don’t count here.')]
-      : []),
     ...certificates.slice(0, MAX_LISTED_CERTIFICATES).map((one) => text(formatCertificateStatus(one))),
     ...(lastAttempt
       ? [

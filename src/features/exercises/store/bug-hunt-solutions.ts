@@ -120,13 +120,9 @@ export function createBugHuntSolutionRepository(database: Database) {
      */
     saveIfBetter: (solution: BugHuntSolution): Promise<void> =>
       database.write((db) => saveIfBetter(db, solution)),
-    /** Returns the learner's best solution to each task that they have solved in any scope that counts. */
-    async listSolved(
-      learner: number,
-      isCounted = (_scope: string) => true,
-    ): Promise<readonly BugHuntSolution[]> {
-      const all = await database.read((db) => selectByLearner(db, { learner }));
-      const rows = all.filter(({ scope }) => isCounted(scope));
+    /** Returns the learner's best solution to each task that they have solved in any scope. */
+    async listSolved(learner: number): Promise<readonly BugHuntSolution[]> {
+      const rows = await database.read((db) => selectByLearner(db, { learner }));
       return rows.filter((row, index) => row.task !== rows[index - 1]?.task);
     },
     /**

@@ -8,12 +8,11 @@ import { createBot } from '../../../../src/bot/index.ts';
 import type { Bot, ChannelAccess, Outbox } from '../../../../src/chat/adapter.ts';
 import { type AssistantTokens, toAssistantUser } from '../../../../src/chat/assistant-tokens.ts';
 import { createNonDurableInbox } from '../../../../src/chat/inbox.ts';
-import { getChatEventKey, type Platform, reply, text } from '../../../../src/chat/index.ts';
+import { reply, text } from '../../../../src/chat/index.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import { createAssistantTokens } from '../../../../src/features/account/index.ts';
 import assess from '../../../../src/features/exam/commands/index.ts';
-import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
 import { createEchoBot } from '../../../contracts/adapter.ts';
 import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
 import { createErrorCollectingLog, silentLog } from '../../../support/log.ts';
@@ -220,37 +219,6 @@ describe('an assistant’s token', () => {
       await expect(user.callEndpoint('settings/create-token', {})).rejects.toThrow('instead');
     }
   });
-});
-
-it('counts exercises and bug hunts toward the certificate only once they are passed without an assistant', async () => {
-  await ana.runCommand('/settings');
-  const common = { learner: (await ana.learner()).id, at: now };
-  async function passOn(platform: Platform, moveCount: number) {
-    const channelRef = { platform, workspaceId: 'g1', channel: 'general' };
-    await site.store.exerciseAttempts.save({
-      ...common,
-      exercise: 'leader-election',
-      event: getChatEventKey({ channelRef, id: '1' }),
-      language: 'typescript',
-      isGradedLocally: false,
-      verdict: 'pass',
-      passedStageIds: [],
-      violatedProperty: null,
-      passedRunCount: 1,
-      runCount: 1,
-      reviewQuestionIds: [],
-    });
-    const solution = { ...common, moveCount, failsAtUs: 1, encodedMoves: '' };
-    for (const task of ['one', 'two'])
-      await site.store.bugHuntSolutions.saveIfBetter({
-        ...solution,
-        task,
-        scope: getWorkspaceScope(channelRef),
-      });
-    return ana.runCommand('/assess status');
-  }
-  expect(await passOn('mcp', 1)).toContain('progress: 0 of 6');
-  expect(await passOn('slack', 2)).toContain('progress: 2 of 6');
 });
 
 describe('the MCP endpoint', () => {
