@@ -18,6 +18,7 @@ import { readWebClientFiles } from './client-files.ts';
 import { loadCookieSecret } from './cookie-secret.ts';
 import { EventStreamHub } from './hub.ts';
 import { SHUTDOWN_GRACE_MS } from './limits.ts';
+import { explainListenError } from './listen-error.ts';
 import type { WebAdapterOptions, WebServices } from './options.ts';
 import { createWebRoutes } from './routes.ts';
 
@@ -42,19 +43,7 @@ export async function startWebAdapter(
   const app = createWebRoutes(services, client, streams, chat);
   const server = createAdaptorServer({ fetch: app.fetch, overrideGlobalObjects: false });
   const listening = await new Promise<AddressInfo>((resolve, reject) => {
-    server.once('error', (error: NodeJS.ErrnoException) =>
-      reject(
-        error.code === 'EADDRINUSE'
-          ? new Error(
-              `PORT ${options.port} is in use on ${host}. Choose another port, or stop the process that is using it.`,
-            )
-          : error.code === 'EACCES'
-            ? new Error(
-                `This user is not allowed to listen on PORT ${options.port}. Choose a port above 1023.`,
-              )
-            : error,
-      ),
-    );
+    server.once('error', (error) => reject(explainListenError(error, options)));
     server.listen(options.port, host.replace(/^\[|\]$/g, ''), () => resolve(server.address() as AddressInfo));
   }).catch((error) => {
     streams.close();

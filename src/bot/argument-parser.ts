@@ -119,6 +119,14 @@ export function formatCommandUsage(name: string, input: CommandInputSchema | und
 /** Matches a time such as `9 am`, which is treated as one token. */
 const TIME_OF_DAY = /(\b\d{1,2}(?:[:.]\d{2})?) +([ap]m)\b/gi;
 
+/** Matches text in quotes, including the curly ones that phones and Slack substitute. */
+const QUOTED = `(?:"[^"]*"|“[^“”]*”|["“”][^"“”]*["“”]|'[^']*'|‘[^‘’]*’)`;
+const TOKEN = new RegExp(`(?:[^\\s"“”'‘]+|${QUOTED}|["“”'‘])+`, 'g');
+const QUOTED_VALUE = new RegExp(`^${QUOTED}$`);
+const QUOTED_NAME_BEFORE_TEXT = new RegExp(`^${QUOTED}(?= *(?:[\\r\\n]|\`{3}))`);
+
+const stripQuotes = (quoted: string) => quoted.slice(1, -1);
+
 /** Returns the first token of a line, without reading more of it than any command name needs. */
 export const readFirstToken = (line: string): string =>
   tokenizeArguments(line.trimStart().slice(0, 100))[0] ?? '';
@@ -126,10 +134,8 @@ export const readFirstToken = (line: string): string =>
 /** Splits a line on whitespace. Quoted text stays together, including after `name=`. */
 export function tokenizeArguments(line: string): string[] {
   const tokens: string[] = [];
-  for (const match of line
-    .replace(TIME_OF_DAY, '$1$2')
-    .matchAll(/(?:[^\s"“”']+|"[^"]*"|“[^“”]*”|'[^']*'|["“”'])+/g))
-    tokens.push(match[0].replace(/^(\w+=)?["“'](.*)["”']$/s, '$1$2'));
+  for (const match of line.replace(TIME_OF_DAY, '$1$2').matchAll(TOKEN))
+    tokens.push(match[0].replace(/^(\w+=)?["“”'‘](.*)["“”'’]$/s, '$1$2'));
   return tokens;
 }
 
@@ -144,7 +150,7 @@ export function parseArgumentLine(
 ): Record<string, string> {
   const options = getCommandOptionSpecs(input);
   const rawOption = options.find((o) => o.takesWholeInput);
-  if (rawOption) return parseRawLine(line, rawOption.name);
+  if (rawOption && !namesAnotherOption(line, options)) return parseRawLine(line, rawOption.name);
   const restOption = options.find((o) => o.takesRemainingTokens);
   const values: Record<string, string> = {};
   const extraPairs: string[] = [];
@@ -206,9 +212,18 @@ export function parseArgumentLine(
   return values;
 }
 
+/** Whether a line that would be taken whole has separate options, as in `payments design="…"`. */
+function namesAnotherOption(line: string, options: readonly ParsableOption[]): boolean {
+  const head = line.slice(0, line.search(/\n|```|$/));
+  return options.some(
+    ({ name, type, takesWholeInput }) =>
+      !takesWholeInput && type !== 'file' && new RegExp(`(?:^|\\s)${name}=["“”'‘]`, 'i').test(head),
+  );
+}
+
 function parseRawLine(line: string, name: string): Record<string, string> {
   const value = line.replace(new RegExp(`^\\s*${name}=`, 'i'), '').trim();
-  return value === '' ? {} : { [name]: value };
+  return value === '' ? {} : { [name]: value.replace(QUOTED_NAME_BEFORE_TEXT, stripQuotes) };
 }
 
 /**
@@ -254,7 +269,9 @@ export function validateCommandOptions(
   );
 }
 
-function coerceOptionValue(value: string, option: CommandOptionSpec): unknown {
+function coerceOptionValue(typed: string, option: CommandOptionSpec): unknown {
+  // A whole input, or a field of a Discord command, still has its quotes.
+  const value = typed.replace(QUOTED_VALUE, stripQuotes);
   if (option.type === 'boolean') {
     if (/^(on|true|yes|1)$/i.test(value)) return true;
     if (/^(off|false|no|0)$/i.test(value)) return false;

@@ -16,8 +16,8 @@ import { EXIT_FAILURE, writeOutput } from './command-line.ts';
 import { type PlatformDiagnostics, runDiagnostics } from './doctor/index.ts';
 
 const DETAILS = `
-Checks the database, data folder, certificate keys, clock, time zones, fonts and local model, and the tokens, scopes,
-permissions and intents of Discord and Slack. With MODEL_URL, it also tests whether the language model can call
+Checks the native modules, database, data folder, certificate keys, clock, time zones, fonts and local model, and the
+tokens, scopes, permissions and intents of Discord and Slack. With MODEL_URL, it also tests whether the model can call
 tools, which it needs to conduct interviews.
 Run it with the bot's account and environment. It changes nothing, so the bot can keep running.
 

@@ -7,6 +7,7 @@ import { PLAYABLE_KEY } from '../../adapters/mcp/wire.ts';
 import type { PlayableCounterexample } from '../../src/features/design/api.ts';
 import type { PuzzleState } from '../../src/features/puzzles/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { ignoreHeldEnter } from '../lib/keyboard.ts';
 import { EmbeddedCounterexample } from './EmbeddedCounterexample.tsx';
 import { EmbeddedPuzzle } from './EmbeddedPuzzle.tsx';
 import { connectToHost } from './host.ts';
@@ -16,6 +17,7 @@ interface Playable {
   readonly puzzle?: PuzzleState;
 }
 
+ignoreHeldEnter();
 const root = createRoot(document.body.appendChild(document.createElement('main')));
 
 // A dialog opens in the middle of the frame, which may be much taller than the screen.

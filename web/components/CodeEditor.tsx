@@ -4,7 +4,7 @@ import { Annotation, Compartment, EditorState, type Extension, Prec } from '@cod
 import { EditorView, keymap, tooltips } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
-import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { type RefObject, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 import { useTheme } from '../lib/theme.ts';
 
 interface CodeEditorProps {
@@ -67,11 +67,20 @@ const createTheme = (dark: boolean) =>
   );
 const THEMES = { light: createTheme(false), dark: createTheme(true) };
 
+/** By itself, CodeMirror releases Tab for only two seconds, and not at all if Escape also ended a selection. */
+const releaseTabAfterEscape = EditorView.domEventObservers({
+  keyup({ key }, view) {
+    if (key === 'Escape') view.setTabFocusMode(Number.POSITIVE_INFINITY);
+  },
+  blur: (_, view) => view.setTabFocusMode(0),
+});
+
 /** A CodeMirror editor that fills its container. Tab indents, and Escape followed by Tab leaves the editor. */
 export function CodeEditor({ label, value, onChange, onSubmit, extensions, viewRef }: CodeEditorProps) {
   const container = useRef<HTMLDivElement>(null);
   const [view, setView] = useState<EditorView>();
   const [settings] = useState(() => new Compartment());
+  const hintId = useId();
   const theme = useTheme();
   const isReadOnly = onChange === undefined;
   const getInitialText = useEffectEvent(() => value);
@@ -89,6 +98,7 @@ export function CodeEditor({ label, value, onChange, onSubmit, extensions, viewR
         basicSetup,
         Prec.high(keymap.of([{ key: 'Mod-Enter', run: () => submit() }])),
         keymap.of([indentWithTab]),
+        releaseTabAfterEscape,
         syntaxHighlighting(SYNTAX_COLORS),
         // Inside split panes, a divider would take the clicks on a suggestion that covers it.
         tooltips({ parent: document.body }),
@@ -112,11 +122,11 @@ export function CodeEditor({ label, value, onChange, onSubmit, extensions, viewR
       effects: settings.reconfigure([
         THEMES[theme],
         EditorState.readOnly.of(isReadOnly),
-        EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+        EditorView.contentAttributes.of({ 'aria-label': label, 'aria-describedby': hintId, tabindex: '0' }),
         extensions ?? [],
       ]),
     });
-  }, [view, settings, theme, isReadOnly, label, extensions]);
+  }, [view, settings, theme, isReadOnly, label, hintId, extensions]);
 
   useEffect(() => {
     const current = view?.state.doc.toString() ?? value;
@@ -124,7 +134,14 @@ export function CodeEditor({ label, value, onChange, onSubmit, extensions, viewR
       view?.dispatch({ changes: findChange(current, value), annotations: externalChange.of(true) });
   }, [view, value]);
 
-  return <div className="code-editor" ref={container} />;
+  return (
+    <div className="code-editor">
+      <div ref={container} />
+      <p id={hintId} className="hint">
+        To leave the editor, press Esc and then Tab.
+      </p>
+    </div>
+  );
 }
 
 /** Focuses the editor and moves its cursor to the end of a line. Line numbers start at 1. */

@@ -7,6 +7,19 @@ import type { SyncedDraft } from '../lib/synced-drafts.ts';
 import { ConfirmDialog } from './ConfirmDialog.tsx';
 import { ErrorMessage, getErrorText } from './ErrorMessage.tsx';
 import { LocalTime } from './RichText.tsx';
+import { showToast } from './Toasts.tsx';
+
+const STORAGE_FAILURE = 'This browser can’t store your draft, so copy the text before you leave.';
+
+export const announceBrowserSave = (isStored: boolean): void =>
+  showToast(isStored ? 'Your draft is saved in this browser.' : STORAGE_FAILURE);
+
+/** Saves a draft at once, and tells the user where it is. */
+export async function saveAndAnnounce(draft: SyncedDraft): Promise<void> {
+  if (!draft.exists) showToast('There are no changes to save.');
+  else if (await draft.save()) showToast('Your draft is saved to your account.');
+  else announceBrowserSave(draft.isStoredInBrowser);
+}
 
 /** Says in a few words where a draft is saved. */
 export function DraftStatus({ draft }: { readonly draft: SyncedDraft }) {
@@ -28,9 +41,7 @@ export function DraftNotices({ draft }: { readonly draft: SyncedDraft }) {
       {hasFailed && !isTransientError(error) && (
         <ErrorMessage error={`This draft can’t be saved to your account. ${getErrorText(error)}`} />
       )}
-      {(hasFailed || !hasServer) && !isStoredInBrowser && (
-        <ErrorMessage error="This browser can’t store your draft, so copy the text before you leave." />
-      )}
+      {(hasFailed || !hasServer) && !isStoredInBrowser && <ErrorMessage error={STORAGE_FAILURE} />}
       {otherVersions.map((other) => (
         <div key={other.version} className="callout warning draft-conflict" role="alert">
           <TriangleAlert />

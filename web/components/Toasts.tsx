@@ -18,7 +18,10 @@ const dismissToast = (id: number) =>
 /** Shows a short message in the corner of the window, and announces it to screen readers. */
 export function showToast(text: string): void {
   const id = nextId++;
-  useToasts.setState((toasts) => [...toasts, { id, text }].slice(-MAX_TOASTS), true);
+  useToasts.setState(
+    (toasts) => [...toasts.filter((toast) => toast.text !== text), { id, text }].slice(-MAX_TOASTS),
+    true,
+  );
   setTimeout(() => dismissToast(id), TOAST_DURATION_MS);
 }
 

@@ -6,7 +6,7 @@ import { Link } from 'wouter';
 import type { DesignExam } from '../../src/features/exam/api.ts';
 import { DESIGN_EXAM_DRAFT_NAME } from '../../src/lib/drafts.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
-import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
+import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page, PendingPage, useDocumentTitle } from '../components/Page.tsx';
@@ -16,6 +16,7 @@ import { ResetDesignButton } from '../design/ResetDesignButton.tsx';
 import { BriefSection, BriefSections } from '../judge/BriefSections.tsx';
 import { JudgeWorkspace } from '../judge/JudgeWorkspace.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
+import { useSaveShortcut } from '../lib/keyboard.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { examApi } from './api.ts';
@@ -59,6 +60,7 @@ function Workspace({ exam, task, onGraded }: WorkspaceProps) {
   const [ungraded, setUngraded] = useState<DesignExam>();
   const shown = (isOpen && ungraded) || exam;
   const draft = useSyncedDraft(DESIGN_EXAM_DRAFT_NAME);
+  useSaveShortcut(isOpen ? () => saveAndAnnounce(draft) : undefined);
   const text = (isOpen ? draft.text : exam.submission?.text) ?? task.starter;
 
   async function submit() {

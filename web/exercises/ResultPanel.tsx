@@ -73,8 +73,7 @@ export function ResultPanel({ exercise, submission, onGoToLine, onOpenRun }: Res
       {!isGrading && !result && !latest && (
         <p className="empty">
           Run tries your code on one example. Submit tests it in many simulated runs with injected faults.
-          Press <kbd>Ctrl</kbd>+<kbd>Enter</kbd> to submit, and <kbd>Esc</kbd> then <kbd>Tab</kbd> to leave
-          the editor.
+          Press <kbd>Ctrl</kbd>+<kbd>Enter</kbd> to submit.
         </p>
       )}
       {!isGrading && onOpenRun && (

@@ -6,10 +6,11 @@ import type { EditorLanguage, ExerciseDetails, ExerciseSolution } from '../../sr
 import { getExerciseDraftName } from '../../src/lib/drafts.ts';
 import { CodeEditor } from '../components/CodeEditor.tsx';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
-import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
+import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { showToast } from '../components/Toasts.tsx';
 import { downloadFile } from '../lib/download.ts';
+import { useSaveShortcut } from '../lib/keyboard.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { exerciseApi } from './api.ts';
 import { loadLanguageSupport, markErrorLine } from './editor-extensions.ts';
@@ -39,6 +40,7 @@ export function SolutionEditor({
   const { id, starters, lastSolution, apiReference } = exercise;
   const starter = starters[language];
   const draft = useSyncedDraft(getExerciseDraftName(id, language));
+  useSaveShortcut(() => saveAndAnnounce(draft));
   const source = draft.text ?? (lastSolution?.language === language ? lastSolution : starter).source;
   const [isConfirmingReset, setIsConfirmingReset] = useState(false);
   const javaSupport = exerciseApi.useQuery('exercise/java-support', language === 'java' ? {} : null);

@@ -2,13 +2,14 @@ import { Eye } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
 import { EMPTY_WHITEBOARD, getInterviewDraftName } from '../../src/lib/drafts.ts';
-import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
+import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { ResetDesignButton } from '../design/ResetDesignButton.tsx';
 import { DisputeButton } from '../judge/DisputeButton.tsx';
 import { JudgeWorkspace } from '../judge/JudgeWorkspace.tsx';
 import { useSequenceDiagram } from '../judge/useSequenceDiagram.ts';
+import { useSaveShortcut } from '../lib/keyboard.ts';
 import { useSyncedDraft, type WhiteboardBinding } from '../lib/synced-drafts.ts';
 import { interviewApi } from './api.ts';
 
@@ -78,6 +79,7 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
   const diagram = useSequenceDiagram(submission);
   const [message, setMessage] = useState<string>();
   const isOver = room.clock.status === 'over';
+  useSaveShortcut(isOver ? undefined : () => saveAndAnnounce(draft));
   // Others can still open the room afterward, so a note that was meant to be private would reach them.
   const whiteboard = isOver ? { value: draft.whiteboard.value } : draft.whiteboard;
 

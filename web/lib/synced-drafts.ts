@@ -12,7 +12,7 @@ import {
   useSyncStates,
 } from './draft-sync.ts';
 import { getDraftKey } from './drafts.ts';
-import { useUserId } from './session.ts';
+import { DEMO_USER_ID, useUserId } from './session.ts';
 import { readStoredText, useStoredText, writeStoredText } from './storage.ts';
 
 /** Connects a canvas to the positions and notes of a draft. */
@@ -83,6 +83,11 @@ export function useSyncedDraft(name: string) {
     otherVersions: otherVersions.filter(({ version }) => version !== draft?.version),
     /** Loads a change that was made elsewhere, without waiting for the window to get the focus. */
     refresh: () => void syncDraft(ref),
+    /** Saves without the usual delay, and resolves to whether the account has the draft. */
+    async save() {
+      await syncDraft(ref);
+      return userId !== DEMO_USER_ID && useSyncStates.getState()[getStorageKey(ref)]?.error === undefined;
+    },
     switchVersion: (other: DraftVersion) => switchVersion(ref, other),
     deleteVersion: (other: DraftVersion) => deleteVersion(ref, other),
   };

@@ -23,6 +23,7 @@ import { designApi } from '../design/api.ts';
 import { DesignTextEditor } from '../design/DesignTextEditor.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { downloadFile } from '../lib/download.ts';
+import { useSaveShortcut } from '../lib/keyboard.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { OwnProblemBadge } from '../problems/Badges.tsx';
 import { BriefPreview, FormatReference, Templates } from './EditorPanels.tsx';
@@ -62,6 +63,15 @@ function ProblemEditor({ saved }: { readonly saved: OwnProblem | undefined }) {
   const { problem, errors, warnings } = useMemo(() => parseProblem(checkedText), [checkedText]);
   const title = problem?.title ?? saved?.title ?? 'New problem';
   useDocumentTitle(title);
+  useSaveShortcut(() => perform(() => save().then(() => showToast('Your problem is saved.'))));
+  // The first save gives the problem an id and a new editor, in which the user goes on typing.
+  useEffect(() => {
+    const cursor: number | undefined = history.state?.cursor;
+    const view = editor.current;
+    if (cursor === undefined || !view) return;
+    view.dispatch({ selection: { anchor: Math.min(cursor, view.state.doc.length) }, scrollIntoView: true });
+    view.focus();
+  }, []);
 
   /** The text is read-only meanwhile, because saving clears the draft. */
   async function perform(action: () => Promise<unknown>) {
@@ -80,8 +90,9 @@ function ProblemEditor({ saved }: { readonly saved: OwnProblem | undefined }) {
     if (saved?.text === text) return saved;
     const result = await designApi.call('design/save-problem', { id: saved?.id, text });
     await designApi.setQueryData('design/own-problem', { id: result.id }, result);
+    const cursor = editor.current?.hasFocus ? editor.current.state.selection.main.head : undefined;
     // The user may have left the page while this was being saved.
-    if (fileInput.current) navigate(getEditorPath(result.id), { replace: true });
+    if (fileInput.current) navigate(getEditorPath(result.id), { replace: true, state: { cursor } });
     draft.clear();
     return result;
   }
@@ -157,7 +168,12 @@ function ProblemEditor({ saved }: { readonly saved: OwnProblem | undefined }) {
           onClick={() => downloadFile(`${kebabCase(title) || 'untitled'}.problem`, new Blob([text]))}
         />
         <IconButton icon={Trash2} label="Delete" onClick={() => setIsDeleting(true)} />
-        <button type="button" disabled={saved?.text === text} onClick={() => perform(save)}>
+        <button
+          type="button"
+          title="Ctrl+S or ⌘+S"
+          disabled={saved?.text === text}
+          onClick={() => perform(save)}
+        >
           Save
         </button>
         <button

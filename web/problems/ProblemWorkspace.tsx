@@ -22,7 +22,7 @@ import {
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { getProblemDraftName } from '../../src/lib/drafts.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
-import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
+import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
 import { useDocumentTitle } from '../components/Page.tsx';
 import { SplitPanes } from '../components/SplitPanes.tsx';
 import { Tabs } from '../components/Tabs.tsx';
@@ -31,6 +31,7 @@ import { ResetDesignButton } from '../design/ResetDesignButton.tsx';
 import { DisputeButton } from '../judge/DisputeButton.tsx';
 import { type JudgedDesign, JudgeWorkspace } from '../judge/JudgeWorkspace.tsx';
 import { useSequenceDiagram } from '../judge/useSequenceDiagram.ts';
+import { useSaveShortcut } from '../lib/keyboard.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { useHasServer } from '../lib/session.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
@@ -90,6 +91,7 @@ export function ProblemWorkspace({
       { replace: true },
     );
   const draft = useSyncedDraft(`${getProblemDraftName(target)}${isFromMemory ? '/from-memory' : ''}`);
+  useSaveShortcut(() => saveAndAnnounce(draft));
   const [earlierSubmissions] = useState(submissions);
   const hidden = isFromMemory ? earlierSubmissions : [];
   const latest = submissions.find(({ id }) => !hidden.some((one) => one.id === id));

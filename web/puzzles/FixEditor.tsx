@@ -3,23 +3,30 @@ import { type Brief, readFlowDesign } from '@quorum/judge/notation';
 import { Send } from 'lucide-react';
 import { useMemo, useRef } from 'react';
 import { goToLine } from '../components/CodeEditor.tsx';
+import { announceBrowserSave } from '../components/DraftStatus.tsx';
 import { DesignTextEditor } from '../design/DesignTextEditor.tsx';
+import { ResetDesignButton } from '../design/ResetDesignButton.tsx';
 import { createFlowLanguage } from '../judge/language.ts';
+import { useDraft } from '../lib/drafts.ts';
+import { useSaveShortcut } from '../lib/keyboard.ts';
 
 export interface FixEditorProps {
   readonly brief: Brief;
-  readonly text: string;
+  readonly puzzleId: string;
+  /** The faulty design, from which the fix starts. */
+  readonly design: string;
   readonly isBusy?: boolean;
-  onChange(text: string): void;
   /** Called only if the text has no mistakes. */
-  onSubmit(): void;
+  onSubmit(text: string): void;
 }
 
-export default function FixEditor({ brief, text, isBusy, onChange, onSubmit }: FixEditorProps) {
+export default function FixEditor({ brief, puzzleId, design, isBusy, onSubmit }: FixEditorProps) {
+  const [text = design, onChange] = useDraft(`puzzle/${puzzleId}/fix`);
+  useSaveShortcut(() => announceBrowserSave(onChange(text)));
   const editor = useRef<EditorView>(null);
   const extensions = useMemo(() => createFlowLanguage(brief), [brief]);
   const { errors } = useMemo(() => readFlowDesign(brief, text), [brief, text]);
-  const submit = () => (errors[0] ? goToLine(editor.current, errors[0].line) : onSubmit());
+  const submit = () => (errors[0] ? goToLine(editor.current, errors[0].line) : onSubmit(text));
   return (
     <div className="fix-editor stack">
       <DesignTextEditor {...{ text, errors, extensions, editor, onChange }} onSubmit={submit} />
@@ -33,9 +40,11 @@ export default function FixEditor({ brief, text, isBusy, onChange, onSubmit }: F
         >
           <Send /> {isBusy ? 'Judging…' : 'Judge my fix'}
         </button>
-        <span className="hint">
-          {errors[0] ? 'Fix the marked mistakes first.' : 'To leave the editor, press Escape and then Tab.'}
-        </span>
+        <ResetDesignButton
+          description="This replaces your fix with the puzzle’s design."
+          onReset={() => onChange(undefined)}
+        />
+        {errors[0] && <span className="hint">Fix the marked mistakes first.</span>}
       </div>
     </div>
   );

@@ -214,12 +214,11 @@ function CallPart({ view: { brief, design, requirements, facts }, onAction }: Pa
 }
 
 function FixPart({
-  view: { brief, design, attack, fixes = [], lastFix },
+  view: { id, brief, design, attack, fixes = [], lastFix },
   isBusy,
   FixEditor,
   onAction,
 }: PartProps) {
-  const [draft, setDraft] = useState(design);
   const [isEditing, setIsEditing] = useState(false);
   const renderFailure = (label?: string) => (
     <div role="status">
@@ -273,10 +272,10 @@ function FixPart({
               <Suspense fallback={<Loading />}>
                 <FixEditor
                   brief={brief}
-                  text={draft}
+                  puzzleId={id}
+                  design={design}
                   isBusy={isBusy}
-                  onChange={setDraft}
-                  onSubmit={() => onAction({ kind: 'edit', design: draft })}
+                  onSubmit={(text) => onAction({ kind: 'edit', design: text })}
                 />
               </Suspense>
             )}

@@ -30,6 +30,7 @@ import {
   diagnoseImageRendering,
 } from './machine.ts';
 import { diagnoseEmbeddingModel, diagnoseLanguageModel, diagnoseSpeechModel } from './models.ts';
+import { diagnoseNativeModules } from './native-modules.ts';
 
 export interface PlatformDiagnostics {
   readonly name: string;
@@ -72,6 +73,7 @@ export async function runDiagnostics(
     platforms.flatMap(({ name, url }) => (url ? [[name, createHttpTimeSource(url)] as const] : [])),
   );
   const opened: { database?: Database; store?: Store } = {};
+  await runSection('modules', diagnoseNativeModules);
   await runSection('database', async function* () {
     const path = getSqliteFile();
     if (path === ':memory:')

@@ -6,6 +6,7 @@ import { checkToolCalling, type ToolCheckResult } from '../../infra/llm/tool-che
 import { SPEECH_MODEL_NAME } from '../../infra/speech/files.ts';
 import { checkSpeechModel } from '../../infra/speech/index.ts';
 import { type AppConfig, getInterviewerModelSettings, getLanguageModelEndpoint } from '../../lib/config.ts';
+import { describeMissingRequirement } from './native-modules.ts';
 
 const TOOL_PROBLEMS: Readonly<Record<Exclude<ToolCheckResult, 'passed' | 'no-reply'>, string>> = {
   'no-call': 'answered without calling the tool that it was given',
@@ -35,6 +36,9 @@ export async function* diagnoseLanguageModel(config: AppConfig, now: () => numbe
     );
 }
 
+const describeFailure = ({ message }: Error) =>
+  `${message} ${describeMissingRequirement(message) ?? ''}`.trim();
+
 /** Verifies the local model's checksums and embeds a sentence. A failure is only a warning, because keywords still work. */
 export async function* diagnoseEmbeddingModel(modelFolder: string): HealthCheck {
   try {
@@ -47,7 +51,7 @@ export async function* diagnoseEmbeddingModel(modelFolder: string): HealthCheck 
     );
   } catch (error) {
     yield createHealthWarningResult(
-      `${(error as Error).message} Text is matched by keywords until you run \`quorum model install\`.`,
+      `${describeFailure(error as Error)} Text is matched by keywords until you run \`quorum model install\`.`,
     );
   }
 }
@@ -61,7 +65,7 @@ export async function* diagnoseSpeechModel(modelFolder: string): HealthCheck {
       );
   } catch (error) {
     yield createHealthWarningResult(
-      `${(error as Error).message} Candidates have to type until you run \`quorum model install speech\`.`,
+      `${describeFailure(error as Error)} Candidates have to type until you run \`quorum model install speech\`.`,
     );
   }
 }

@@ -16,6 +16,7 @@ import {
   diagnoseDataFolder,
   diagnoseImageRendering,
 } from '../../../src/cli/doctor/machine.ts';
+import { diagnoseNativeModules } from '../../../src/cli/doctor/native-modules.ts';
 import { openCertificateKeyStore } from '../../../src/features/exam/certificate/keys.ts';
 import { openDatabaseForReading } from '../../../src/infra/db/inspect.ts';
 import { createDailySchedule } from '../../support/daily.ts';
@@ -75,6 +76,7 @@ it('runs every check, continues after problems and changes nothing', async () =>
     /^ok +database +The schema is up to date/m,
     /^ok +clock +The clock is in sync with Discord/m,
     /^ok +fonts/m,
+    /^ok +modules .* better-sqlite3, sharp, @open-spaced-repetition/m,
     /^WARNING +Discord +Cannot post the question of the day .* Attach Files/m,
     /^PROBLEM +Slack +Slack rejected SLACK_APP_TOKEN/m,
     /^ok +Slack .* has all required scopes/m,
@@ -88,6 +90,21 @@ it('runs every check, continues after problems and changes nothing', async () =>
     'apps.connections.open',
     'auth.test',
   ]);
+});
+
+it('names the requirement of a native module that fails to load or crashes', async () => {
+  const consequence = 'it is off';
+  const failOnOldLinux = `{ throw new Error('No binding', { cause: new Error('version GLIBC_2.33 not found') }) }`;
+  await expectProblems(
+    diagnoseNativeModules([
+      { name: 'old', consequence, load: failOnOldLinux },
+      { name: 'crashing', consequence, load: `process.kill(process.pid, 'SIGKILL')` },
+      { name: 'not-installed', consequence, isOptional: true },
+    ]),
+    /^problem: old .* glibc 2.34 or later/,
+    /^problem: crashing .* The test process ended/,
+    /^warning: not-installed .* needs a build for .*npm ci/,
+  );
 });
 
 it('checks the Discord token, intent, scope, permissions and shards', async () => {

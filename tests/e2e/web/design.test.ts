@@ -83,6 +83,41 @@ it('reads the design in the editor back, and highlights the line of a sentence',
   await page.context().close();
 });
 
+it('saves, submits once and leaves the editor with the keyboard', async () => {
+  const page = await openProblem('Kit');
+  const { keyboard } = page;
+  let submissionCount = 0;
+  page.on('request', (request) => {
+    if (request.url().endsWith('design/submit')) submissionCount++;
+  });
+  await writeText(page, RIGHT_DESIGN.replace(', standby', ''));
+  const text = await readText(page);
+  await keyboard.down('ControlOrMeta');
+  await keyboard.down('Enter');
+  await page
+    .getByRole('button', { name: 'Submit', exact: true })
+    .and(page.locator('[aria-busy=false]'))
+    .waitFor();
+  // A key that is already down repeats.
+  await keyboard.down('Enter');
+  await keyboard.up('Enter');
+  await keyboard.press('s');
+  await keyboard.up('ControlOrMeta');
+  await page.getByText('Your draft is saved to your account.').waitFor();
+  expect(submissionCount).toBe(1);
+
+  await page.getByText('To leave the editor, press Esc and then Tab.').waitFor();
+  for (const key of ['ControlOrMeta+a', 'Escape', 'Tab']) await keyboard.press(key);
+  expect([await page.locator('.cm-content:focus').count(), await readText(page)]).toEqual([0, text]);
+
+  await page.goto(new URL('/problems', page.url()).href);
+  await page.getByRole('link', { name: 'New problem' }).click();
+  await page.getByRole('textbox', { name: 'Problem text' }).press('ControlOrMeta+s');
+  await page.getByText('Unproven', { exact: true }).waitFor();
+  await page.locator('.cm-content:focus').waitFor();
+  await page.context().close();
+});
+
 it('takes a user’s own problem from an empty editor to its audit', async () => {
   const page = await workspace.openPage('Uma', '/problems');
   await writeAndProveProblem(page, { isAudited: true });

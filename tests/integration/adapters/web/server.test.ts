@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { explainListenError } from '../../../../adapters/web/listen-error.ts';
 import type { SignedForm, WebChatMessage } from '../../../../adapters/web/wire.ts';
 import type { Bot, PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { privateReply, type Reply, reply, text } from '../../../../src/chat/index.ts';
@@ -79,6 +80,15 @@ describe('web server access control', () => {
     const port = Number(new URL(page.url).port);
     await expect(startServer({ port })).rejects.toThrow(`PORT ${port} is in use`);
     await page.close();
+  });
+
+  it.each([
+    ['win32', 3000, /may have reserved.*\$env:PORT=8080.*set PORT=8080/],
+    ['linux', 80, /below 1024.*export PORT=8080/],
+    ['linux', 8080, /may be reserved.*export PORT=18080/],
+  ] as const)('shows how to set another port when %s refuses %i', (platform, port, advice) => {
+    const error = Object.assign(new Error('listen'), { code: 'EACCES' });
+    expect(explainListenError(error, { host: '127.0.0.1', port }, platform).message).toMatch(advice);
   });
 
   it('requires the token once, in the form or the URL, and rate-limits guesses', async () => {
