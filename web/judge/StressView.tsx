@@ -1,6 +1,7 @@
 /** A traffic slider and kill switches for the design in the editor, with what the judge's models say about them. */
 import './stress.css';
 import { type Brief, buildArchitectureGraph, type FlowDesign } from '@quorum/judge/notation';
+import { formatBill } from '@quorum/judge/rounding';
 import {
   describeComponentLoad,
   describeFailedTest,
@@ -12,7 +13,6 @@ import {
   type StressResult,
   TRAFFIC_STOPS,
 } from '@quorum/judge/stress-report';
-import { formatDollars } from '@quorum/util';
 import { xor } from 'es-toolkit';
 import { useEffect, useId, useState } from 'react';
 import type { JudgeTarget, StressRequest } from '../../src/features/design/api.ts';
@@ -129,7 +129,7 @@ function StressDetails({ result }: { readonly result: StressResult }) {
             <KillSwitch name={component.name} />
             <span>
               <code>{component.name}</code> ({component.description}): {describeComponentLoad(component)}
-              {component.monthlyCost > 0 && `, ${formatDollars(component.monthlyCost)}`}
+              {component.monthlyCost > 0 && `, ${formatBill(component.monthlyCost)}`}
             </span>
           </li>
         ))}

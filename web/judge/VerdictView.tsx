@@ -10,8 +10,9 @@ import {
   formatVerdictTitle,
   shouldShowCost,
 } from '@quorum/judge/report';
+import { formatBill } from '@quorum/judge/rounding';
 import { type ComponentUsage, TEST_NAMES, type TestName, type Verdict } from '@quorum/judge/verdict';
-import { capitalize, formatDollars, joinWithAnd } from '@quorum/util';
+import { capitalize, joinWithAnd } from '@quorum/util';
 import { Check, CircleCheck, CircleHelp, CircleX, Minus, Play, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { DesignSubmission, SubmissionDetails } from '../../src/features/design/api.ts';
@@ -298,7 +299,8 @@ function SequenceDiagram({ url, width, height, alt }: NonNullable<VerdictViewPro
 }
 
 function formatLoad(component: ComponentUsage): string {
-  if (component.billedUse) return capitalize(describeUtilization(component));
+  if (component.billedUse || (component.utilization ?? 0) >= 100)
+    return capitalize(describeUtilization(component));
   return component.utilization === null ? 'Autoscaled' : formatUtilization(component.utilization);
 }
 
@@ -307,7 +309,7 @@ function Cost({ verdict: { monthlyCost, components } }: { readonly verdict: Verd
   return (
     <table className="cost">
       <caption>
-        <strong>Cost:</strong> {formatDollars(monthlyCost)} per month, without traffic to users.
+        <strong>Cost:</strong> {formatBill(monthlyCost)} per month, without traffic to users.
       </caption>
       <thead>
         <tr>
@@ -326,7 +328,7 @@ function Cost({ verdict: { monthlyCost, components } }: { readonly verdict: Verd
               )}
             </th>
             <td>{formatLoad(component)}</td>
-            <td>{formatDollars(component.monthlyCost)}</td>
+            <td>{formatBill(component.monthlyCost)}</td>
           </tr>
         ))}
       </tbody>

@@ -1,3 +1,4 @@
+import { findHintTopic } from '@quorum/judge/hints';
 import { ArrowRight, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { KeyedMutator } from 'swr';
@@ -248,7 +249,17 @@ export function ProblemWorkspace({
       content: <Statement judged={judged} problem={problem} notice={notice} />,
     },
     ...(isWide ? [] : [{ id: 'design', label: 'Design', content: design }]),
-    { id: 'hints', label: 'Hints', content: <Hints target={target} count={judged.hintCount} /> },
+    {
+      id: 'hints',
+      label: 'Hints',
+      content: (
+        <Hints
+          target={target}
+          count={judged.hintCount}
+          topic={judgedDesign && findHintTopic(judgedDesign.verdict)}
+        />
+      ),
+    },
     {
       id: 'submissions',
       label: 'Submissions',

@@ -1,5 +1,5 @@
 import { formatVerdictTitle } from '@quorum/judge/report';
-import { formatDollars } from '@quorum/util';
+import { formatBill } from '@quorum/judge/rounding';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
 import { getShownVerdict, isNoLongerPassing, ORIGIN_LABELS } from '../../src/features/design/browser.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
@@ -37,7 +37,7 @@ export function SubmissionList({ submissions, openedId, onOpen }: SubmissionList
                 <LocalTime epochMs={at} />
                 {isAccepted &&
                   verdict.monthlyCost !== null &&
-                  ` · ${formatDollars(verdict.monthlyCost)} per month`}
+                  ` · ${formatBill(verdict.monthlyCost)} per month`}
                 {isAccepted && isAssisted && ' · With help'}
                 {origin && ` · ${ORIGIN_LABELS[origin]}`}
                 {isDisputed && ' · Disputed'}

@@ -12,6 +12,7 @@
  *   capacity/    Test 3: the peak load and the bill fit.
  *   load/        Tests 4 and 5: latency targets and deadlines are met (`index.ts`), and failures survived (`faults.ts`).
  *   verdict.ts   The result.
+ *   hints.ts     Hints for each way in which a design can fail.
  *   stress/      What the models of tests 3 to 5 say at more traffic, or with servers killed.
  *   outline.ts   What a design does, whatever its names and layout, by which copies are recognized.
  *   readback/    A design in plain English.
@@ -146,6 +147,7 @@ function addFailure(verdict: Verdict, test: TestName, failure: TestFailure): Ver
     scenario,
     requirement = null,
     mistake,
+    causeKind,
     counterexample,
     foldedSteps,
   } = failure;
@@ -157,6 +159,7 @@ function addFailure(verdict: Verdict, test: TestName, failure: TestFailure): Ver
     ...(scenario && { scenario }),
     requirement,
     ...(mistake && { mistake }),
+    ...(causeKind && { causeKind }),
     counterexample,
     ...(foldedSteps && { foldedSteps }),
   };

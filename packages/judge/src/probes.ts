@@ -11,13 +11,7 @@ import { capitalize, formatDollars } from '@quorum/util';
 import { clamp, maxBy, orderBy, range } from 'es-toolkit';
 import { type Demand, estimateDemand, GB } from './capacity/demand.ts';
 import { describeOverload, testCapacity } from './capacity/index.ts';
-import {
-  formatAmount,
-  getUtilization,
-  listResources,
-  listUses,
-  type Resource,
-} from './capacity/resources.ts';
+import { getUtilization, listResources, listUses, type Resource } from './capacity/resources.ts';
 import { sampleVisit } from './capacity/sample.ts';
 import { getCatalog } from './catalog.ts';
 import { getContract, needsCopies } from './contracts.ts';
@@ -40,6 +34,7 @@ import { type Disturbance, searchScenario } from './races/search.ts';
 import { isUndecidable } from './races/sequential.ts';
 import { createSearchBudget, type SearchBudget, SearchLimitError } from './races/state.ts';
 import { formatStep } from './report.ts';
+import { formatAmount } from './rounding.ts';
 import type { ComponentUsage, TestFailure } from './verdict.ts';
 import { listWhatIfs, type WhatIf } from './what-ifs.ts';
 

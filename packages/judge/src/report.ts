@@ -1,7 +1,8 @@
 /** Puts a verdict into words, for chat, MCP, the web app and the command line. */
-import { formatCountWithNoun, formatDollars, joinWithAnd } from '@quorum/util';
+import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import type { NotationError } from './notation/syntax.ts';
 import { TIMING } from './problem/timing.ts';
+import { formatAmount, formatBill } from './rounding.ts';
 import { formatSpokenDuration } from './spoken-duration.ts';
 import type {
   ComponentUsage,
@@ -67,7 +68,7 @@ export function summarizeVerdict(verdict: Verdict): { title: string; reason: str
       : [
           verdict.verdict === 'not-judged' && headline,
           monthlyCost !== null &&
-            `It costs about ${formatDollars(Number(monthlyCost.toPrecision(2)))} per month, without traffic to users.`,
+            `It costs about ${formatBill(Number(monthlyCost.toPrecision(2)))} per month, without traffic to users.`,
           headroom && `It has room for ${formatHeadroom(headroom)}.`,
         ];
   return { title: formatVerdictTitle(verdict), reason: details.filter(Boolean).join(' ') };
@@ -132,7 +133,7 @@ export const describeFoldedSteps = ({ foldedSteps }: Verdict): string | undefine
 
 const formatCost = ({ monthlyCost }: Verdict) =>
   monthlyCost !== null &&
-  `**Cost:** ${formatDollars(monthlyCost)} per month, without traffic to users. Rates and utilization are at the peak.`;
+  `**Cost:** ${formatBill(monthlyCost)} per month, without traffic to users. Rates and utilization are at the peak.`;
 
 /** Returns `62%` or `1,200%`. An overload never rounds down to 100%, and neither does anything less round up to it. */
 export function formatUtilization(utilization: number): string {
@@ -145,6 +146,10 @@ export function formatUtilization(utilization: number): string {
 
 /** Says how busy a component is at the peak, as a phrase such as `62% utilization`. */
 export function describeUtilization({ utilization, billedUse }: ComponentUsage): string {
+  if (utilization !== null && utilization >= 100) {
+    const excess = `${formatAmount(utilization)} times the limit`;
+    return billedUse ? `billed for ${billedUse}, with its hottest key at ${excess}` : excess;
+  }
   if (!billedUse)
     return utilization === null ? 'no fixed limit' : `${formatUtilization(utilization)} utilization`;
   const hottestKey =
@@ -155,7 +160,7 @@ export function describeUtilization({ utilization, billedUse }: ComponentUsage):
 function formatComponent(component: ComponentUsage): string {
   const { name, description, monthlyCost, utilization, billedUse } = component;
   const load = utilization === null && !billedUse ? '' : `, ${describeUtilization(component)}`;
-  return `- \`${name}\` (${description}): ${formatDollars(monthlyCost)}${load}`;
+  return `- \`${name}\` (${description}): ${formatBill(monthlyCost)}${load}`;
 }
 
 export function formatHeadroom(headroom: NonNullable<Verdict['headroom']>): string {

@@ -29,6 +29,32 @@ export const DESIGN_MISTAKES = [
 ] as const;
 export type DesignMistake = (typeof DESIGN_MISTAKES)[number];
 
+/** What is wrong with the line that a rejection by Capacity, Load or Faults marks. */
+export type CauseKind =
+  | 'scan'
+  | 'wide-read'
+  | 'hot-key'
+  | 'serial-work'
+  | 'fan-out'
+  | 'cache-misses'
+  | 'uncached-reads'
+  | 'undersized'
+  | 'oversized'
+  | 'costly-work'
+  | 'stored-data'
+  | 'large-item'
+  | 'large-partition'
+  | 'stated-limit'
+  | 'call-limit'
+  | 'shared-queue'
+  | 'slow-step'
+  | 'long-interval'
+  | 'retention'
+  | 'single-server'
+  | 'no-spare-server'
+  | 'blocking-call'
+  | 'cold-cache';
+
 /**
  * The largest multiple of the peak that the judge speaks about. Beyond it, limits that the judge doesn't know
  * would come first, such as the quotas of an account.
@@ -49,6 +75,8 @@ export interface Verdict {
   readonly requirement: string | null;
   /** The kind of mistake behind a rejection, if the judge can tell. Older stored verdicts have none. */
   readonly mistake?: DesignMistake;
+  /** Selects the hints for a rejection by Capacity, Load or Faults. Older stored verdicts have none. */
+  readonly causeKind?: CauseKind;
   /**
    * Why the design was rejected. For Races, this is the shortest sequence of events that breaks the requirement, without
    * the steps that don't matter to it. For the other tests, it is the reasoning or the arithmetic.
@@ -170,7 +198,7 @@ export interface CounterexampleStep {
   readonly text: string;
   /** The line of the design that the step concerns, starting at 1. */
   readonly line?: number;
-  /** Marks the step of a race at which things went wrong, with a sentence that says how. At most one step has it. */
+  /** Marks the step at which things went wrong, with a sentence that says how. At most one step has it. */
   readonly cause?: string;
   /** How a sequence diagram shows the step. Only the steps of a race have this. */
   readonly event?: SequenceEvent;
@@ -234,6 +262,7 @@ export interface TestFailure {
   readonly scenario?: string;
   readonly requirement?: string;
   readonly mistake?: DesignMistake;
+  readonly causeKind?: CauseKind;
   readonly counterexample: readonly CounterexampleStep[];
   readonly foldedSteps?: readonly FoldedStep[];
 }

@@ -118,6 +118,7 @@ describe('the Load test at the peak', () => {
         "At the peak, \`on put\` replies after 926 ms at p99, for puts.",
         "The busiest lease on \`:item\` is 90% busy, so runs that arrive close together wait for it.",
         "Line 1: \`on put\`, for puts: 18/s with one key, one at a time, at 50 ms each. That is 900 ms of work per second.",
+        "Line 2: Most of the time goes to \`call work\`, which takes 50 ms.",
       ]
     `);
     expect(summarize(lease(18_000, 0.001))).toBe('accepted');
@@ -205,6 +206,7 @@ describe('the Load test in a spike', () => {
         "Puts arrive at 3 times their peak rate for 60 s.",
         "The CPU of \`db\` needs 3 cores, and the limit is 2.",
         "Line 4: The \`insert\` on \`rows\`, for puts: 6,000/s, at 0.5 ms of CPU. That is 3 cores.",
+        "Line 1: \`db\` is \`postgres, 2 vCPUs, 1 shard\`.",
         "Line 3: Requests pile up for as long as the spike lasts.",
       ]
     `);
@@ -329,6 +331,8 @@ describe('the Faults test', () => {
         "Line 4: The caches start empty, and fill only as fast as their misses are served.",
         "Suppose that they have everything that was read in 60 s. The CPU of \`db\` needs 2.5 cores, and the limit is 2.",
         "Line 6: Reading \`rows\` after a cache miss, for puts: 12,500/s, at 0.2 ms of CPU. That is 2.5 cores.",
+        "Line 4: \`hot\` holds at most 60 s of reads, and its hit rate is 75%.",
+        "Line 1: \`db\` is \`postgres, 2 vCPUs, 1 shard\`.",
       ]
     `);
   });

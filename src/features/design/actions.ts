@@ -31,7 +31,8 @@ export const judgeActions = {
     }),
     /** Submits a design that the learner `authorId` pasted into a message. */
     pasted: z.object({ designId: z.string(), problemId: z.string(), authorId: integerArg }),
-    hint: judgedProblemArgs.extend({ index: integerArg }),
+    /** The hints for a rejection's `topic` come before the problem's own. */
+    hint: judgedProblemArgs.extend({ index: integerArg, topic: z.string().optional() }),
     /** Runs Deep check. */
     deep: z.object({ submissionId: integerArg }),
     history: judgedProblemArgs,

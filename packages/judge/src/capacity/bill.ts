@@ -11,11 +11,11 @@ import { sumBy } from 'es-toolkit';
 import { type Catalog, getSize, VCPUS } from '../catalog.ts';
 import { getContract } from '../contracts.ts';
 import type { Component, ComponentType, FlowDesign } from '../notation/syntax.ts';
+import { formatAmount } from '../rounding.ts';
 import { type ComponentUsage, MAX_TRAFFIC } from '../verdict.ts';
 import { type Demand, GB } from './demand.ts';
 import {
   countInstances,
-  formatAmount,
   getComponentUtilization,
   getUtilization,
   listAccesses,
@@ -23,7 +23,7 @@ import {
   QUEUE_BATCH_SIZE,
   type Resource,
 } from './resources.ts';
-import { countShards, getAccessCost } from './stores.ts';
+import { type Access, countShards, getAccessCost } from './stores.ts';
 
 /** The memory of the `cache.r7g.large` node. Larger nodes cost the same per GB, and we price smaller ones that way too. */
 export const REDIS_NODE_GB = 13.07;
@@ -90,11 +90,13 @@ export function measureComponent(
   };
 }
 
+/** Returns the units that an access is billed for. A write also pays for each index. */
+export const getUnitsPerSecond = (access: Access, catalog: Catalog): number =>
+  access.perSecond * getAccessCost(access, catalog).units * (access.isWrite ? 1 + access.indexes : 1);
+
 const sumUnitsPerSecond = (demand: Demand, store: Component, catalog: Catalog, isWrite: boolean) =>
   sumBy(listAccesses(demand, store), ({ access }) =>
-    access.isWrite === isWrite
-      ? access.perSecond * getAccessCost(access, catalog).units * (isWrite ? 1 + access.indexes : 1)
-      : 0,
+    access.isWrite === isWrite ? getUnitsPerSecond(access, catalog) : 0,
   );
 
 const sumTransitionsPerSecond = (demand: Demand, { name }: Component) =>
@@ -205,4 +207,27 @@ export function estimateComponentCost(
   return estimateMonthlyCost(
     usage.map(([price, quantity]) => ({ component: component.name, price, quantity })),
   );
+}
+
+/** One line of the monthly bill. */
+export interface Charge extends Omit<MonthlyCostEstimate['lines'][number], 'component' | 'price'> {
+  readonly component: Component;
+  readonly price: AwsPriceId;
+}
+
+export function listCharges(
+  design: FlowDesign,
+  demand: Demand,
+  catalog: Catalog,
+  peakToAverage: number,
+): Charge[] {
+  return design.components.flatMap((component) => {
+    const usage = listUsage(design, demand, component, catalog, peakToAverage, demand);
+    return BILLED_PRICES[component.type].flatMap((price) => {
+      const { lines } = estimateMonthlyCost([
+        { component: component.name, price, quantity: usage[price] ?? 0 },
+      ]);
+      return lines.map((line) => ({ ...line, component, price }));
+    });
+  });
 }

@@ -51,6 +51,7 @@ import {
 import { RowEstimator } from './rows.ts';
 import { type FlowSample, mixCacheOutcomes, type VisitSample } from './sample.ts';
 import { type Access, countShards, getAccessCost } from './stores.ts';
+import { findWideRead } from './wide-reads.ts';
 
 export const GB = 1e9;
 
@@ -686,6 +687,7 @@ class TrafficEstimator {
     let access: Access = {
       store,
       table: table.name,
+      source: table,
       isWrite,
       perSecond: executions,
       keys,
@@ -720,6 +722,7 @@ class TrafficEstimator {
           : undefined,
       indexes: table.indexes.length + table.uniqueKeys.length,
     };
+    access = { ...access, wideRead: findWideRead(table, statement, path, access, this.#catalog) };
     const miss = this.#misses.get(statement);
     if (miss) access = limitToMisses(access, this.#countCopies(miss.cache) / miss.cache.ttlSeconds);
     const caches = listCacheChain(design, statement.table);
@@ -776,6 +779,8 @@ class TrafficEstimator {
       ...access,
       store,
       table: cache.name,
+      cache,
+      wideRead: undefined,
       rows: access.keys,
       shards: countVisited(countShards(store), access.keys),
       hottestRowPerSecond: 0,

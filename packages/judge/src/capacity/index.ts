@@ -1,20 +1,23 @@
 /** The Capacity test: do the CPU time, the bytes, the hottest keys and the deadlines fit, and is the bill within budget? */
 
-import { capitalize, formatCountWithNoun, formatDesignSeconds, formatDollars } from '@quorum/util';
+import { capitalize, formatCountWithNoun } from '@quorum/util';
 import { maxBy, orderBy, sumBy } from 'es-toolkit';
 import { type Catalog, describeComponent, VCPUS } from '../catalog.ts';
 import { findContract } from '../contracts.ts';
 import { isManualCache } from '../notation/manual-caches.ts';
 import { getComponent, getTable } from '../notation/names.ts';
 import { flattenStatements, type Statement } from '../notation/syntax.ts';
-import { describeBudget, describeDeadline } from '../problem/brief.ts';
+import { describeDeadline } from '../problem/brief.ts';
 import type { Program } from '../races/program.ts';
+import { formatAmount, formatElapsed } from '../rounding.ts';
 import { type ComponentUsage, MAX_TRAFFIC, type TestFailure, type Verdict } from '../verdict.ts';
 import { estimateComponentCost, measureComponent } from './bill.ts';
+import { findOverloadCause, traceToSlowestStep } from './causes.ts';
 import type { Demand, FlowDemand } from './demand.ts';
+import { type Cause, markCause, quoteSource } from './explanation.ts';
+import { describeOverBudget } from './over-budget.ts';
 import {
   countInstances,
-  formatAmount,
   getUtilization,
   listResources,
   listUnsizedServices,
@@ -28,31 +31,25 @@ export interface CapacityResult extends Pick<Verdict, 'monthlyCost' | 'headroom'
   readonly failure?: TestFailure;
 }
 
-export function describeOverload(
-  resource: Resource,
-  components: readonly ComponentUsage[] = [],
-): TestFailure {
-  const { name, unit, capacity, parts, owner, isStorage } = resource;
+export function describeOverload(resource: Resource): TestFailure {
+  const { name, unit, capacity, parts, isStorage } = resource;
   const needed = sumBy(parts, ({ amount }) => amount);
   const largest = orderBy(parts, ['amount'], ['desc']).filter(
-    ({ amount }, index) => index < MAX_PARTS && amount > needed / 20,
+    ({ amount }, index) => index === 0 || (index < MAX_PARTS && amount > needed / 20),
   );
-  const component = components.find((one) => one.name === owner);
   return {
     headline: `${capitalize(name)} needs ${formatAmount(needed)} ${unit}, and the limit is ${formatAmount(capacity)}.`,
     requirement: isStorage
       ? 'The design holds all the data that must be kept.'
       : 'The design carries the peak load.',
     mistake: isStorage ? 'sizing' : 'overload',
-    counterexample: [
-      ...largest.map(({ amount, description, line }) => ({
+    ...markCause(
+      largest.map(({ amount, description, line }) => ({
         text: `${description}. That is ${formatAmount(amount)} ${unit}.`,
         line,
       })),
-      ...(component && component.description !== owner
-        ? [{ text: `\`${owner}\` is \`${component.description}\`.` }]
-        : []),
-    ],
+      largest[0] && findOverloadCause(resource, largest[0]),
+    ),
   };
 }
 
@@ -66,14 +63,31 @@ export function findMissedDeadline(
   for (const flow of flows) {
     const { name, perSecond, deadlineSeconds } = flow.traffic;
     if (!deadlineSeconds) continue;
-    const reject = (seconds: number, text: string): TestFailure => ({
-      headline: `For one of the ${name}, \`${flow.flow.text}\` takes at least ${formatDesignSeconds(seconds)}.`,
+    const { line } = flow.flow;
+    const fanOut: Cause = {
+      kind: 'fan-out',
+      line,
+      reason: `A single trigger gives ${quoteSource(flow.flow)} more work than fits before the deadline.`,
+    };
+    const reject = (seconds: number, text: string, cause = fanOut): TestFailure => ({
+      headline: `For one of the ${name}, \`${flow.flow.text}\` takes at least ${formatElapsed(seconds * 1000)}.`,
       requirement: describeDeadline(name, deadlineSeconds),
-      counterexample: [{ text, line: flow.flow.line }],
+      ...markCause([{ text, line }], cause),
     });
     const callSeconds = sumBy(flow.steps, ({ call }) => call?.medianMs ?? 0) / 1000;
     if (callSeconds > deadlineSeconds)
-      return reject(callSeconds, 'One run makes these calls one after another.');
+      return reject(
+        callSeconds,
+        'One run makes these calls one after another.',
+        traceToSlowestStep(
+          {
+            kind: 'slow-step',
+            line,
+            reason: 'The calls alone take longer than the deadline, however many servers there are.',
+          },
+          flow,
+        ),
+      );
     const rows = flow.runsPerSecond / flow.triggersPerSecond;
     if (flow.flow.forEachRow && rows > 1) {
       // One instance works through the rows of one trigger, unless the table's pieces let several share them.
@@ -97,6 +111,7 @@ export function findMissedDeadline(
       return reject(
         seconds,
         `It runs ${formatAmount(flow.runsPerSecond / perSecond)} times, which is that much work for ${resource?.name} even if nothing else uses it.`,
+        traceToSlowestStep(fanOut, flow),
       );
   }
   return undefined;
@@ -151,25 +166,13 @@ export function testCapacity(program: Program, demand: Demand, catalog: Catalog)
     : null;
 
   const fullest = maxBy(resources, getUtilization);
-  const overBudget: TestFailure = {
-    headline: `The design costs ${formatDollars(monthlyCost)} per month.`,
-    requirement: describeBudget(specification.monthlyBudget),
-    mistake: 'sizing',
-    counterexample: orderBy(
-      bills.flatMap(({ lines }) => lines),
-      ['dollars'],
-      ['desc'],
-    )
-      .slice(0, MAX_PARTS)
-      .map(({ component, description, quantity, unit, dollars }) => ({
-        text: `\`${component}\` (${description}) costs ${formatDollars(dollars)} for ${formatAmount(quantity)} ${unit}.`,
-      })),
-  };
   const failure =
     fullest && getUtilization(fullest) > 1
-      ? describeOverload(fullest, components)
+      ? describeOverload(fullest)
       : (findMissedDeadline(program, demand, catalog) ??
-        (monthlyCost > specification.monthlyBudget ? overBudget : undefined));
+        (monthlyCost > specification.monthlyBudget
+          ? describeOverBudget(program, demand, components, catalog)
+          : undefined));
 
   const cacheFlow = failure && findUnrecognizedCache(program);
   if (!cacheFlow) return { monthlyCost, headroom, components, failure };

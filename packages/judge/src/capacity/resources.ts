@@ -1,6 +1,6 @@
 /** Lists everything that can fill up, with how much of it a design needs at the peak and how much it has. */
 
-import { formatCountWithNoun, formatDesignDuration, formatRequestRate } from '@quorum/util';
+import { formatCountWithNoun } from '@quorum/util';
 import { groupBy, maxBy, orderBy, sumBy, uniq } from 'es-toolkit';
 import { type Catalog, getSize, VCPUS } from '../catalog.ts';
 import { getContract, type KeyQuota } from '../contracts.ts';
@@ -17,6 +17,7 @@ import {
   type Statement,
   type Table,
 } from '../notation/syntax.ts';
+import { formatAmount, formatElapsed, formatRate } from '../rounding.ts';
 import { type Demand, type FlowDemand, GB, getRunDurationMs, type StepDemand } from './demand.ts';
 import { type Access, countShards, getAccessCost, getHottestAccessCost } from './stores.ts';
 
@@ -38,6 +39,9 @@ export interface Part {
   /** The work that it comes from. Stored data has no flow, and what a whole run holds has no step. */
   readonly flow?: FlowDemand;
   readonly step?: StepDemand;
+  readonly access?: Access;
+  /** One key alone needs more than a shard or partition has. */
+  readonly isHotKey?: boolean;
   /** The executions per second that arrive at the resource. Stored data has none. */
   readonly perSecond?: number;
   /** How long one execution keeps one of the resource's servers. */
@@ -49,6 +53,19 @@ export interface Part {
 export interface Resource {
   /** The component or third party that it belongs to. A lease, a key, one instance or a problem's own limit has none. */
   readonly owner?: string;
+  /** The component whose size or type sets the limit. */
+  readonly component?: Component;
+  /** What is wrong when it is full, unless its largest part shows something more specific. */
+  readonly causeKind:
+    | 'hot-key'
+    | 'serial-work'
+    | 'stated-limit'
+    | 'call-limit'
+    | 'uncached-reads'
+    | 'large-item'
+    | 'large-partition'
+    | 'stored-data'
+    | 'undersized';
   /** A noun phrase, such as "the hottest row of `stock`". */
   readonly name: string;
   readonly unit: string;
@@ -68,9 +85,6 @@ export function getComponentUtilization(resources: readonly Resource[], name: st
   const own = resources.filter(({ owner }) => owner === name).map(getUtilization);
   return own.length > 0 ? Math.max(...own) : null;
 }
-
-export const formatAmount = (amount: number): string =>
-  amount.toLocaleString('en-US', { maximumSignificantDigits: amount < 10 ? 2 : 3 });
 
 interface Use {
   readonly flow: FlowDemand;
@@ -101,11 +115,11 @@ function toPart(
   use: Use & { readonly access?: Access },
   amount: number,
   arithmetic: string,
-  queueing?: Pick<Part, 'perSecond' | 'holdMs' | 'share'>,
+  queueing?: Pick<Part, 'perSecond' | 'holdMs' | 'share' | 'isHotKey'>,
 ): Part {
-  const { flow, step } = use;
+  const { flow, step, access } = use;
   const description = `${describeUse(use)}, for ${flow.traffic.name}: ${arithmetic}`;
-  return { amount, line: step.statement.line, description, flow, step, ...queueing };
+  return { amount, line: step.statement.line, description, flow, step, access, ...queueing };
 }
 
 function describeExecutions({ perSecond, keys, rows, isWrite }: Access): string {
@@ -113,7 +127,7 @@ function describeExecutions({ perSecond, keys, rows, isWrite }: Access): string 
     ...(keys >= 1.5 ? [`${formatAmount(keys)} keys`] : []),
     ...(rows > 1.5 * keys ? [`${formatAmount(rows)} rows`] : []),
   ];
-  return `${formatRequestRate(perSecond)}${counts.length > 0 ? `, each ${isWrite ? 'touching' : 'reading'} ${counts.join(' and ')}` : ''}`;
+  return `${formatRate(perSecond)}${counts.length > 0 ? `, each ${isWrite ? 'touching' : 'reading'} ${counts.join(' and ')}` : ''}`;
 }
 
 function listCpuResources(demand: Demand, store: Component, catalog: Catalog): Resource[] {
@@ -133,6 +147,7 @@ function listCpuResources(demand: Demand, store: Component, catalog: Catalog): R
   const replicaPool = shard ? `replica pool of the ${shard}` : 'replica pool';
   return Object.entries(groups).map(([group, uses]) => ({
     owner: store.name,
+    causeKind: 'undersized',
     name: `the ${group === 'replicas' ? replicaPool : (shard ?? 'CPU')} of \`${store.name}\``,
     unit: 'cores',
     capacity: cores * (group === 'replicas' ? replicas : 1),
@@ -143,7 +158,7 @@ function listCpuResources(demand: Demand, store: Component, catalog: Catalog): R
       const hottest = hottestPartitionPerSecond / keys;
       const hotKey =
         shards > 1 && hottest > perSecond / shards / 10
-          ? `, with ${formatRequestRate(hottestPartitionPerSecond)} on one key`
+          ? `, with ${formatRate(hottestPartitionPerSecond)} on one key`
           : '';
       const spread =
         shards > 1
@@ -162,6 +177,9 @@ function listCpuResources(demand: Demand, store: Component, catalog: Catalog): R
         `${describeExecutions(use.access)}, at ${formatAmount(cpuMs)} ms of CPU${spread}`,
         {
           perSecond: shardPerSecond,
+          isHotKey:
+            hottestMs / 1000 > cores * (group === 'replicas' ? replicas : 1) &&
+            (shards > 1 || store.type === 'redis'),
           holdMs: (shardMs / shardPerSecond || cpuMs) / Math.max(keys, use.access.shards),
           share: perSecond / use.step.perSecond,
         },
@@ -180,35 +198,39 @@ function listQuotaResources(
 ): Resource[] {
   const indexes = uniq(uses.flatMap(({ access }) => Object.keys(access.indexKeyShares ?? {})));
   return [undefined, ...indexes].flatMap((index) =>
-    (['write', 'read'] as const).map((kind) => ({
-      owner: store.name,
-      name: `the hottest ${index ? `key of the index \`(${index})\`` : quota.keyName} of \`${table}\``,
-      unit: `${kind}${quota.isInUnits ? ' units' : 's'} per second`,
-      capacity: catalog[quota[kind]],
-      parts: uses
-        .filter(
-          ({ access }) => access.isWrite === (kind === 'write') && (!index || access.indexKeyShares?.[index]),
-        )
-        .map((use) => {
-          const { hottestPartitionPerSecond, indexKeyShares, keys, isWrite } = use.access;
-          const perSecond = index
-            ? use.access.perSecond * keys * (indexKeyShares?.[index] ?? 0)
-            : hottestPartitionPerSecond;
-          // An index entry can hold just the keys, and is written outside any transaction.
-          const units = index && isWrite ? 1 : getHottestAccessCost(use.access, catalog).units / keys;
-          const each = quota.isInUnits
-            ? `at ${formatAmount(units)} units each`
-            : isWrite
-              ? `with ${formatAmount(1 / units)} rows in each write`
-              : `at ${formatAmount(units)} requests each`;
-          return toPart(
-            use,
-            perSecond * units,
-            `${formatRequestRate(perSecond)} on one key${units === 1 ? '' : `, ${each}`}`,
-            { perSecond, share: perSecond / use.step.perSecond },
-          );
-        }),
-    })),
+    (['write', 'read'] as const).map(
+      (kind): Resource => ({
+        owner: store.name,
+        causeKind: 'hot-key',
+        name: `the hottest ${index ? `key of the index \`(${index})\`` : quota.keyName} of \`${table}\``,
+        unit: `${kind}${quota.isInUnits ? ' units' : 's'} per second`,
+        capacity: catalog[quota[kind]],
+        parts: uses
+          .filter(
+            ({ access }) =>
+              access.isWrite === (kind === 'write') && (!index || access.indexKeyShares?.[index]),
+          )
+          .map((use) => {
+            const { hottestPartitionPerSecond, indexKeyShares, keys, isWrite } = use.access;
+            const perSecond = index
+              ? use.access.perSecond * keys * (indexKeyShares?.[index] ?? 0)
+              : hottestPartitionPerSecond;
+            // An index entry can hold just the keys, and is written outside any transaction.
+            const units = index && isWrite ? 1 : getHottestAccessCost(use.access, catalog).units / keys;
+            const each = quota.isInUnits
+              ? `at ${formatAmount(units)} units each`
+              : isWrite
+                ? `with ${formatAmount(1 / units)} rows in each write`
+                : `at ${formatAmount(units)} requests each`;
+            return toPart(
+              use,
+              perSecond * units,
+              `${formatRate(perSecond)} on one key${units === 1 ? '' : `, ${each}`}`,
+              { perSecond, share: perSecond / use.step.perSecond },
+            );
+          }),
+      }),
+    ),
   );
 }
 
@@ -232,7 +254,7 @@ function listHotKeyResources(demand: Demand, store: Component, catalog: Catalog)
           return toPart(
             use,
             hottestRowPerSecond * lockMs,
-            `${formatRequestRate(hottestRowPerSecond)} ${earlierStatements === undefined ? 'on one row, each locking it' : 'on the same rows, each making the others abort'} for ${formatAmount(lockMs)} ms`,
+            `${formatRate(hottestRowPerSecond)} ${earlierStatements === undefined ? 'on one row, each locking it' : 'on the same rows, each making the others abort'} for ${formatAmount(lockMs)} ms`,
             {
               perSecond: hottestRowPerSecond,
               holdMs: lockMs,
@@ -243,6 +265,7 @@ function listHotKeyResources(demand: Demand, store: Component, catalog: Catalog)
         return [
           {
             owner: store.name,
+            causeKind: 'hot-key',
             name: `the hottest row of \`${table}\``,
             unit: 'ms of lock time per second',
             capacity: 1000,
@@ -251,8 +274,15 @@ function listHotKeyResources(demand: Demand, store: Component, catalog: Catalog)
           },
         ];
       }
-      const toSizeLimit = (name: string, unit: string, capacity: number, parts: Part[]): Resource => ({
+      const toSizeLimit = (
+        causeKind: Resource['causeKind'],
+        name: string,
+        unit: string,
+        capacity: number,
+        parts: Part[],
+      ): Resource => ({
         owner: store.name,
+        causeKind,
         name: `${name} of \`${table}\``,
         unit,
         capacity,
@@ -267,8 +297,10 @@ function listHotKeyResources(demand: Demand, store: Component, catalog: Catalog)
       });
       return [
         ...(quota ? listQuotaResources(store, table, uses, quota, catalog) : []),
-        ...(maxRowKb ? [toSizeLimit('an item', 'KB', catalog[maxRowKb], rows)] : []),
-        ...(maxGb ? [toSizeLimit('the largest partition', 'GB', catalog[maxGb], partitions)] : []),
+        ...(maxRowKb ? [toSizeLimit('large-item', 'an item', 'KB', catalog[maxRowKb], rows)] : []),
+        ...(maxGb
+          ? [toSizeLimit('large-partition', 'the largest partition', 'GB', catalog[maxGb], partitions)]
+          : []),
       ];
     },
   );
@@ -299,6 +331,7 @@ function listStorageResources(
   return [
     {
       owner: store.name,
+      causeKind: 'stored-data',
       name: `the ${getContract(store)?.memory ? 'memory' : 'storage'} of \`${store.name}\``,
       unit: 'GB',
       capacity: gigabytes,
@@ -322,6 +355,7 @@ function listQueueResources(demand: Demand, queue: Component, catalog: Catalog):
     const largest = maxBy(sends, ({ bytes }) => bytes);
     const message: Resource = {
       owner,
+      causeKind: 'large-item',
       name: `${type === 'queue' ? 'a message in' : 'the input of'} \`${owner}\``,
       unit: 'KB',
       capacity: type === 'queue' ? catalog.queueMessageKb : catalog.workflowPayloadKb,
@@ -333,6 +367,7 @@ function listQueueResources(demand: Demand, queue: Component, catalog: Catalog):
           message,
           {
             owner,
+            causeKind: 'hot-key',
             name: `the hottest key of \`${owner}\``,
             unit: 'messages per second',
             capacity: catalog.queueKeyMessages * QUEUE_BATCH_SIZE,
@@ -345,19 +380,19 @@ function listQueueResources(demand: Demand, queue: Component, catalog: Catalog):
   const partitions = getSize(queue, 'partitions');
   const toResource = (unit: string, capacity: number, getWeight: (bytes: number) => number): Resource => ({
     owner,
+    causeKind: 'undersized',
     name: `the busiest partition of \`${owner}\``,
     unit,
     capacity,
     parts: sends.map((send) => {
       const { step, hottestKeyPerSecond, bytes } = send;
-      const hotKey =
-        hottestKeyPerSecond >= 1 ? `, with ${formatRequestRate(hottestKeyPerSecond)} on one key` : '';
+      const hotKey = hottestKeyPerSecond >= 1 ? `, with ${formatRate(hottestKeyPerSecond)} on one key` : '';
       const perSecond = hottestKeyPerSecond + (step.perSecond - hottestKeyPerSecond) / partitions;
       return toPart(
         send,
         perSecond * getWeight(bytes),
-        `${formatRequestRate(step.perSecond)} of ${formatAmount(bytes)} bytes over ${formatCountWithNoun(partitions, 'partition')}${hotKey}`,
-        { perSecond },
+        `${formatRate(step.perSecond)} of ${formatAmount(bytes)} bytes over ${formatCountWithNoun(partitions, 'partition')}${hotKey}`,
+        { perSecond, isHotKey: hottestKeyPerSecond * getWeight(bytes) > capacity },
       );
     }),
   });
@@ -381,7 +416,7 @@ function getShareReachingService({ flow, steps }: FlowDemand): number {
     : 1;
 }
 
-function listServiceResources(
+export function listServiceResources(
   demand: Demand,
   service: Component,
   instances: number,
@@ -389,6 +424,7 @@ function listServiceResources(
 ): Resource[] {
   const toResource = (unit: string, capacity: number, getMs: (flow: FlowDemand) => number): Resource => ({
     owner: service.name,
+    causeKind: 'undersized',
     name: `\`${service.name}\``,
     unit,
     capacity: capacity * instances,
@@ -397,7 +433,7 @@ function listServiceResources(
       .filter(({ flow }) => flow.service === service.name)
       .map((flow) => {
         const perSecond = flow.runsPerSecond * getShareReachingService(flow);
-        const description = `\`${flow.flow.text}\`, for ${flow.traffic.name}: ${formatRequestRate(perSecond)} at ${formatAmount(getMs(flow))} ms each`;
+        const description = `\`${flow.flow.text}\`, for ${flow.traffic.name}: ${formatRate(perSecond)} at ${formatAmount(getMs(flow))} ms each`;
         const holdMs = getMs(flow);
         return {
           amount: (perSecond * holdMs) / 1000,
@@ -449,6 +485,7 @@ function listMemoryResources(
       owner: service.name,
       name,
       unit: 'GB',
+      causeKind: 'stored-data',
       capacity: catalog.localStateGb * instances,
       parts,
       isStorage: true,
@@ -466,7 +503,7 @@ function listInstanceResources(demand: Demand, service: Component, catalog: Cata
       return {
         amount: (perSecond * holdMs) / 1000,
         line: flow.flow.line,
-        description: `\`${flow.flow.text}\`, for ${traffic.name}: ${formatRequestRate(perSecond)} with one key, at ${formatAmount(holdMs)} ms each`,
+        description: `\`${flow.flow.text}\`, for ${traffic.name}: ${formatRate(perSecond)} with one key, at ${formatAmount(holdMs)} ms each`,
         flow,
         perSecond,
         holdMs,
@@ -478,6 +515,7 @@ function listInstanceResources(demand: Demand, service: Component, catalog: Cata
     .map(({ table }) => toMemoryPart(demand, table));
   return [
     {
+      causeKind: 'hot-key' as const,
       name: `the instance of \`${service.name}\` that owns the hottest key`,
       unit: 'cores',
       capacity: VCPUS.service,
@@ -485,6 +523,7 @@ function listInstanceResources(demand: Demand, service: Component, catalog: Cata
       parts: routed,
     },
     {
+      causeKind: 'stored-data' as const,
       name: `the memory of each instance of \`${service.name}\``,
       unit: 'GB',
       capacity: catalog.localStateGb,
@@ -534,12 +573,13 @@ function listSerialResources(design: FlowDesign, demand: Demand, catalog: Catalo
   });
   return Object.entries(groups).map(([name, flows]) => ({
     name,
+    causeKind: 'serial-work',
     unit: 'ms of work per second',
     capacity: 1000,
     servers: 1,
     parts: flows.map((flow) => {
       const ms = getRunDurationMs({ ...flow, steps: listSerialSteps(design, flow) }, catalog);
-      const description = `\`${flow.flow.text}\`, for ${flow.traffic.name}: ${formatRequestRate(flow.serialRunsPerSecond)} with one key, one at a time, at ${formatDesignDuration(ms)} each`;
+      const description = `\`${flow.flow.text}\`, for ${flow.traffic.name}: ${formatRate(flow.serialRunsPerSecond)} with one key, one at a time, at ${formatElapsed(ms)} each`;
       const share = flow.serialRunsPerSecond / flow.runsPerSecond;
       return {
         amount: flow.serialRunsPerSecond * ms,
@@ -586,13 +626,14 @@ function listConsumerResources(
       const works = demand.flows.filter(({ flow }) => flow.line === line);
       const toResource = (unit: string, servers: number, getMs: typeof getRunCpuMs): Resource => ({
         owner: stream.name,
+        causeKind: 'serial-work',
         name: `the consumer of the busiest partition of \`${stream.name}\``,
         unit,
         capacity: 1000 * servers,
         servers,
         parts: works.map((flow) => {
           const [perSecond, ms] = [getBusiestPartitionRate(flow, partitions), getMs(flow, catalog)];
-          const description = `\`${text}\`, for ${flow.traffic.name}: ${formatRequestRate(flow.triggersPerSecond)} over ${formatCountWithNoun(partitions, 'partition')}, ${concurrency ? 'each on one instance' : 'one at a time in each'}, at ${formatDesignDuration(ms)} each`;
+          const description = `\`${text}\`, for ${flow.traffic.name}: ${formatRate(flow.triggersPerSecond)} over ${formatCountWithNoun(partitions, 'partition')}, ${concurrency ? 'each on one instance' : 'one at a time in each'}, at ${formatElapsed(ms)} each`;
           return { amount: perSecond * ms, line, description, flow, perSecond, holdMs: ms };
         }),
       });
@@ -620,18 +661,19 @@ function listFlowLimits(
     .filter(({ flow, isPolling }) => flow.line === line && !isPolling)
     .map((flow) => {
       const { runsPerSecond: perSecond, traffic } = flow;
-      const description = `${name}, for ${traffic.name}: ${formatRequestRate(perSecond)}`;
+      const description = `${name}, for ${traffic.name}: ${formatRate(perSecond)}`;
       return { amount: perSecond, line, description, flow, perSecond };
     });
   const slots = starts.map((part) => {
     const holdMs = getRunDurationMs(part.flow, catalog);
-    const description = `${part.description} at ${formatDesignDuration(holdMs)} each`;
+    const description = `${part.description} at ${formatElapsed(holdMs)} each`;
     return { ...part, amount: (part.perSecond * holdMs) / 1000, description, holdMs };
   });
   return [
     ...(concurrency
       ? [
           {
+            causeKind: 'stated-limit' as const,
             name: `the concurrency of ${name}`,
             unit: 'runs at a time',
             capacity: concurrency,
@@ -641,7 +683,15 @@ function listFlowLimits(
         ]
       : []),
     ...(maxRunsPerSecond
-      ? [{ name: `the rate of ${name}`, unit: 'runs per second', capacity: maxRunsPerSecond, parts: starts }]
+      ? [
+          {
+            causeKind: 'stated-limit' as const,
+            name: `the rate of ${name}`,
+            unit: 'runs per second',
+            capacity: maxRunsPerSecond,
+            parts: starts,
+          },
+        ]
       : []),
   ];
 }
@@ -651,10 +701,11 @@ export function listThirdPartyResources(demand: Demand): Resource[] {
   return Object.entries(groupBy(limited, ({ step }) => step.call?.party ?? '')).map(([owner, uses]) => ({
     owner,
     name: `\`${owner}\``,
+    causeKind: 'call-limit',
     unit: 'calls per second',
     capacity: uses[0]?.step.call?.limitPerSecond ?? Infinity,
     parts: uses.map((use) =>
-      toPart(use, use.step.perSecond, formatRequestRate(use.step.perSecond), {
+      toPart(use, use.step.perSecond, formatRate(use.step.perSecond), {
         perSecond: use.step.perSecond,
       }),
     ),
@@ -671,10 +722,16 @@ function listEgressResources({ flows }: Demand): Resource[] {
       const [access] = step.accesses;
       if (!access || access.isWrite) return [];
       const perSecond = step.perSecond * share;
-      const arithmetic = `${formatRequestRate(perSecond)} reach \`${flow.flow.service}\`, at ${formatAmount(access.bytes)} bytes each`;
+      const arithmetic = `${formatRate(perSecond)} reach \`${flow.flow.service}\`, at ${formatAmount(access.bytes)} bytes each`;
       return toPart({ flow, step }, (8 * perSecond * access.bytes) / GB, arithmetic, { perSecond, share });
     });
-    return { name: `the Region's bandwidth for ${name}`, unit: 'Gbps', capacity: maxEgressGbps, parts };
+    return {
+      causeKind: 'uncached-reads' as const,
+      name: `the Region's bandwidth for ${name}`,
+      unit: 'Gbps',
+      capacity: maxEgressGbps,
+      parts,
+    };
   });
 }
 
@@ -690,22 +747,24 @@ function listDatabaseReadResources(design: FlowDesign, demand: Demand): Resource
         perSecond: use.access.perSecond,
       }),
     );
-  return [{ name: 'the database', unit: 'reads per second', capacity, parts }];
+  return [{ causeKind: 'uncached-reads', name: 'the database', unit: 'reads per second', capacity, parts }];
 }
 
 export function listResources(design: FlowDesign, demand: Demand, catalog: Catalog): Resource[] {
   return [
-    ...design.components.flatMap((component) => [
-      ...listHotKeyResources(demand, component, catalog),
-      ...listCpuResources(demand, component, catalog),
-      ...listStorageResources(design, demand, component, catalog),
-      ...listQueueResources(demand, component, catalog),
-      ...listConsumerResources(design, demand, component, catalog),
-      ...listInstanceResources(demand, component, catalog),
-      ...(component.size.instances
-        ? listServiceResources(demand, component, component.size.instances, catalog)
-        : []),
-    ]),
+    ...design.components.flatMap((component) =>
+      [
+        ...listHotKeyResources(demand, component, catalog),
+        ...listCpuResources(demand, component, catalog),
+        ...listStorageResources(design, demand, component, catalog),
+        ...listQueueResources(demand, component, catalog),
+        ...listConsumerResources(design, demand, component, catalog),
+        ...listInstanceResources(demand, component, catalog),
+        ...(component.size.instances
+          ? listServiceResources(demand, component, component.size.instances, catalog)
+          : []),
+      ].map((resource) => ({ ...resource, component })),
+    ),
     ...listSerialResources(design, demand, catalog),
     ...design.flows.flatMap((flow) => listFlowLimits(flow, demand, catalog)),
     ...listThirdPartyResources(demand),

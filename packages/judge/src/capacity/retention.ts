@@ -84,13 +84,15 @@ export function findLostRecord(
     };
     const tables = lineage.listTablesWith(field);
     if (!tables.every(findLoss)) continue;
-    const losses = tables.map((table) => ({
+    const losses = tables.map((table, index) => ({
       text: `\`${table.name}\` has it, but ${findLoss(table)}.`,
       line: table.line,
+      ...(index === 0 && { cause: `No other table keeps \`:${field}\` for the whole period either.` }),
     }));
     return {
       headline: `Nothing keeps \`:${field}\` for long enough.`,
       requirement: describeRetention(field, days),
+      causeKind: 'retention',
       counterexample: losses.length > 0 ? losses : [{ text: 'No table stores it.' }],
     };
   }

@@ -1,12 +1,18 @@
 /** What one access costs in each type of store. The figures are the catalog's. */
 import { type Catalog, getSize } from '../catalog.ts';
-import type { Component } from '../notation/syntax.ts';
+import type { Cache, Component, Table } from '../notation/syntax.ts';
+import type { Cause } from './explanation.ts';
 
 /** One statement's use of one store or cache. */
 export interface Access {
   readonly store: Component;
   /** The table or cache. */
   readonly table: string;
+  /** The table that has the rows, and the cache in front of it if this access goes there. */
+  readonly source?: Table;
+  readonly cache?: Cache;
+  /** Why it goes through many rows, if they are most of its cost. */
+  readonly wideRead?: Cause;
   readonly isWrite: boolean;
   readonly perSecond: number;
   /** Per execution: the keys looked up, the rows examined or written, and the shards that take part. */

@@ -19,9 +19,9 @@ import {
   toRowQuery,
 } from '../notation/syntax.ts';
 import type { Program } from '../races/program.ts';
+import { formatAmount } from '../rounding.ts';
 import type { TestFailure } from '../verdict.ts';
 import { getDistinctRate, getPopularity } from './popularity.ts';
-import { formatAmount } from './resources.ts';
 import type { FlowSample, VisitSample } from './sample.ts';
 
 type Query = StatementOf<'select' | 'update'>;
@@ -115,6 +115,7 @@ export function findSweeperBacklog(
         headline: `\`${text}\` falls further and further behind. It has ${formatAmount(arrivalRate)} rows per second to handle, and the limit is ${formatAmount(sweepRate)}.`,
         requirement: 'The design carries the peak load.',
         mistake: 'overload',
+        causeKind: 'stated-limit',
         counterexample: [
           ...sources.map(({ name, perSecond }) => ({
             text: `The ${name} leave it ${formatAmount(perSecond)} rows of \`${query.table}\` per second${isPurge ? ' on average' : ''}.`,
@@ -122,6 +123,7 @@ export function findSweeperBacklog(
           {
             text: `It takes at most ${formatCountWithNoun(query.limit, 'row')} every ${formatDesignSeconds(trigger.periodSeconds)}.`,
             line: query.line,
+            cause: `With \`limit ${query.limit}\`, each tick takes fewer rows than have arrived since the last one.`,
           },
         ],
       };

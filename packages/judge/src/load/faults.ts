@@ -6,6 +6,7 @@
 import { formatDesignSeconds } from '@quorum/util';
 import { maxBy } from 'es-toolkit';
 import { type Demand, estimateDemand, type FlowDemand, type StepDemand } from '../capacity/demand.ts';
+import { markCause, quoteSource, removeMark } from '../capacity/explanation.ts';
 import { describeOverload } from '../capacity/index.ts';
 import { getUtilization, listResources, listThirdPartyResources } from '../capacity/resources.ts';
 import type { VisitSample } from '../capacity/sample.ts';
@@ -38,9 +39,10 @@ const FAULT_MISTAKES = {
 /** Returns what is overloaded at the peak, if anything is, once the design has changed in this way. */
 export type OverloadFinder = (change: Partial<FlowDesign>) => TestFailure | undefined;
 
-const describeLoss = (component: Component): CounterexampleStep => ({
+const describeLoss = (component: Component, cause: string): CounterexampleStep => ({
   text: `A server of \`${component.name}\` (${describeComponent(component)}) fails.`,
   line: component.line,
+  cause,
 });
 
 export const hasOneCopy = (store: Component): boolean =>
@@ -49,6 +51,10 @@ export const hasOneCopy = (store: Component): boolean =>
 function findOnlyCopy(design: FlowDesign, store: Component, flow: Flow): TestFailure | undefined {
   if (!hasOneCopy(store)) return undefined;
   const headline = `When a server of \`${store.name}\` fails, \`${flow.text}\` stops working and does not recover.`;
+  const loss = describeLoss(
+    store,
+    `\`${store.name}\` has no ${store.type === 'postgres' ? 'standby or replica' : 'replica'} to take over.`,
+  );
   const uses = [
     ...(flow.forEachRow ? [{ table: flow.forEachRow.table, line: flow.line }] : []),
     ...flattenStatements(flow.statements).filter(isTableStatement),
@@ -59,8 +65,9 @@ function findOnlyCopy(design: FlowDesign, store: Component, flow: Flow): TestFai
     if (table?.store !== store.name || isManualCache(design, table.name)) continue;
     return {
       headline,
+      causeKind: 'single-server',
       counterexample: [
-        describeLoss(store),
+        loss,
         { text: `No other server has its rows of \`${table.name}\`.`, line: table.line },
         { text: `\`${flow.text}\` needs them.`, line },
       ],
@@ -72,7 +79,8 @@ function findOnlyCopy(design: FlowDesign, store: Component, flow: Flow): TestFai
   return (
     draw && {
       headline,
-      counterexample: [describeLoss(store), { text: 'No other server has its sequence.', line: draw.line }],
+      causeKind: 'single-server',
+      counterexample: [loss, { text: 'No other server has its sequence.', line: draw.line }],
     }
   );
 }
@@ -81,7 +89,11 @@ function findOnlyInstance(service: Component, flow: Flow): TestFailure | undefin
   if (flow.service !== service.name || service.size.instances !== 1) return undefined;
   return {
     headline: `When the only instance of \`${service.name}\` fails, \`${flow.text}\` stops working.`,
-    counterexample: [describeLoss(service), { text: `Nothing else runs \`${flow.text}\`.`, line: flow.line }],
+    causeKind: 'single-server',
+    counterexample: [
+      describeLoss(service, `\`${service.name}\` has no second instance to take over.`),
+      { text: `Nothing else runs \`${flow.text}\`.`, line: flow.line },
+    ],
   };
 }
 
@@ -112,7 +124,15 @@ function findOverloadedSurvivors(
   return (
     overload && {
       headline: `When a server of \`${component.name}\` fails, the others cannot carry the peak load.`,
-      counterexample: [describeLoss(component), { text: overload.headline }, ...overload.counterexample],
+      causeKind: 'no-spare-server',
+      counterexample: [
+        describeLoss(
+          component,
+          `\`${component.name}\` needs every one of its servers at the peak, so it has none to spare.`,
+        ),
+        { text: overload.headline },
+        ...removeMark(overload.counterexample).filter(({ line }) => line !== component.line),
+      ],
     }
   );
 }
@@ -169,9 +189,14 @@ function failThirdParty(
     const { text, line } = step.statement;
     return {
       headline: `While \`${party}\` is down, \`${flow.trigger.operation}\` fails.`,
+      causeKind: 'blocking-call',
       counterexample: [
         { text: `\`${party}\` fails every call.` },
-        { text: `\`${flow.text}\` cannot reply \`ok\` until \`${text}\` has succeeded.`, line },
+        {
+          text: `\`${flow.text}\` cannot reply \`ok\` until \`${text}\` has succeeded.`,
+          line,
+          cause: 'The call comes before the reply, and has no fallback that replies `ok`.',
+        },
       ],
     };
   }
@@ -206,9 +231,26 @@ function findCatchUpOverload(
   });
   if (getUtilization({ ...limit, parts }) <= ROUNDING_MARGIN) return undefined;
   const { headline, counterexample } = describeOverload({ ...limit, parts });
+  const fastest = maxBy(
+    parts.filter((part) => part.flow?.flow.maxRunsPerSecond),
+    ({ amount }) => amount,
+  )?.flow?.flow;
   return {
     headline: `When \`${party}\` comes back, the backlog is sent to it faster than it allows.`,
-    counterexample: [{ text: headline }, ...counterexample],
+    ...markCause(
+      [{ text: headline }, ...removeMark(counterexample)],
+      fastest && {
+        kind: 'stated-limit',
+        line: fastest.line,
+        reason: `With any other calls, that is more than \`${party}\` allows.`,
+        facts: [
+          {
+            text: `${quoteSource(fastest)} may catch up at ${fastest.maxRunsPerSecond} runs per second.`,
+            line: fastest.line,
+          },
+        ],
+      },
+    ),
   };
 }
 
@@ -244,13 +286,15 @@ function emptyCaches(
   return (
     overload && {
       headline: `After the caches start empty, their misses overload the design for more than ${duration}.`,
+      causeKind: 'cold-cache',
       counterexample: [
         {
           text: 'The caches start empty, and fill only as fast as their misses are served.',
           line: slowest?.line,
+          cause: 'What is behind the caches is large enough only while they are warm.',
         },
         { text: `Suppose that they have everything that was read in ${duration}. ${overload.headline}` },
-        ...overload.counterexample,
+        ...removeMark(overload.counterexample),
       ],
     }
   );

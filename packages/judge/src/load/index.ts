@@ -6,22 +6,18 @@
  *   queue.ts        Simulates the wait at that queue, and the route's delays.
  */
 
-import {
-  capitalize,
-  formatDesignDuration,
-  formatDesignSeconds,
-  formatFractionAsPercent,
-  getElementOrThrow,
-} from '@quorum/util';
-import { median, orderBy } from 'es-toolkit';
+import { capitalize, formatDesignSeconds, formatFractionAsPercent, getElementOrThrow } from '@quorum/util';
+import { maxBy, median, orderBy } from 'es-toolkit';
 import { estimateDemand } from '../capacity/demand.ts';
+import { type Explanation, markCause, quoteSource, removeMark } from '../capacity/explanation.ts';
 import { describeOverload } from '../capacity/index.ts';
 import { listResources } from '../capacity/resources.ts';
 import type { VisitSample } from '../capacity/sample.ts';
 import type { Catalog } from '../catalog.ts';
 import type { Lineage } from '../lineage.ts';
 import type { Program } from '../races/program.ts';
-import type { CounterexampleStep, TestFailure } from '../verdict.ts';
+import { formatElapsed } from '../rounding.ts';
+import type { TestFailure } from '../verdict.ts';
 import { type Bottleneck, findOverload, findSteadyBottleneck } from './bottlenecks.ts';
 import { simulateP99 } from './queue.ts';
 import { listRoutes, type Route } from './routes.ts';
@@ -84,32 +80,41 @@ export const simulateP99s = (route: Route, bottleneck: Bottleneck | undefined): 
 export const isClearMiss = ({ targetMs }: Route, p99sMs: readonly number[]): boolean =>
   Math.min(...p99sMs) > targetMs * REJECTION_MARGIN;
 
-function explainDelays(route: Route, p99Ms: number): CounterexampleStep[] {
+function explainDelays(route: Route, p99Ms: number): Explanation {
   const longest = orderBy(
     route.delays.map((delay) => ({ ...delay, ms: simulateP99([delay], undefined, 1) })),
     ['ms'],
     ['desc'],
   ).filter(({ ms }, index) => index === 0 || (index < MAX_DELAYS && ms > p99Ms / 10));
   const isDominant = longest.length === 1 && getElementOrThrow(longest, 0).ms > 0.8 * p99Ms;
-  return [
-    ...longest.map(({ subject, predicate, share, line }) => ({
-      text: `${subject} ${predicate}${share < 1 ? `, in ${formatFractionAsPercent(share)} of the runs` : ''}.${isDominant ? ' That is nearly all of the time.' : ''}`,
-      line,
-    })),
-    { text: 'It takes that long even when no server is busy.' },
-  ];
+  return markCause(
+    [
+      ...longest.map(({ subject, predicate, share, line }) => ({
+        text: `${subject} ${predicate}${share < 1 ? `, in ${formatFractionAsPercent(share)} of the runs` : ''}.${isDominant ? ' That is nearly all of the time.' : ''}`,
+        line,
+      })),
+      { text: 'It takes that long even when no server is busy.' },
+    ],
+    longest[0]?.cause,
+  );
 }
 
-function explainWait({ route, spike }: Trial, { resource, utilization }: Bottleneck): CounterexampleStep[] {
-  const { headline, counterexample } = describeOverload(resource);
+function explainWait({ route, spike }: Trial, { resource, utilization }: Bottleneck): Explanation {
+  const { headline, counterexample, causeKind } = describeOverload(resource);
   if (!spike) {
     const text = `${capitalize(resource.name)} is ${formatFractionAsPercent(utilization)} busy, so runs that arrive close together wait for it.`;
-    return [{ text }, ...counterexample];
+    return { counterexample: [{ text }, ...counterexample], causeKind };
   }
   const text = route.isReply
     ? 'Requests pile up for as long as the spike lasts.'
     : `A backlog builds up for as long as the spike lasts, and the work of ${route.last.traffic.name} waits in it.`;
-  return [{ text: spike }, { text: headline }, ...counterexample, { text, line: route.last.flow.line }];
+  const { flow, traffic } = route.last;
+  const steps = [{ text: spike }, { text: headline }, ...counterexample, { text, line: flow.line }];
+  const ahead = maxBy(resource.parts, ({ amount }) => amount)?.flow;
+  if (route.isReply || ahead?.flow !== flow || ahead.traffic === traffic)
+    return { counterexample: steps, causeKind };
+  const reason = `${quoteSource(flow)} takes ${traffic.name} and ${ahead.traffic.name} from the same backlog, so neither can go first.`;
+  return markCause(removeMark(steps), { kind: 'shared-queue', line: flow.line, reason });
 }
 
 function describeMiss(trial: Trial, p99sMs: readonly number[]): TestFailure {
@@ -117,13 +122,13 @@ function describeMiss(trial: Trial, p99sMs: readonly number[]): TestFailure {
   const { last, isReply, targetMs, requirement } = route;
   const [lowest, highest] = [Math.min(...p99sMs), Math.max(...p99sMs)];
   const subject = `${spike ? 'In a spike' : 'At the peak'}, \`${last.flow.text}\` ${isReply ? 'replies' : 'finishes'} after`;
-  const counterexample = bottleneck ? explainWait(trial, bottleneck) : explainDelays(route, lowest);
+  const explanation = bottleneck ? explainWait(trial, bottleneck) : explainDelays(route, lowest);
   if (isClearMiss(route, p99sMs)) {
-    const headline = `${subject} ${formatDesignDuration(median(p99sMs))} at p99, for ${last.traffic.name}.`;
-    return { headline, requirement, counterexample };
+    const headline = `${subject} ${formatElapsed(median(p99sMs))} at p99, for ${last.traffic.name}.`;
+    return { headline, requirement, ...explanation };
   }
-  const headline = `${subject} up to ${formatDesignDuration(highest)} at p99, which is too close to the limit of ${formatDesignDuration(targetMs)} to decide.`;
-  return { isUndecided: true, headline, requirement, counterexample };
+  const headline = `${subject} up to ${formatElapsed(highest)} at p99, which is too close to the limit of ${formatElapsed(targetMs)} to decide.`;
+  return { isUndecided: true, headline, requirement, ...explanation };
 }
 
 /** @param visits The samples with which the design has passed the Capacity test. */

@@ -2,12 +2,14 @@
 import { parseDistribution } from '@quorum/sim';
 import { formatDesignDuration, formatDesignSeconds } from '@quorum/util';
 import { canTrigger, type Demand, type FlowDemand, type StepDemand } from '../capacity/demand.ts';
+import { type Cause, quoteSource } from '../capacity/explanation.ts';
 import { describeStatement } from '../capacity/resources.ts';
 import { getAccessCost } from '../capacity/stores.ts';
 import type { Catalog } from '../catalog.ts';
 import { type Flow, isTableStatement, listOperands, listTerms } from '../notation/syntax.ts';
 import { describeDeadline } from '../problem/brief.ts';
 import type { Specification } from '../problem/specification.ts';
+import { formatElapsed } from '../rounding.ts';
 import type { Delay } from './queue.ts';
 
 /** The 99th percentile of the standard normal distribution. */
@@ -20,6 +22,8 @@ interface RouteDelay extends Delay {
   /** How long it takes, as the rest of that sentence. */
   readonly predicate: string;
   readonly line: number;
+  /** What to blame if this is the longest delay. */
+  readonly cause: Cause;
 }
 
 /** The way from a request to its reply, or to the end of one of the flows that it starts. */
@@ -51,11 +55,18 @@ function listStepDelays(
   // A batch makes fewer requests than it has runs, but every run waits for them.
   const isShared = flow.batchSeconds !== undefined && accesses.length > 0;
   const share = isShared || perSecond >= runsPerSecond ? 1 : perSecond / runsPerSecond;
-  const common = { share, subject: describeStatement(statement), line: statement.line };
+  const { line } = statement;
+  const waiter = flow.trigger.kind === 'operation' && !step.isAfterReply ? 'reply' : 'work';
+  const cause: Cause = {
+    kind: 'slow-step',
+    line,
+    reason: `The ${waiter} has to wait for ${quoteSource(statement)}.`,
+  };
+  const common = { share, subject: describeStatement(statement), line, cause };
   const takeExactly = (ms: number) => ({
     ...common,
     time: parseTime(`fixed:${ms}`),
-    predicate: `takes ${formatDesignDuration(ms)}`,
+    predicate: `takes ${formatElapsed(ms)}`,
   });
   const transitions = (step.transitions ?? []).map((workflow) => {
     const delay = takeExactly(catalog.workflowTransitionMs);
@@ -79,7 +90,10 @@ function listStepDelays(
   if (accesses.length === 0) return [...extras, takeExactly(latencyMs)];
   if (perSecond === 0) return [];
   const lookups = accesses.map((access, level) => {
-    const delay = takeExactly(getAccessCost(access, catalog).latencyMs);
+    const delay = {
+      ...takeExactly(getAccessCost(access, catalog).latencyMs),
+      cause: access.wideRead ?? cause,
+    };
     if (level === 0) return delay;
     const missShare = access.perSecond / perSecond;
     const predicate = `${delay.predicate} in \`${access.store.name}\` after a cache miss`;
@@ -98,10 +112,15 @@ const isMeantToWait = ({ forEachRow, statements }: Flow) =>
 /** Lists the waits before a run starts. The delay of a message is not one, because the work isn't due until then. */
 function listStartDelays({ flow }: FlowDemand, catalog: Catalog): RouteDelay[] {
   const common = { share: 1, subject: `\`${flow.text}\``, line: flow.line };
+  const blame = (kind: Cause['kind'], reason: string): Cause => ({ kind, line: flow.line, reason });
   const waitUpTo = (seconds: number, what: string) => ({
     ...common,
     time: parseTime(`uniform:0:${seconds * 1000}`),
     predicate: `waits up to ${formatDesignSeconds(seconds)} for ${what}`,
+    cause: blame(
+      'long-interval',
+      'Work that has just missed one interval sits idle for the whole of the next.',
+    ),
   });
   const startMs = catalog.roundTripMs + catalog.serviceRunCpuMs;
   return [
@@ -109,6 +128,7 @@ function listStartDelays({ flow }: FlowDemand, catalog: Catalog): RouteDelay[] {
       ...common,
       time: parseTime(`fixed:${startMs}`),
       predicate: `takes ${formatDesignDuration(startMs)} to start`,
+      cause: blame('slow-step', 'No single statement is slow, but the round trips add up.'),
     },
     ...(flow.trigger.kind === 'timer' && !isMeantToWait(flow)
       ? [waitUpTo(flow.trigger.periodSeconds, 'its next tick')]

@@ -2,12 +2,12 @@
 import {
   capitalize,
   formatDesignDuration,
-  formatDollars,
   formatRequestRate,
   InvalidInputError,
   joinWithAnd,
 } from '@quorum/util';
 import { describeUtilization, formatUtilization } from '../report.ts';
+import { formatBill } from '../rounding.ts';
 import { type ComponentUsage, MAX_TRAFFIC, type TestName } from '../verdict.ts';
 
 /** The multiples of the peak that a slider or a menu offers. */
@@ -162,7 +162,7 @@ export const describeFailedTest = ({ test, headline }: NonNullable<StressResult[
   `This design doesn’t pass the ${test} test. ${headline}`;
 
 export const describeStressBill = ({ monthlyCost }: StressResult): string =>
-  `${formatDollars(monthlyCost)} per month at this traffic, without traffic to users.`;
+  `${formatBill(monthlyCost)} per month at this traffic, without traffic to users.`;
 
 /** Returns everything but the headline and the notes, as paragraphs of Markdown with bold text, inline code and lists. */
 export function listStressParagraphs(result: StressResult): string[] {
@@ -186,7 +186,7 @@ export function listStressParagraphs(result: StressResult): string[] {
       'Components',
       components.map(
         (one) =>
-          `\`${one.name}\` (${one.description}): ${describeComponentLoad(one)}${one.monthlyCost > 0 ? `, ${formatDollars(one.monthlyCost)}` : ''}`,
+          `\`${one.name}\` (${one.description}): ${describeComponentLoad(one)}${one.monthlyCost > 0 ? `, ${formatBill(one.monthlyCost)}` : ''}`,
       ),
     ),
     `**Bill:** ${describeStressBill(result)}`,

@@ -1,5 +1,6 @@
 /** The private replies of `/design submit` and its buttons. */
 
+import { findHintTopic, listRejectionHints } from '@quorum/judge/hints';
 import { describeDeepCheck, formatVerdictTitle } from '@quorum/judge/report';
 import { capitalize, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
@@ -107,15 +108,12 @@ export const createBriefButton = (target: JudgeTarget, label = 'Problem'): Butto
 const createFollowUpButton = ({ problem }: JudgeTarget, followUp: number) =>
   createBriefButton({ problem, followUp }, capitalize(formatFollowUp(followUp)));
 
-const createHintButtons = (target: ResolvedTarget, index = 0): Button[] =>
-  index < target.summary.hints.length
-    ? [
-        {
-          action: judgeActions.hint.id({ ...toActionArgs(target), index }),
-          label: index === 0 ? 'Hint' : 'Next hint',
-        },
-      ]
-    : [];
+function createHintButtons(target: ResolvedTarget, index = 0, topic?: string): Button[] {
+  const { length } = listRejectionHints(topic);
+  if (index >= length + target.summary.hints.length) return [];
+  const label = index === 0 ? 'Hint' : index === length ? 'Hint for the problem' : 'Next hint';
+  return [{ action: judgeActions.hint.id({ ...toActionArgs(target), index, topic }), label }];
+}
 
 /** An assistant translates for itself, so nothing that comes over MCP is sent to the operator's model. */
 export const createDescribeButtons = (
@@ -413,7 +411,7 @@ export async function buildSubmissionReply(
     : [
         ...(isTranslated ? createDescribeButtons(target, context, 'change') : []),
         editButton,
-        ...(hasMistakes ? [] : createHintButtons(target)),
+        ...(hasMistakes ? [] : createHintButtons(target, 0, findHintTopic(verdict))),
         NOTATION_BUTTON,
         createBriefButton(target),
       ];
@@ -519,14 +517,20 @@ export async function buildHistoryReply(
 
 export async function buildHintReply(
   target: ResolvedTarget,
-  index: number,
+  { index, topic }: { readonly index: number; readonly topic?: string },
   context: DesignContext,
 ): Promise<Reply> {
+  const hints = listRejectionHints(topic);
+  const problemIndex = index - hints.length;
   return privateReply(
-    buildJudgeText(`**Hint ${index + 1} of ${target.summary.hints.length}:** ${requireHint(target, index)}`),
+    buildJudgeText(
+      hints[index]
+        ? `**Hint ${index + 1} of ${hints.length} for this rejection:** ${hints[index]}`
+        : `**Hint ${problemIndex + 1} of ${target.summary.hints.length}:** ${requireHint(target, problemIndex)}`,
+    ),
     buttons(
       await createDraftButton(target, await findLatestSubmission(target, context), context),
-      ...createHintButtons(target, index + 1),
+      ...createHintButtons(target, index + 1, topic),
     ),
   );
 }

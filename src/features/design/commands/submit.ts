@@ -322,7 +322,7 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
   hint: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) => buildHintReply(await resolveTarget(args, context), args.index, context),
+    run: async ({ args }, context) => buildHintReply(await resolveTarget(args, context), args, context),
   },
   answer: {
     policy: allowAll,

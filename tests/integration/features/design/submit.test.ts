@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { DAY_MS } from '@quorum/util';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
@@ -140,6 +141,16 @@ it('gives hints one at a time', async () => {
     expect(await ana.press(index === 0 ? 'Hint' : 'Next hint')).toContain(hint);
   }
   expect(ana.replyText).not.toContain('Next hint');
+});
+
+it('names a scan, and gives its hints before those of the problem', async () => {
+  const reply = await submit(readFileSync('tests/fixtures/payments-no-index.design', 'utf8'));
+  expect(reply).toContain('The design costs about $3 billion per month.');
+  expect(reply).toMatch(/line 13.*`select count.*scans all.*no key or index starts with `reader`/);
+  expect(reply).not.toMatch(/\d(,\d{3}){2}/);
+  expect(await ana.press('Hint')).toContain('Hint 1 of 2 for this rejection');
+  expect(await ana.press('Next hint')).toContain('`index (column)`');
+  expect(await ana.press('Hint for the problem')).toContain('Hint 1 of 3');
 });
 
 it('marks a disputed submission in the history, and shows a submission only to its author', async () => {

@@ -1,0 +1,55 @@
+import { judgeDesign } from '@quorum/judge';
+import { findHintTopic, listRejectionHints } from '@quorum/judge/hints';
+import { formatAmount } from '@quorum/judge/rounding';
+import { expect, it } from 'vitest';
+import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
+
+async function expectCause(
+  problem: string,
+  name: string,
+  kind: string,
+  source: string,
+  edit = (text: string) => text,
+) {
+  const { specification, designs } = (await loadJudgedProblem(problem))!;
+  const text = edit(designs.find((design) => design.name === name)!.text);
+  const verdict = judgeDesign({ ...specification, scenarios: [] }, text);
+  const marked = verdict.counterexample.filter(({ cause }) => cause);
+  expect(verdict.causeKind).toBe(kind);
+  expect(marked.map(({ line }) => text.split('\n')[line! - 1])).toEqual([expect.stringContaining(source)]);
+  expect(listRejectionHints(findHintTopic(verdict))).not.toEqual([]);
+}
+
+it.each([
+  ['proximity-search', '1-no-spatial-index', 'scan', 'select listing'],
+  ['autocomplete', '1-rank-on-every-keystroke', 'wide-read', 'select query'],
+  ['recommendations', '1-whole-catalog', 'wide-read', 'select candidates'],
+  ['inventory', '1-one-hot-row', 'hot-key', 'update stock'],
+  ['distributed-cache', '2-short-ttl', 'cache-misses', 'cache hot'],
+  ['rate-limiter', '2-one-node', 'undersized', 'memory: redis'],
+  ['metrics', '3-pay-per-point', 'costly-work', 'insert into samples'],
+  ['notifications', '1-one-queue', 'shared-queue', 'on message in outgoing'],
+  ['payments', '1-charge-before-replying', 'slow-step', 'call charge'],
+])('marks the responsible line of %s/%s', (problem, name, kind, source) =>
+  expectCause(problem, name, kind, source),
+);
+
+it('marks a store that has no standby', () =>
+  expectCause('payments', '1-outbox', 'single-server', 'postgres', (text) => text.replace(', standby', '')));
+
+it('marks idle servers that exceed the budget', () =>
+  expectCause(
+    'payments',
+    '1-outbox',
+    'oversized',
+    '9000',
+    (text) => `${text}\napi: service, 9000 instances`,
+  ));
+
+it.each([
+  [2.54, '2.5'],
+  [12_345, '12,300'],
+  [999_900, '1 million'],
+  [2_991_504_680, '3 billion'],
+  [2.39e16, '24 quadrillion'],
+])('says %d as %s', (amount, text) => expect(formatAmount(amount)).toBe(text));
