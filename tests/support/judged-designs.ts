@@ -37,6 +37,34 @@ on balance:
   return :balance
 `;
 
+/** For the package locker. Two deposits pick the same door, after a harmless race between their reservations. */
+export const SAME_DOOR_DESIGN = `db: postgres, 2 vCPUs, standby
+table sites in db, key (site), starts with (:site, :doors)
+table doors in db, key (site, door), starts with (:site, :door)
+table packages in db, key (package_id)
+
+on reserve:
+  select doors from sites where site = :site
+  insert into packages (:package_id, :site) else return ok
+  update sites set doors = doors - 1 where site = :site and doors > 0 else return full
+  return ok
+
+on deposit:
+  select door from doors where site = :site and package_id is null limit 1 else return full
+  update doors set package_id = :package_id where site = :site and door = :door
+  call notify
+  return :door
+
+on pickup:
+  select door from doors where site = :site and package_id = :package_id else return unknown
+  return :door
+
+on collected:
+  update doors set package_id = null where site = :site and package_id = :package_id
+  update sites set doors = doors + 1 where site = :site
+  return ok
+`;
+
 const ARROW_DESIGN = 'buyers: client, 10/s\nshop: service\nbuyers -> shop';
 
 /** Each has the kind of mistake, the text, and what the verdict must say. */

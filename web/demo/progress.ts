@@ -30,6 +30,8 @@ const stepSchema = z.object({
   text: z.string(),
   line: z.optional(z.int()),
   cause: optionalText,
+  isDecisive: z.optional(z.boolean()),
+  values: optionalText,
   event: z.optional(
     z.object({
       kind: z.enum(['request', 'reply', 'read', 'write', 'send', 'delivery', 'call', 'fault', 'time']),

@@ -1,5 +1,5 @@
 /** Puts a verdict into words, for chat, MCP, the web app and the command line. */
-import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
+import { formatCountWithNoun, joinWithAnd, truncate } from '@quorum/util';
 import type { NotationError } from './notation/syntax.ts';
 import { TIMING } from './problem/timing.ts';
 import { formatAmount, formatBill } from './rounding.ts';
@@ -22,6 +22,18 @@ const VERDICT_LABELS: Readonly<Record<Verdict['verdict'], string>> = {
 /** One mistake often causes others, and a long list would fill several chat messages. */
 const MAX_LISTED_ERRORS = 8;
 
+const MAX_QUOTE_LENGTH = 140;
+
+/** A counterexample of this many steps is read faster than a summary and the whole. */
+const MAX_UNABRIDGED_STEPS = 7;
+
+export interface VerdictTextOptions {
+  /** The text that was judged. With it, each mistake quotes its line. */
+  readonly designText?: string;
+  /** Whether a long race has its decisive steps before the whole list, or in place of it. By default it has only the list. */
+  readonly decisiveSteps?: 'first' | 'only';
+}
+
 export interface VerdictText {
   /** Plain text, such as `Rejected by the Races test`. */
   readonly title: string;
@@ -31,18 +43,38 @@ export interface VerdictText {
   readonly note?: string;
 }
 
-export function describeVerdict(verdict: Verdict): VerdictText {
+/** Whether the counterexample is a long race that a few of its steps explain. */
+export const canAbridge = ({ counterexample: steps }: Verdict): boolean =>
+  steps.length > MAX_UNABRIDGED_STEPS &&
+  steps.some(({ cause, isDecisive }) => cause && isDecisive) &&
+  steps.some(({ isDecisive }) => !isDecisive);
+
+/** The steps keep their numbers, which a chat client would change in a numbered list. */
+function formatDecisiveSteps(steps: readonly CounterexampleStep[]): string {
+  const items = steps.flatMap((step, index) =>
+    step.isDecisive ? `- **Step ${index + 1}:** ${describeStep(step)}` : [],
+  );
+  return [`**Decisive steps** (${items.length} of ${steps.length})`, ...items].join('\n');
+}
+
+export function describeVerdict(
+  verdict: Verdict,
+  { designText, decisiveSteps }: VerdictTextOptions = {},
+): VerdictText {
   const { headline, requirement, counterexample, errors, components, headroom, notJudged, passedTests } =
     verdict;
   const title = formatVerdictTitle(verdict);
-  if (errors.length > 0) return { title, paragraphs: [headline, formatNotationErrors(errors)] };
+  if (errors.length > 0) return { title, paragraphs: [headline, formatNotationErrors(errors, designText)] };
+  const lead = canAbridge(verdict) && decisiveSteps;
   const isRejected = verdict.verdict === 'rejected';
   const paragraphs = [
     headline,
     describeBounds(verdict),
     requirement && `**Requirement:** ${requirement}`,
-    counterexample.map(formatStep).join('\n'),
-    describeFoldedSteps(verdict),
+    lead && formatDecisiveSteps(counterexample),
+    lead === 'first' && '**All steps**',
+    lead !== 'only' && counterexample.map(formatStep).join('\n'),
+    lead !== 'only' && describeFoldedSteps(verdict),
     ...(verdict.warnings ?? []).flatMap((warning) => [
       `**Warning:** ${warning.headline}`,
       warning.trace.map(formatStep).join('\n'),
@@ -112,9 +144,18 @@ export function formatVerdictTitle({ verdict, test, errors, isDeep }: Verdict): 
 
 export const formatNotationError = ({ line, message }: NotationError): string => `Line ${line}: ${message}`;
 
-/** Returns a Markdown list of the first few mistakes. */
-export function formatNotationErrors(errors: readonly NotationError[]): string {
-  const lines = errors.slice(0, MAX_LISTED_ERRORS).map((error) => `- ${formatNotationError(error)}`);
+/** Returns a Markdown list of the first few mistakes. Given the design's text, each quotes its line. */
+export function formatNotationErrors(errors: readonly NotationError[], designText = ''): string {
+  const sources = designText.split(/\r\n?|\n/);
+  const lines = errors.slice(0, MAX_LISTED_ERRORS).map((error, index) => {
+    // A backtick would end the quotation, and a control character could reorder the text around it.
+    const source = sources[error.line - 1]
+      ?.replace(/\s+/g, ' ')
+      .replace(/[`\p{Cc}\p{Cf}]/gu, '')
+      .trim();
+    const isQuoted = source && errors[index + 1]?.line !== error.line;
+    return `- ${formatNotationError(error)}${isQuoted ? `\n  You wrote: \`${truncate(source, MAX_QUOTE_LENGTH)}\`` : ''}`;
+  });
   const omittedCount = errors.length - lines.length;
   return [...lines, ...(omittedCount > 0 ? [`- And ${omittedCount} more.`] : [])].join('\n');
 }
@@ -122,9 +163,12 @@ export function formatNotationErrors(errors: readonly NotationError[]): string {
 /** Introduces the explanation of the step at which things went wrong. */
 export const CAUSE_LABEL = 'This is where it goes wrong.';
 
+const describeStep = ({ text, line, cause }: CounterexampleStep): string =>
+  `${text}${line === undefined ? '' : ` (line ${line})`}${cause ? ` ← **${CAUSE_LABEL}** ${cause}` : ''}`;
+
 /** Returns an item of a numbered Markdown list. */
-export const formatStep = ({ text, line, cause }: CounterexampleStep, index: number): string =>
-  `${index + 1}. ${text}${line === undefined ? '' : ` (line ${line})`}${cause ? ` ← **${CAUSE_LABEL}** ${cause}` : ''}`;
+export const formatStep = (step: CounterexampleStep, index: number): string =>
+  `${index + 1}. ${describeStep(step)}`;
 
 /** Says how many steps were left out of a counterexample. Returns undefined if none was. */
 export const describeFoldedSteps = ({ foldedSteps }: Verdict): string | undefined =>

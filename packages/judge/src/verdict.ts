@@ -200,6 +200,10 @@ export interface CounterexampleStep {
   readonly line?: number;
   /** Marks the step at which things went wrong, with a sentence that says how. At most one step has it. */
   readonly cause?: string;
+  /** Marks the few steps of a race that explain its `cause`. Older stored verdicts have none. */
+  readonly isDecisive?: boolean;
+  /** What a decisive step read or wrote, such as `door = 1`. */
+  readonly values?: string;
   /** How a sequence diagram shows the step. Only the steps of a race have this. */
   readonly event?: SequenceEvent;
   /** The rows that differ from the step before. The first step of a race also has the rows that exist already. */

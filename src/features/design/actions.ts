@@ -55,6 +55,8 @@ export const attackActions = defineActions('design', {
     tag: uniquenessTagArg,
   }),
   steps: z.object({ submissionId: integerArg }),
+  /** Lists every step of a counterexample of which only the decisive ones were shown. */
+  trace: z.object({ submissionId: integerArg }),
 });
 
 /** Without a submission, the stress test uses the learner's draft. */

@@ -64,3 +64,71 @@ describe('a character that cannot be seen or told apart', () => {
     expect(listErrors(design.replace('send', 'sennd'))[0]?.message).toContain('Did you mean `send`?');
   });
 });
+
+describe('one mistake', () => {
+  it.each([
+    [/\n/g, ' ', 1, 'line breaks were lost'],
+    [/\n/g, '\\n', 1, 'line breaks were lost'],
+    [/^|\n/g, ' # Note ', 1, 'line breaks were lost'],
+    [/^ +/gm, '', 4, 'indentation was lost'],
+    ['  send', '    send', 5, 'indented more than line 4'],
+    ['on buy:', 'on buy', 3, 'Write `on buy:`.'],
+    ['table payments', 'table paymnts', 4, 'The same goes for lines 9 and 12.'],
+    ['to charges', 'to chargs', 5, 'Did you mean `charges`?'],
+    [/count\(\*\)(.*):count/s, 'staus$1:status', 12, 'no column `staus`'],
+    ['send to', 'if urgent: send to', 5, 'not a condition'],
+  ])('is reported once if %s becomes %j', (from, to, line, message) => {
+    expect(listErrors(RIGHT_DESIGN.replace(from, to))).toEqual([
+      { line, message: expect.stringContaining(message) },
+    ]);
+  });
+});
+
+describe('a first draft', () => {
+  const draft = `table purchases in dynamodb, key (purchase_id)
+
+on buy:
+  insert into purchases (purchase_id, reader, book, status) values (:purchase_id, :reader, :book, 'pending') on conflict do nothing
+  call charge(:purchase_id) idempotency key :purchase_id
+  if declined: return declined
+  update purchases set status = 'paid' where purchase_id = :purchase_id
+  call unlock(:purchase_id, :reader, :book)
+  return ok
+
+on receipts:
+  return select count(*) from purchases where reader = :reader and status = 'paid'
+`;
+  const edit = (to: string) => draft.replace('return select', 'select').replace('if declined:', to);
+
+  it('is read, except for a line that is corrected', () => {
+    expect(listErrors(draft)).toEqual([
+      { line: 12, message: expect.stringContaining('and then `RETURN :count`') },
+    ]);
+    expect(listErrors(edit('if declined:'))).toEqual([]);
+  });
+
+  it.each([
+    'if failed:',
+    'if charge fails:',
+    'if declined',
+    'if not ok:\n   ',
+    "if :result = 'declined':",
+    'if :declined:',
+  ])('gets the corrected line for %j', (test) => {
+    expect(listErrors(edit(test))).toEqual([
+      {
+        line: 6,
+        message: expect.stringContaining(
+          '`call charge(:purchase_id) idempotency key :purchase_id else return declined`',
+        ),
+      },
+    ]);
+  });
+
+  it.each(['if not failed:', 'if declined: cal unlock;', 'if :book = failed:'])(
+    'gets no `else` for %j',
+    (test) => {
+      expect(listErrors(edit(test))[0]?.message).not.toContain('Remove this');
+    },
+  );
+});

@@ -23,6 +23,7 @@ export {
   listFlowArrows,
 } from './graph.ts';
 export { formatJudgeNotationHelp, NOTATION_HELP } from './help.ts';
+export { LOST_LINE_BREAKS_MESSAGE } from './mistakes.ts';
 export { findEnclosingFlow, findKnownNames, listColumns, listStatements } from './names.ts';
 export { parseFlowDesign } from './parse.ts';
 export { MAX_DESIGN_LENGTH, readFlowDesign } from './read.ts';

@@ -5,6 +5,7 @@ import { sortBy, uniqBy } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { explainHiddenCharacters } from './characters.ts';
 import { checkReferences } from './check.ts';
+import { correctFailureTests, explainIndentation, findLostLineBreaks, mergeSymptoms } from './mistakes.ts';
 import { expandNamedSteps } from './named-steps.ts';
 import { listStatements } from './names.ts';
 import { parseFlowDesign } from './parse.ts';
@@ -94,22 +95,24 @@ export function readFlowDesign(
       message: `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`,
     });
   const parsed = parseFlowDesign(text);
-  const fatalError = findArrow(text) ?? findSizeError(parsed.design);
+  const fatalError = findLostLineBreaks(brief, text) ?? findArrow(text) ?? findSizeError(parsed.design);
   if (fatalError) return refuse(fatalError);
   const expanded = expandNamedSteps(parsed.design, MAX_STATEMENTS);
   const resolved = resolveSql(brief, expanded.design, parsed.usesSql);
   const design = addImpliedComponents(resolved.design);
   // A line that could not be parsed may define a name, so unknown names are reported only once everything parses.
   const errors =
-    [explainHiddenCharacters(text, parsed.errors), expanded.errors, resolved.errors]
+    [explainHiddenCharacters(text, explainIndentation(text, parsed.errors)), expanded.errors, resolved.errors]
       .find((stageErrors) => stageErrors.length > 0)
       ?.map(({ line, message }) => ({ line, message })) ?? checkReferences(brief, design);
   return {
     design,
     usesSql: parsed.usesSql,
-    errors: sortBy(
-      uniqBy(errors, ({ line, message }) => `${line} ${message}`),
-      ['line'],
+    errors: mergeSymptoms(
+      sortBy(
+        uniqBy(correctFailureTests(text, errors), ({ line, message }) => `${line} ${message}`),
+        ['line'],
+      ),
     ),
   };
 }

@@ -3,12 +3,19 @@
  * general pattern, and states only facts about the trace. None knows a problem, and none says how to repair the design.
  */
 import { joinWithAnd } from '@quorum/util';
-import { isEqual } from 'es-toolkit';
+import { isEqual, partition, uniq } from 'es-toolkit';
 import { findContract } from '../contracts.ts';
 import { endsFlow } from '../notation/branches.ts';
 import { isLocalTable } from '../notation/memory.ts';
 import { getTable, listColumns } from '../notation/names.ts';
-import { flattenStatements, isIncrement, isTableStatement, type StatementOf } from '../notation/syntax.ts';
+import {
+  flattenStatements,
+  isIncrement,
+  isTableStatement,
+  listExpressions,
+  listReferences,
+  type StatementOf,
+} from '../notation/syntax.ts';
 import type { Fields, Rule } from '../problem/specification.ts';
 import { restrictToInstance } from './instances.ts';
 import type { Machine } from './machine.ts';
@@ -50,6 +57,18 @@ const takesExit = ({ event: { statement, isFound } }: StatementEvent): boolean =
 
 const isSameWork = ({ attempt: a }: TraceEvent, { attempt: b }: TraceEvent): boolean =>
   a !== b && a?.work === b?.work;
+
+/** Whether anything later in the flow can depend on a read. Calls and messages take names without listing them. */
+function isResultUsed({ event: { statement }, attempt }: Read): boolean {
+  const all = flattenStatements(attempt?.flow.statements ?? []);
+  const later = all.slice(all.indexOf(statement) + 1);
+  const names = listReferences('name', later.flatMap(listExpressions));
+  return (
+    statement.exit !== undefined ||
+    statement.outputs.some(({ name }) => names.includes(name)) ||
+    later.some(({ verb }) => ['if', 'loop', 'call', 'send', 'lease'].includes(verb))
+  );
+}
 
 class CauseFinder {
   readonly #machine: Machine;
@@ -320,7 +339,12 @@ class CauseFinder {
 
   /** A run reads, something else changes the result, and the run then acts as if it hadn't. */
   #findOutdatedCheck(kind?: 'fill cache'): Cause | undefined {
-    for (const read of this.#events.filter(isRead)) {
+    // A harmless race can come before the one that matters, so the runs that the rule looks at are tried first.
+    const reads = partition(
+      this.#events.filter(isRead).filter((read) => kind || isResultUsed(read)),
+      (read) => this.#observed.some(({ attempt }) => attempt === read.attempt),
+    ).flat();
+    for (const read of reads) {
       const change = this.#listChanges(read).find(({ index }) => index > read.index);
       if (!change) continue;
       const later = this.#events.filter((one) => {
@@ -507,6 +531,26 @@ class CauseFinder {
           : `This reply breaks the requirement, and is based on ${steps.length > 1 ? 'steps' : 'step'} ${joinWithAnd(steps.map(String))}.`,
     };
   }
+}
+
+/** Lists the events that explain a cause: those that it cites, the reads behind their writes, and the faults. */
+export function listDecisiveEvents(
+  { at, cited }: Cause,
+  { events, observed }: Relevance,
+  disturbances: readonly TraceEvent[],
+): TraceEvent[] {
+  const listEarlier = ({ attempt, index }: TraceEvent) =>
+    events.filter(isStatementEvent).filter((one) => one.attempt === attempt && one.index < index);
+  const reads = [at, ...cited]
+    .filter(isTableWrite)
+    .flatMap(
+      (write) =>
+        listEarlier(write).findLast((one) => isRead(one) && findTableName(one) === findTableName(write)) ??
+        [],
+    );
+  const decisive = uniq([at, ...cited, ...reads, ...disturbances]);
+  // One or two steps say too little without what led to them and what came of them.
+  return decisive.length > 2 ? decisive : [...decisive, ...listEarlier(at).slice(-1), ...observed.slice(-1)];
 }
 
 /** Returns undefined if nothing in the trace stands out. */

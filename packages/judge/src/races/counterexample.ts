@@ -14,7 +14,7 @@ import type {
   TestFailure,
   VerdictWarning,
 } from '../verdict.ts';
-import { findCause } from './cause.ts';
+import { findCause, listDecisiveEvents } from './cause.ts';
 import type { StoredData } from './layout.ts';
 import type { Machine } from './machine.ts';
 import type { Move } from './move.ts';
@@ -598,6 +598,14 @@ export function describeRun(
   }));
 }
 
+function markIfDecisive(told: ToldStep, decisive: readonly TraceEvent[]): ToldStep {
+  const event = told.events.find((one) => decisive.includes(one))?.event;
+  if (!event) return told;
+  const hasRow = event.kind === 'statement' && isTableStatement(event.statement) && event.isFound;
+  const values = hasRow ? formatFields(event.values ?? {}).slice(1, -1) : '';
+  return { ...told, step: { ...told.step, isDecisive: true, ...(values ? { values } : {}) } };
+}
+
 export function describeViolation(violation: Violation): TestFailure {
   const { scenario, machine, broken, before, moves, later } = violation;
   const narrator = new Narrator(machine);
@@ -611,7 +619,10 @@ export function describeViolation(violation: Violation): TestFailure {
   const relevant = new Set(relevance.events);
   const cited = cause ? [cause.at, ...cause.cited] : [];
   const shown = trace.filter((one) => cited.includes(one) || (told.has(one) && relevant.has(one)));
-  const steps = introduceLaterSteps(narrator.describeAll(shown), scenario);
+  const decisive = cause ? listDecisiveEvents(cause, relevance, disturbances) : [];
+  const steps = introduceLaterSteps(narrator.describeAll(shown), scenario).map((one) =>
+    markIfDecisive(one, decisive),
+  );
   const getNumber = (one: TraceEvent) => steps.findIndex(({ events }) => events.includes(one)) + 1;
   const foldedSteps = [...told].flatMap((one) => {
     const step = !relevant.has(one) && narrator.describe(one);
@@ -642,6 +653,7 @@ function describeLateTimers({ machine, before, moves }: Violation): Counterexamp
   return machine.listLateTimers(world).map(({ text, line }) => ({
     text: `\`${text}\` has a row to pick up, but its next tick can be a whole period away, which is after this check.`,
     line,
+    isDecisive: true,
   }));
 }
 

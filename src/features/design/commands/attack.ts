@@ -90,6 +90,14 @@ export const attackActionHandlers: ActionHandlers<typeof attackActions, DesignSe
     run: async ({ args }, context) =>
       buildSubmissionReply(await requireSubmission(args.submissionId, context), context),
   },
+  trace: {
+    policy: allowAll,
+    ackMode: 'private',
+    run: async ({ args }, context) =>
+      buildSubmissionReply(await requireSubmission(args.submissionId, context), context, {
+        showsAllSteps: true,
+      }),
+  },
 };
 
 export const attackEndpoints = defineEndpoints<AttackApi, DesignServices>({

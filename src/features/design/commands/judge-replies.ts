@@ -1,7 +1,8 @@
 /** The private replies of `/design submit` and its buttons. */
 
 import { findHintTopic, listRejectionHints } from '@quorum/judge/hints';
-import { describeDeepCheck, formatVerdictTitle } from '@quorum/judge/report';
+import { LOST_LINE_BREAKS_MESSAGE } from '@quorum/judge/notation';
+import { canAbridge, describeDeepCheck, formatVerdictTitle } from '@quorum/judge/report';
 import { capitalize, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import {
@@ -233,10 +234,38 @@ function formatProblemLine(problem: JudgedProblemSummary): string {
 }
 
 /** Presents a submission's verdict. If it no longer passes, this says so, and gives the later verdict instead. */
-const buildShownVerdictBlocks = async (submission: DesignSubmission, context: DesignContext) => [
-  ...(isNoLongerPassing(submission) ? [text(`**${NO_LONGER_PASSES_EXPLANATION}**`)] : []),
-  ...(await buildVerdictBlocks(getShownVerdict(submission), context)),
-];
+async function buildShownVerdictBlocks(
+  submission: DesignSubmission,
+  context: DesignContext,
+  showsAllSteps = false,
+): Promise<MessageBlock[]> {
+  const verdict = getShownVerdict(submission);
+  // An assistant needs every step to explain the verdict, and its arguments can have line breaks.
+  const isAssistant = context.channelRef.platform === 'mcp';
+  const isAbridged = !showsAllSteps && !isAssistant && canAbridge(verdict);
+  return [
+    ...(isNoLongerPassing(submission) ? [text(`**${NO_LONGER_PASSES_EXPLANATION}**`)] : []),
+    ...(await buildVerdictBlocks(verdict, context, {
+      designText: submission.text,
+      decisiveSteps: isAbridged ? 'only' : 'first',
+    })),
+    ...(isAbridged
+      ? [
+          buttons({
+            action: attackActions.trace.id({ submissionId: submission.id }),
+            label: 'Show all steps',
+          }),
+        ]
+      : []),
+    ...(!isAssistant && verdict.errors[0]?.message === LOST_LINE_BREAKS_MESSAGE
+      ? [
+          text(
+            `Press **${EDIT_LABEL}** and paste your design into the form, which keeps line breaks, or upload it as a file.`,
+          ),
+        ]
+      : []),
+  ];
+}
 
 export async function buildBriefReply(target: ResolvedTarget, context: DesignContext): Promise<Reply> {
   await recheckSolutions(context, target);
@@ -366,7 +395,7 @@ const buildAttackOfferBlocks = ({ id, verdict }: DesignSubmission): MessageBlock
 
 /**
  * With `showsText`, the reply includes the design, for a submission that the learner has not just written. With
- * `offersAttack`, it holds back the counterexample.
+ * `offersAttack`, it holds back the counterexample. Without `showsAllSteps`, a long race has only its decisive steps.
  */
 export async function buildSubmissionReply(
   submission: DesignSubmission,
@@ -374,8 +403,14 @@ export async function buildSubmissionReply(
   {
     showsText = false,
     offersAttack = false,
+    showsAllSteps = false,
     notice = [],
-  }: { showsText?: boolean; offersAttack?: boolean; notice?: readonly MessageBlock[] } = {},
+  }: {
+    showsText?: boolean;
+    offersAttack?: boolean;
+    showsAllSteps?: boolean;
+    notice?: readonly MessageBlock[];
+  } = {},
 ): Promise<Reply> {
   const { id } = submission;
   const verdict = getShownVerdict(submission);
@@ -418,7 +453,7 @@ export async function buildSubmissionReply(
   return privateReply(
     ...(offersAttack
       ? buildAttackOfferBlocks(submission)
-      : await buildShownVerdictBlocks(submission, context)),
+      : await buildShownVerdictBlocks(submission, context, showsAllSteps)),
     ...(verdict.verdict === 'not-judged' && !hasMistakes ? buildSizingOnlyBlocks(target) : []),
     ...(isAccepted && status === 'solved-with-help' ? [text(SOLVED_WITH_HELP_EXPLANATION)] : []),
     ...(isProof

@@ -2,7 +2,7 @@
 
 import { type Brief, type BriefSection, listBriefSections } from '@quorum/judge/notation';
 import { formatReadback, type ReadbackSection } from '@quorum/judge/readback';
-import { describeVerdict } from '@quorum/judge/report';
+import { describeVerdict, type VerdictTextOptions } from '@quorum/judge/report';
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
 import { footnote, heading, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
 import { offerPlayable } from '../../../chat/request-context.ts';
@@ -77,8 +77,9 @@ export const buildBriefBlocks = (brief: Brief): MessageBlock[] =>
 export async function buildVerdictBlocks(
   verdict: Verdict,
   services: WorkerServices,
+  options: VerdictTextOptions = {},
 ): Promise<MessageBlock[]> {
-  const { title, paragraphs, note } = describeVerdict(verdict);
+  const { title, paragraphs, note } = describeVerdict(verdict, { decisiveSteps: 'first', ...options });
   const blocks = [
     heading(title),
     ...paragraphs.map(buildJudgeText),

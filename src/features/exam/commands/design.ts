@@ -34,7 +34,9 @@ const formatList = (title: string, items: readonly string[]) =>
 
 async function buildDesignExamReply(exam: DesignExam, context: ExamContext): Promise<Reply> {
   const { status, task, submission, notice } = exam;
-  const verdictBlocks = submission ? await buildVerdictBlocks(submission.verdict, context) : [];
+  const verdictBlocks = submission
+    ? await buildVerdictBlocks(submission.verdict, context, { designText: submission.text })
+    : [];
   const noticeBlocks = notice ? [text(notice)] : [];
   if (status !== 'open' || !task)
     return privateReply(

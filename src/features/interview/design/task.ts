@@ -28,6 +28,7 @@ import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import {
   buildBriefBlocks,
+  buildJudgeText,
   buildVerdictBlocks,
   createDesignRunConfig,
   type DesignSubmission,
@@ -223,7 +224,7 @@ export async function checkCandidateDesign(
 
 const buildMistakeBlocks = (designText: string, mistakes: readonly NotationError[]): MessageBlock[] => [
   code(designText),
-  text(formatNotationErrors(mistakes)),
+  buildJudgeText(formatNotationErrors(mistakes, designText)),
   buttons(NOTATION_BUTTON),
 ];
 

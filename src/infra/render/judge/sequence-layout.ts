@@ -46,7 +46,7 @@ export function layoutSequence({
   const headerBottom = layoutDesignHeader(draft, {
     headline: sanitizeLabel(headline, MAX_TEXT_LENGTH),
     maxLines: Infinity,
-    subtitle: `Each number is a step of the counterexample.${isPartial ? ' The first are left out.' : ''}`,
+    subtitle: `Each number is a step of the counterexample.${isPartial ? ' Some are left out.' : ''}`,
     badge: { text: isDeep ? '✗ Deep check' : '✗ Rejected', tone: 'bad' },
   });
   const top = layoutParticipants(draft, participants, getX, columnWidth, headerBottom + 24);

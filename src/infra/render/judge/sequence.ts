@@ -2,14 +2,14 @@
 
 import type { CounterexampleStep, SequenceEvent, Verdict } from '@quorum/judge/verdict';
 import { joinWithAnd } from '@quorum/util';
-import { uniq } from 'es-toolkit';
+import { partition, uniq } from 'es-toolkit';
 
 export interface SequenceView {
   readonly headline: string;
   /** The lifelines from left to right. */
   readonly participants: readonly string[];
   readonly rows: readonly SequenceRow[];
-  /** The first steps are left out for lack of room. */
+  /** Some steps are left out for lack of room. */
   readonly isPartial: boolean;
   /** Deep check found the counterexample, so the design is not rejected. */
   readonly isDeep?: true;
@@ -17,7 +17,8 @@ export interface SequenceView {
 }
 
 /** `number` is that of the step in the verdict's list, starting at 1. */
-export type SequenceRow = SequenceEvent & Pick<CounterexampleStep, 'cause'> & { readonly number: number };
+export type SequenceRow = SequenceEvent &
+  Pick<CounterexampleStep, 'cause' | 'isDecisive'> & { readonly number: number };
 
 /** More rows would make the image too tall to read in chat. The verdict's text still lists every step. */
 const MAX_ROWS = 24;
@@ -51,23 +52,29 @@ export function buildSequenceView({ headline, counterexample, isDeep }: Verdict)
 }
 
 /** The step at which things went wrong has a row even if it is no arrow, such as an `if`. */
-function toRow({ text, event, cause }: CounterexampleStep, index: number): SequenceRow[] {
+function toRow(step: CounterexampleStep, index: number): SequenceRow[] {
+  const { text, cause, values, isDecisive } = step;
+  const event = step.event && {
+    ...step.event,
+    isDecisive,
+    label: values ? `${step.event.label} (${values})` : step.event.label,
+  };
   const number = index + 1;
   if (!cause) return event ? [{ ...event, number }] : [];
   const shown = event ?? { kind: 'time', label: removeBackticks(text) };
   return [{ ...shown, number, cause: removeBackticks(cause) }];
 }
 
-/** Keeps the step at which things went wrong, and as many of the last steps as fit. */
+/** Keeps the step at which things went wrong, the other decisive ones, and as many of the last steps as fit. */
 function selectRows(rows: readonly SequenceRow[]): SequenceRow[] {
   let room = MAX_ROWS - (rows.some(({ cause }) => cause) ? 2 : 0);
-  return rows
-    .toReversed()
+  const kept = partition(rows.toReversed(), ({ isDecisive }) => isDecisive === true)
+    .flat()
     .filter(({ label, cause }) => {
       room -= 1 + Math.floor(label.length / CHARACTERS_PER_LINE) / 2;
       return room >= 0 || cause;
-    })
-    .reverse();
+    });
+  return rows.filter((row) => kept.includes(row));
 }
 
 /** A step inside the design names the client that caused it, so that color is not the only way to tell. */

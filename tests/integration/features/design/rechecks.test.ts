@@ -41,7 +41,7 @@ async function saveSolution(text = ASYNC_REPLICA_DESIGN, overrides = {}): Promis
 }
 const readListLine = async () => /`payments`: (.*)/.exec(await ana.runCommand('/design submit'))?.[1];
 const NOTICE =
-  /no longer passes\. The problem stays solved.*Rejected by the Races test.*\n1\. .*Sequence diagram/s;
+  /no longer passes\. The problem stays solved.*Rejected by the Races test.*Step 5:.*where it goes wrong.*Sequence diagram/s;
 
 it('says that a solution no longer passes, and why, until another design does', async () => {
   await saveSolution();

@@ -10,7 +10,12 @@ import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import { BOOKING_DRAWING } from '../../../support/drawings.ts';
-import { BAD_DESIGNS, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
+import {
+  BAD_DESIGNS,
+  LOST_CHARGE_DESIGN,
+  RIGHT_DESIGN,
+  SAME_DOOR_DESIGN,
+} from '../../../support/judged-designs.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 /** These tests drive `/design submit` as a user would. The judge is real, and images are stubbed. */
@@ -79,6 +84,20 @@ it.each(listTutorialIds().slice(0, 1))('gives %s a status', async (id) => {
 it.each(BAD_DESIGNS)('explains %s and keeps the text', async (_kind, text, message) => {
   expect(await submit(text)).toMatch(message);
   expect(getDraft()).toBe(text);
+});
+
+it('leads a long race with its decisive steps, and lists the rest on request', async () => {
+  expect(await submit(SAME_DOOR_DESIGN, 'amazon-locker')).toContain('Try to break it yourself');
+  const lead = await ana.press('Show the steps');
+  expect(lead.match(/(?<=Step )\d+/g)).toEqual(['12', '14', '15', '16']);
+  expect(lead).toMatch(/door = 1.*door = 1.*Step 16.*where it goes wrong/s);
+  expect(lead).not.toContain('\n1. ');
+  expect(await ana.press('Show all steps')).toMatch(/\n1\. .*\n20\. /s);
+});
+
+it('quotes a faulty line, and points to the form if the line breaks were lost', async () => {
+  expect(await submit(RIGHT_DESIGN.replace('send', 'sennd'))).toContain('You wrote: `sennd to charges`');
+  expect(await submit(RIGHT_DESIGN.replaceAll('\n', ' '))).toMatch(/line breaks were lost.*into the form/s);
 });
 
 it('says which deep dives are judged', async () => {

@@ -69,3 +69,10 @@ it('always draws the step at which things went wrong, even an early one that is 
     'This is where it goes wrong. The run takes this exit.',
   );
 });
+
+it('keeps an early decisive step, and shows its values', () => {
+  const step = { text: 'A step.', event: { kind: 'read', from: 'api', to: 'db', label: 'select doors' } };
+  const counterexample = [{ ...step, isDecisive: true, values: 'door = 1' }, ...Array(40).fill(step)];
+  const view = buildSequenceView({ headline: 'It fails.', counterexample } as unknown as Verdict)!;
+  expect(view.rows[0]).toMatchObject({ number: 1, label: 'select doors (door = 1)' });
+});

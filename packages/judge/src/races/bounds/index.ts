@@ -181,7 +181,10 @@ export function searchVariants(
         findFailure(variant.parts ?? []) ?? {
           ...failure,
           headline: `${failure.headline} ${variant.change}`.trim(),
-          counterexample: [...failure.counterexample, ...variant.reasons],
+          counterexample: [
+            ...failure.counterexample,
+            ...variant.reasons.map((step) => ({ ...step, isDecisive: true })),
+          ],
         }
       );
     }
