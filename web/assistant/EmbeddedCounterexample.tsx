@@ -3,11 +3,9 @@ import type { PlayableCounterexample } from '../../src/features/design/api.ts';
 import { ORIGIN_LABELS } from '../../src/features/design/browser.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { CounterexamplePlayback } from '../judge/CounterexamplePlayer.tsx';
-import { useMediaQuery } from '../lib/media-query.ts';
 
 export function EmbeddedCounterexample(props: PlayableCounterexample) {
   const { verdict, origin } = props;
-  const isNarrow = useMediaQuery('(width < 500px)');
   return (
     <section className="counterexample-player">
       <header>
@@ -19,8 +17,7 @@ export function EmbeddedCounterexample(props: PlayableCounterexample) {
           <InlineCode text={verdict.requirement ? `Requirement: ${verdict.requirement}` : verdict.headline} />
         </p>
       </header>
-      {/* A diagram that zooms would keep the wheel from scrolling the conversation. */}
-      <CounterexamplePlayback {...props} picture={{ maxBoxes: isNarrow ? 3 : 6 }} />
+      <CounterexamplePlayback {...props} />
     </section>
   );
 }

@@ -37,7 +37,14 @@ import {
   renameComponents,
   useClipboard,
 } from './clipboard.ts';
-import { type CallEdgeRoute, type DesignOutline, formatPath, NODE_SIZE } from './layout.ts';
+import {
+  type CallEdgeRoute,
+  type DesignOutline,
+  formatPath,
+  measureLabel,
+  NODE_SIZE,
+  shortenLabel,
+} from './layout.ts';
 import { measureNote, NoteEditorContext, NoteNode, type NoteNodeType } from './NoteNode.tsx';
 import { useWhiteboard } from './useWhiteboard.ts';
 
@@ -81,9 +88,9 @@ const NODE_TYPES = { component: ComponentNode, note: NoteNode };
 const EDGE_TYPES = { call: CallEdge };
 const MULTIPLE_SELECTION_KEYS = ['Shift', 'Control', 'Meta'];
 /**
- * At the readable zoom, text of 13 px appears at 11 px. The view goes below it only when the user asks, as far as the
- * whole zoom if that keeps every box in view after an edit, or as far as the following zoom to keep up with all that
- * another person draws.
+ * At the readable zoom, text of 13 px appears at 11 px. The view of boxes that the user has arranged goes below it only
+ * on request, as far as the whole zoom if that keeps every box in view after an edit, or as far as the following zoom to
+ * keep up with all that another person draws.
  */
 const ZOOM = { min: 0.1, following: 0.5, whole: 0.7, readable: 0.85, fit: 1.15, max: 2 };
 /** In pixels. The controls are at the bottom. */
@@ -224,7 +231,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
         type: 'call',
         source: getComponentId(from),
         target: getComponentId(to),
-        label: activeLabel || labels[i],
+        label: activeLabel ? shortenLabel(activeLabel) : labels[i],
         selected,
         className: `${async ? 'async' : ''} ${emphasis}`,
         ariaLabel: `Call from ${from} to ${to}`,
@@ -250,7 +257,13 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   };
   const fitView = (minZoom: number) => {
     if (rects.length === 0 || width === 0) return;
-    const bounds = measureBounds(rects);
+    const bounds = measureBounds([
+      ...rects,
+      ...routes.flatMap(({ corners }) => corners.map((corner) => ({ ...corner, width: 0, height: 0 }))),
+      ...routes.flatMap(({ labelPosition }, i) =>
+        labelPosition ? measureLabel(labels[i] ?? '', labelPosition) : [],
+      ),
+    ]);
     if (isStatic)
       return void flow.setViewport(getViewportForBounds(bounds, width, height, ZOOM.min, 1, STATIC_PADDING));
     const viewport = getViewportForBounds(bounds, width, height, minZoom, ZOOM.fit, VIEW_PADDING);
@@ -259,11 +272,19 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   };
   // Someone who watches another person draw follows the whole drawing as it grows.
   const followedBounds = isReadOnly && rects.length > 0 && JSON.stringify(measureBounds(rects));
-  const fitReadably = useEffectEvent(() => fitView(isReadOnly ? ZOOM.following : ZOOM.readable));
+  // The boxes of a stress test have figures and switches, which must stay large enough to read and press.
+  const showsAll = !board.isArranged && !design.components.some(({ stress }) => stress);
+  const fitReadably = useEffectEvent(() =>
+    fitView(showsAll ? ZOOM.min : isReadOnly ? ZOOM.following : ZOOM.readable),
+  );
   const fitKey = [width, height, flow.viewportInitialized, fitRequestCount, followedBounds].join();
   useEffect(() => {
     if (fitKey) fitReadably();
   }, [fitKey]);
+  const followedLayout = !board.isArranged && board.layout;
+  useEffect(() => {
+    if (followedLayout) fitReadably();
+  }, [followedLayout]);
 
   /** @param anchor A box that should stay in view too, if the text stays readable. */
   const revealNewNodes = useEffectEvent((oldIds: readonly string[], anchor?: DiagramPoint) => {
@@ -276,6 +297,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
       );
     });
     if (hidden.length === 0 || width === 0 || isReadOnly) return;
+    if (showsAll) return fitReadably();
     if (doesAllFit()) return fitView(ZOOM.whole);
     if (hidden.length > 1 || !hidden[0]) return fitReadably();
     const { position } = hidden[0];
@@ -296,12 +318,6 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     revealNewNodes(shownNodeIds.current.split(','), findService());
     shownNodeIds.current = nodeIds;
   }, [nodeIds]);
-  // The component at which a step is played comes into view, just as a new one does.
-  const activeName = design.components.find(({ activity }) => activity?.label)?.name;
-  useEffect(() => {
-    if (activeName)
-      revealNewNodes(shownNodeIds.current.split(',').filter((id) => id !== getComponentId(activeName)));
-  }, [activeName]);
 
   const applyChanges = (changes: Iterable<NodeChange<CanvasNode> | EdgeChange<CallEdgeType>>) => {
     const ids = new Set(latestSelectedIds.current);
@@ -319,8 +335,10 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     setDragged(isDragging ? moved : NOTHING_DRAGGED);
     if (!isDragging)
       board.change(
-        new Map(names.map((name) => [name, moved.get(getComponentId(name)) ?? getPosition(name)])),
         board.savedNotes.map((note) => ({ ...note, ...moved.get(getNoteId(note.id)) })),
+        new Map(
+          [...moved].flatMap(([id, position]) => (findName(id) ? [[findName(id), position] as const] : [])),
+        ),
       );
   };
 
@@ -335,7 +353,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     const { x, y, zoom } = flow.getViewport();
     const center = { x: (width / 2 - x) / zoom - NODE_SIZE.width / 2, y: (height / 2 - y) / zoom };
     const id = createRequestId();
-    board.change(positions, [
+    board.change([
       ...board.savedNotes,
       { id, text: '', ...(position ?? findFreePlace(toBox(center), rects)) },
     ]);
@@ -345,7 +363,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   const editNote = (nodeId: string | undefined) => {
     const note = notes.find(({ id }) => getNoteId(id) === nodeId);
     if (!note || isReadOnly || note.id === editedNoteId) return;
-    board.change(positions);
+    board.change(board.savedNotes);
     setEditedNoteId(note.id);
   };
   const noteEditor = {
@@ -361,10 +379,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   const removeSelected = () => {
     const selected = listSelected();
     if (selected.notes.length > 0)
-      board.change(
-        positions,
-        board.savedNotes.filter((note) => !selected.notes.includes(note)),
-      );
+      board.change(board.savedNotes.filter((note) => !selected.notes.includes(note)));
     if (selected.names.length > 0 || selected.hasCalls) onEdit?.({ type: 'remove', names: selected.names });
     select([]);
     // The focused element is about to disappear, and the shortcut for Undo must keep working.
@@ -392,10 +407,10 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     const place = findFreePlace(bounds, rects);
     const shift = ({ x, y }: DiagramPoint) => ({ x: x + place.x - bounds.x, y: y + place.y - bounds.y });
     const newNotes = clipping.notes.map((note) => ({ ...note, ...shift(note), id: createRequestId() }));
-    board.change(new Map(components.map((one) => [one.name, shift(one)])), [
-      ...board.savedNotes,
-      ...newNotes,
-    ]);
+    board.change(
+      [...board.savedNotes, ...newNotes],
+      new Map(components.map((one) => [one.name, shift(one)])),
+    );
     select([
       ...components.map(({ name }) => getComponentId(name)),
       ...newNotes.map(({ id }) => getNoteId(id)),

@@ -58,22 +58,15 @@ export function findFreePlace(wanted: DiagramRect, obstacles: readonly DiagramRe
  *
  * @param saved The whiteboard's positions, which always win.
  * @param shown Where the components were before the latest edit.
- * @param layout It is used if the design has little in common with `saved` and `shown`.
  */
 export function placeComponents(
   design: DesignOutline,
   saved: Positions,
   shown: Positions,
-  layout: DesignLayout,
   notes: readonly DiagramRect[],
 ): Positions {
   const names = design.components.map(({ name }) => name);
   const newNames = names.filter((name) => !saved.has(name) && !shown.has(name));
-  const isNewDesign =
-    !names.some((name) => saved.has(name)) &&
-    (shown.size === 0 || newNames.length > Math.max(1, names.length / 2));
-  if (isNewDesign) return placeLayout(design, layout, notes);
-
   const placed = new Map([...saved].filter(([name]) => names.includes(name)));
   const place = (name: string, wanted: DiagramPoint) =>
     placed.set(name, findFreePlace(toBox(wanted), [...[...placed.values()].map(toBox), ...notes]));
@@ -98,7 +91,11 @@ export function placeComponents(
 }
 
 /** Returns the positions of an automatic layout, except that a box moves aside for a note. */
-function placeLayout(design: DesignOutline, layout: DesignLayout, notes: readonly DiagramRect[]): Positions {
+export function placeLayout(
+  design: DesignOutline,
+  layout: DesignLayout,
+  notes: readonly DiagramRect[],
+): Positions {
   const boxes = layout.nodePositions.map(toBox);
   for (const [i, box] of boxes.entries())
     if (notes.some((note) => doOverlap(box, note)))

@@ -59,6 +59,9 @@ export interface DesignGraph {
   }[];
 }
 
+export const shortenLabel = (label: string): string =>
+  label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label;
+
 export function toDesignGraph(design: DesignOutline): DesignGraph {
   const findIndex = (name: string) => design.components.findIndex((component) => component.name === name);
   return {
@@ -66,7 +69,7 @@ export function toDesignGraph(design: DesignOutline): DesignGraph {
     edges: design.calls.map(({ from, to, label }) => ({
       sourceIndex: findIndex(from),
       targetIndex: findIndex(to),
-      label: label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label,
+      label: shortenLabel(label),
     })),
   };
 }

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { EMPTY_WHITEBOARD, type Whiteboard, type WhiteboardNote } from '../../src/lib/drafts.ts';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
-import { listPositionsToSave, type Positions, placeComponents } from './arrangement.ts';
+import { listPositionsToSave, type Positions, placeComponents, placeLayout } from './arrangement.ts';
 import { type DesignOutline, layOutGraph, toDesignGraph } from './layout.ts';
 import { measureNote } from './NoteNode.tsx';
 
@@ -15,8 +15,8 @@ interface HistoryEntry {
 }
 
 /**
- * Holds the positions and notes of a diagram. Until the design or the whiteboard is edited, the diagram follows the
- * automatic layout for `layoutWidth`. From then on, boxes stay where they are.
+ * Holds the positions and notes of a diagram. Until the user places a box, no positions are saved, and the diagram
+ * follows the automatic layout for `layoutWidth`. From then on, boxes stay where they are.
  *
  * @param layoutWidth In pixels. It is undefined while the canvas hasn't been shown.
  */
@@ -35,17 +35,20 @@ export function useWhiteboard(
   );
   const notes = useMemo(() => value.notes.map(measureNote), [value.notes]);
 
-  const [firstDesignJson] = useState(designJson);
-  const shown = useRef({ positions: NO_POSITIONS, isEdited: false });
+  const isArranged = design.components.some(({ name }) => value.positions.some((one) => one.name === name));
+  const shown = useRef(NO_POSITIONS);
   const positions = useMemo(() => {
+    if (!isArranged) return placeLayout(design, layout, notes);
     const saved = new Map(value.positions.map(({ name, x, y }) => [name, { x, y }]));
-    const isEdited = shown.current.isEdited || designJson !== firstDesignJson;
-    return placeComponents(design, saved, isEdited ? shown.current.positions : NO_POSITIONS, layout, notes);
-  }, [design, designJson, firstDesignJson, value.positions, layout, notes]);
+    return placeComponents(design, saved, shown.current, notes);
+  }, [design, isArranged, value.positions, layout, notes]);
 
   const remember = useEffectEvent((placed: Positions) => {
-    shown.current = { positions: placed, isEdited: shown.current.isEdited || designJson !== firstDesignJson };
-    if ([...placed.keys()].some((name) => !value.positions.some((saved) => saved.name === name)))
+    shown.current = placed;
+    if (
+      isArranged &&
+      [...placed.keys()].some((name) => !value.positions.some((saved) => saved.name === name))
+    )
       binding?.onAutoPlace?.(listPositionsToSave(placed, value.positions));
   });
   const isShown = layoutWidth !== undefined;
@@ -55,22 +58,30 @@ export function useWhiteboard(
 
   const history = useRef<Record<'undo' | 'redo', HistoryEntry[]>>({ undo: [], redo: [] });
   const current: Whiteboard = {
-    positions: listPositionsToSave(positions, value.positions),
+    positions: isArranged ? listPositionsToSave(positions, value.positions) : value.positions,
     notes: value.notes,
   };
 
-  /** Saves new positions for some components, and a new list of notes, as one step that can be undone. */
-  function change(moved: Positions, newNotes: readonly WhiteboardNote[] = value.notes) {
+  function saveStep(changed: Partial<Whiteboard>) {
     const undo = [...history.current.undo, { whiteboard: current, designJson }].slice(-MAX_UNDO_STEPS);
     history.current = { undo, redo: [] };
-    onChange({
-      positions: listPositionsToSave(new Map([...positions, ...moved]), value.positions),
+    onChange({ ...current, ...changed });
+  }
+
+  /** Saves a new list of notes, and new positions for some components, as one step that can be undone. */
+  function change(newNotes: readonly WhiteboardNote[], moved = NO_POSITIONS) {
+    saveStep({
       notes: newNotes,
+      ...(moved.size > 0 && {
+        positions: listPositionsToSave(new Map([...positions, ...moved]), value.positions),
+      }),
     });
   }
 
   return {
     layout,
+    /** Whether the user has placed a box since the last automatic layout. */
+    isArranged,
     positions,
     notes,
     /** The notes without their measurements, as `change` takes them. */
@@ -78,7 +89,7 @@ export function useWhiteboard(
     change,
     /** Replaces the notes as part of the previous step. */
     amendNotes: (newNotes: readonly WhiteboardNote[]) => onChange({ ...current, notes: newNotes }),
-    layOut: () => change(placeComponents(design, NO_POSITIONS, NO_POSITIONS, layout, notes)),
+    layOut: () => saveStep({ positions: [] }),
     /** Returns false if there is no such step, or if the text was edited after it, so that the text's history goes first. */
     travel(direction: 'undo' | 'redo'): boolean {
       const entry = history.current[direction].at(-1);

@@ -1,3 +1,4 @@
+import { createFollowUpStarter } from '@quorum/judge/notation';
 import { Eye } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
@@ -75,7 +76,9 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
   const { id: interviewId, acceptsDesign, submission } = room;
   const brief = useStableValue(room.brief);
   const draft = useSyncedDraft(getInterviewDraftName(interviewId));
-  const text = draft.text ?? room.draft.text;
+  const draftText = draft.text ?? room.draft.text;
+  const isUnedited = acceptsDesign && draftText.trim() === submission?.text.trim();
+  const text = brief && isUnedited ? createFollowUpStarter(brief, draftText) : draftText;
   const diagram = useSequenceDiagram(submission);
   const [message, setMessage] = useState<string>();
   const isOver = room.clock.status === 'over';

@@ -92,8 +92,8 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
           <FlowDiagram
             brief={brief}
             design={design}
-            focus={step && { step }}
-            picture={{ maxBoxes: width < TWO_COLUMNS_MIN_WIDTH ? 2 : 6 }}
+            focus={step && { step, steps }}
+            picture={width < TWO_COLUMNS_MIN_WIDTH ? { maxBoxes: 2, isOneRow: true } : { maxBoxes: 6 }}
           />
           <StoredValues
             design={design}

@@ -1,5 +1,6 @@
 /** The dialog in which a line is chosen and then edited. Whatever it does is an edit of the design's text. */
 
+import { describeComponent } from '@quorum/judge/catalog';
 import {
   addDeclaration,
   addMissingConsumers,
@@ -22,6 +23,7 @@ import {
 import { type Brief, type FlowDesign, readFlowDesign } from '@quorum/judge/notation';
 import { useMemo, useState } from 'react';
 import { Dialog } from '../components/Dialog.tsx';
+import { InlineCode } from '../components/InlineCode.tsx';
 import { LineFormView } from './LineFormView.tsx';
 
 const DRAFTERS = {
@@ -38,8 +40,8 @@ export type BuilderTask =
       readonly kind: keyof typeof DRAFTERS;
       /** Offers only the lines that concern this component or third party. */
       readonly target?: string;
-      /** Skips the choice of a line. */
-      readonly line?: string;
+      /** Declares this component, which the design only implies, so that it can have a size. */
+      readonly sized?: FlowDesign['components'][number];
     };
 
 interface BuilderDialogProps {
@@ -55,7 +57,10 @@ interface BuilderDialogProps {
 
 export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose }: BuilderDialogProps) {
   const entry = task.kind === 'edit' ? task.entry : undefined;
-  const [chosenLine, setChosenLine] = useState(task.kind === 'edit' ? task.entry.text : task.line);
+  const sized = task.kind === 'edit' ? undefined : task.sized;
+  const [chosenLine, setChosenLine] = useState(
+    sized ? `${sized.name}: ${describeComponent(sized)}` : entry?.text,
+  );
   const stepFlow = task.kind === 'step' ? flow : undefined;
   const line = entry?.line ?? (stepFlow ? findLineForStep(text, stepFlow) : 1);
   const context = useMemo(() => ({ brief, design, line }), [brief, design, line]);
@@ -87,7 +92,11 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
   const isWanted = ({ target }: Draft | PatternDraft) =>
     task.kind === 'edit' || !task.target || target === task.target;
   return (
-    <Dialog title={title} className="builder-dialog" onClose={onClose}>
+    <Dialog
+      title={sized ? `Set the size of ${sized.name}` : title}
+      className="builder-dialog"
+      onClose={onClose}
+    >
       {chosenLine === undefined && task.kind !== 'edit' ? (
         <DraftList
           drafts={DRAFTERS[task.kind](context).filter(isWanted)}
@@ -99,11 +108,12 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
         <LineFormView
           context={context}
           initialLine={chosenLine ?? ''}
-          saveLabel={entry ? 'Save' : 'Add'}
+          saveLabel={entry || sized ? 'Save' : 'Add'}
+          showsAdditions={sized !== undefined}
           listMistakes={listMistakes}
           onSave={(edited) => onSave(apply(edited))}
         >
-          {task.kind !== 'edit' && !task.line && (
+          {task.kind !== 'edit' && !sized && (
             <button type="button" onClick={() => setChosenLine(undefined)}>
               Back
             </button>
@@ -153,7 +163,10 @@ function DraftList({ drafts, patterns, onChoose, onChoosePattern }: DraftListPro
         {drafts.map(({ line, description }) => (
           <li key={line}>
             <button type="button" onClick={() => onChoose(line)}>
-              <code>{line}</code> {description && <span className="hint">{description}</span>}
+              <code>{line}</code>{' '}
+              <span className="hint">
+                <InlineCode text={description} />
+              </span>
             </button>
           </li>
         ))}

@@ -2,23 +2,23 @@ import './player.css';
 import { type Brief, readFlowDesign } from '@quorum/judge/notation';
 import type { Verdict } from '@quorum/judge/verdict';
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
-import { type ComponentProps, type KeyboardEvent, useEffect, useMemo, useState } from 'react';
+import { type KeyboardEvent, useEffect, useMemo, useState } from 'react';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
-import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import { useElementSize } from '../lib/element-size.ts';
 import FlowDiagram from './FlowDiagram.tsx';
 import { StoredValues } from './StoredValues.tsx';
 import { Cause } from './VerdictView.tsx';
 
 const STEP_DURATION_MS = 3000;
+/** In square pixels. With less room than this, the whole design would be too small to read. */
+const STAGE_AREA_PER_BOX = 55_000;
 
 interface PlaybackProps {
   readonly brief: Brief;
   /** The design as it was judged. */
   readonly text: string;
   readonly verdict: Verdict;
-  readonly whiteboard?: WhiteboardBinding;
-  readonly picture?: ComponentProps<typeof FlowDiagram>['picture'];
 }
 
 export default function CounterexamplePlayer({ onClose, ...props }: PlaybackProps & { onClose(): void }) {
@@ -33,9 +33,10 @@ export default function CounterexamplePlayer({ onClose, ...props }: PlaybackProp
  * Plays a counterexample on the design's diagram, beside what its stores hold after each step. Its parent needs the
  * class `counterexample-player`.
  */
-export function CounterexamplePlayback({ brief, text, verdict, whiteboard, picture }: PlaybackProps) {
+export function CounterexamplePlayback({ brief, text, verdict }: PlaybackProps) {
   const { counterexample: steps, headline } = verdict;
   const { design } = useMemo(() => readFlowDesign(brief, text), [brief, text]);
+  const [stage, { width, height }] = useElementSize<HTMLDivElement>();
   const [index, setIndex] = useState(0);
   const [wantsToPlay, setWantsToPlay] = useState(false);
   const isAtEnd = index === steps.length - 1;
@@ -114,13 +115,12 @@ export function CounterexamplePlayback({ brief, text, verdict, whiteboard, pictu
           )
         )}
       </div>
-      <div className="stage">
+      <div ref={stage} className="stage">
         <FlowDiagram
-          whiteboard={whiteboard}
           brief={brief}
           design={design}
-          focus={{ step }}
-          picture={picture}
+          focus={{ step, steps }}
+          picture={{ maxBoxes: Math.max(2, (width * height) / STAGE_AREA_PER_BOX) }}
         />
         {/* The other tests have no rows, and neither has a verdict from before they were recorded. */}
         {steps.some(({ changes }) => changes) && (

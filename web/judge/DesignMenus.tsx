@@ -132,14 +132,14 @@ export function DesignMenus({
         {implied.length > 0 && (
           <div className="toolbar">
             <span className="hint">Set the size of</span>
-            {implied.map(({ name, type }) => (
+            {implied.map((component) => (
               <button
-                key={name}
+                key={component.name}
                 type="button"
-                aria-label={`Set the size of ${name}`}
-                onClick={() => open({ kind: 'component', line: `${name}: ${type}` })}
+                aria-label={`Set the size of ${component.name}`}
+                onClick={() => open({ kind: 'component', sized: component })}
               >
-                <code>{name}</code>
+                <code>{component.name}</code>
               </button>
             ))}
           </div>

@@ -13,7 +13,7 @@ interface FlowDiagramProps {
   readonly whiteboard?: WhiteboardBinding;
   readonly focus?: DiagramFocus;
   /** Makes it a picture without controls. If the design has more boxes than this, it shows only those of the step. */
-  readonly picture?: { readonly maxBoxes: number };
+  readonly picture?: { readonly maxBoxes: number; readonly isOneRow?: boolean };
   /** Called when the user drags an arrow or deletes boxes. Without it, neither is possible. */
   onEdit?(edit: CanvasEdit): void;
 }
@@ -35,9 +35,9 @@ export default function FlowDiagram({
   )
     return <p className="panel">This design is too large to draw.</p>;
   if (picture) {
-    const shown = outline.components.length > picture.maxBoxes ? cropToStep(outline) : outline;
-    // A canvas keeps its boxes in place, so other boxes need a new one.
-    return <DesignCanvas key={shown.components.map(({ name }) => name).join()} design={shown} isStatic />;
+    const shown =
+      outline.components.length > picture.maxBoxes ? cropToStep(outline, picture.isOneRow) : outline;
+    return <DesignCanvas design={shown} isStatic />;
   }
   return <DesignCanvas design={outline} source={source} whiteboard={whiteboard} onEdit={onEdit} />;
 }

@@ -261,7 +261,6 @@ export function JudgeWorkspace({
             brief={brief}
             text={judged.text}
             verdict={playedVerdict}
-            whiteboard={whiteboard}
             onClose={() => setPlayedVerdict(undefined)}
           />
         </Suspense>

@@ -1,5 +1,4 @@
 import {
-  describePart,
   type FormContext,
   type FormField,
   type FormPart,
@@ -33,7 +32,24 @@ const SLOT_LABELS: Readonly<Record<Slot, string>> = {
   'a field': 'Field',
   'a party': 'Party',
 };
-const getSlotLabel = ({ slot }: Pick<Phrase, 'slot'>) => (slot ? SLOT_LABELS[slot] : 'Keyword');
+const getSlotLabel = ({ slot }: Pick<Phrase, 'slot'>) => (slot ? SLOT_LABELS[slot] : 'Option');
+
+/** Plain words for the choices that mean little by themselves. */
+const OPTION_LABELS: ReadonlyMap<string, string> = new Map([
+  ['(', '( start a group'],
+  ['<', 'is less than'],
+  ['<=', 'is at most'],
+  ['>', 'is more than'],
+  ['>=', 'is at least'],
+  ['!=', 'differs from'],
+  ['+', 'plus'],
+  ['-', 'minus'],
+  ['uuid ( )', 'a random UUID'],
+  ['uuidv7 ( )', 'a time-ordered UUID'],
+  ['snowflake ( )', 'a Snowflake ID'],
+  ['nextval ( )', 'the next number in a sequence'],
+  ['random ( 7 )', 'a random code'],
+]);
 
 /** What can be typed for a slot, and how to say so. */
 function describeInput(slot: Slot): { pattern: RegExp; rule: string } {
@@ -51,6 +67,8 @@ interface LineFormViewProps {
   readonly context: FormContext;
   readonly initialLine: string;
   readonly saveLabel: string;
+  /** Whether the parts that can be added are listed from the start. */
+  readonly showsAdditions?: boolean;
   /** Lists the mistakes that the design would have on this line. They don't keep it from being saved. */
   listMistakes(line: string): readonly string[];
   onSave(line: string): void;
@@ -63,6 +81,7 @@ export function LineFormView({
   context,
   initialLine,
   saveLabel,
+  showsAdditions,
   listMistakes,
   onSave,
   children,
@@ -102,7 +121,8 @@ export function LineFormView({
   function renderField(field: FormField, index: number) {
     const isTyping = typing?.index === index;
     const slot = isTyping ? typing.slot : field.slot;
-    const label = `${getSlotLabel({ slot })}${index > 0 ? ` after ${formatPhrases(fields.slice(Math.max(0, index - 2), index))}` : ''}`;
+    const before = fields.slice(Math.max(0, index - 2), index).filter(({ text }) => !/^[(),;:]$/.test(text));
+    const label = `${getSlotLabel({ slot })}${before.length > 0 ? ` after ${formatPhrases(before)}` : ''}`;
     if (slot && (isTyping || slot === 'a new name'))
       return (
         <input
@@ -135,11 +155,11 @@ export function LineFormView({
   const mistakes = typing?.isValid === false ? [describeInput(typing.slot).rule] : listMistakes(line);
   return (
     <form ref={element} className="stack" onSubmit={save}>
-      <fieldset className="slots" aria-label="Slots">
+      <fieldset className="slots" aria-label="Parts of the line">
         {fields.map(renderField)}
       </fieldset>
       <div className="toolbar">
-        <PartMenu label="Add a part" parts={additions} onChoose={change} />
+        <PartMenu label="Add a part" parts={additions} startsOpen={showsAdditions} onChoose={change} />
         <PartMenu label="Remove a part" parts={removals} onChoose={change} />
       </div>
       <div role="status">
@@ -174,7 +194,7 @@ function SlotMenu({ label, field: { text, options, typedSlots }, onChoose, onTyp
         <optgroup key={group} label={group}>
           {items.map((option) => (
             <option key={option.text} value={option.text}>
-              {formatPhrases([option])}
+              {OPTION_LABELS.get(option.text) ?? formatPhrases([option])}
             </option>
           ))}
         </optgroup>
@@ -191,19 +211,26 @@ function SlotMenu({ label, field: { text, options, typedSlots }, onChoose, onTyp
 interface PartMenuProps {
   readonly label: string;
   readonly parts: readonly FormPart[];
+  readonly startsOpen?: boolean;
   onChoose(line: string): void;
 }
 
 /** It is a list of buttons, because an arrow key on a closed `select` would apply the first part at once. */
-function PartMenu({ label, parts, onChoose }: PartMenuProps) {
+function PartMenu({ label, parts, startsOpen, onChoose }: PartMenuProps) {
   if (parts.length === 0) return null;
   return (
-    <details name="parts" className="parts">
+    <details name="parts" className="parts" open={startsOpen}>
       <summary>{label}</summary>
-      {[...Map.groupBy(parts, ({ after }) => after)].map(([after, items]) => (
-        <fieldset key={after}>
+      {[...Map.groupBy(parts, ({ after, position }) => (after ? position : 'end'))].map(([place, items]) => (
+        <fieldset key={place}>
           <legend className="hint">
-            After <code>{after}</code>
+            {place === 'end' ? (
+              'At the end'
+            ) : (
+              <>
+                After <code>{items[0]?.after}</code>
+              </>
+            )}
           </legend>
           {items.map((part) => (
             <PartButton key={part.result} part={part} onChoose={onChoose} />
@@ -215,7 +242,7 @@ function PartMenu({ label, parts, onChoose }: PartMenuProps) {
 }
 
 function PartButton({ part, onChoose }: { readonly part: FormPart } & Pick<PartMenuProps, 'onChoose'>) {
-  const description = describePart(part.label);
+  const { title, code, description } = part;
   const descriptionId = useId();
   return (
     <div className="part">
@@ -228,7 +255,7 @@ function PartButton({ part, onChoose }: { readonly part: FormPart } & Pick<PartM
           onChoose(part.result);
         }}
       >
-        <code>{part.label}</code>
+        {title} <code>{code}</code>
       </button>
       {description && (
         <span id={descriptionId} className="hint">

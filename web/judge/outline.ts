@@ -11,15 +11,18 @@ import {
 } from '@quorum/judge/notation';
 import { describeBox, type StressResult } from '@quorum/judge/stress-report';
 import type { Verdict } from '@quorum/judge/verdict';
+import { maxBy } from 'es-toolkit';
 import type { DesignOutline, OutlineComponent } from '../design/layout.ts';
 
 type Arrow = DesignOutline['calls'][number];
+type Step = Verdict['counterexample'][number];
 
 /** What stands out in the diagram: the flow that starts on a line, a step of a counterexample, or a stress test's result. */
 export type DiagramFocus =
   | { readonly flowLine: number }
   | { readonly stress: StressResult }
-  | { readonly step: Verdict['counterexample'][number] };
+  /** The layout leaves room for the labels of all `steps`, so that nothing moves from one to the next. */
+  | { readonly step: Step; readonly steps: readonly Step[] };
 
 const toBoxName = (participant: string | undefined) =>
   participant?.startsWith('client ') ? CLIENTS_BOX : participant;
@@ -36,7 +39,22 @@ export function outlineFlowDesign(brief: Brief, design: FlowDesign, focus?: Diag
         .flatMap((flow) => listFlowArrows(brief, design, flow)),
     );
 
-  const { event, line = 0 } = focus.step;
+  const used = focus.steps.flatMap(({ event }) => (event ? findArrow(outline, event) : []));
+  const calls = outline.calls.map((call) => {
+    const matching = used.filter(({ from, to }) => from === call.from && to === call.to);
+    return { ...call, ...maxBy(matching, ({ label }) => label.length) };
+  });
+  return markStep({ ...outline, calls }, design, focus.step);
+}
+
+/** A reply, and the row that a timer picks up, travel against the arrow that asked for them. */
+function findArrow({ calls }: DesignOutline, event: NonNullable<Step['event']>): Arrow {
+  const [from = '', to = ''] = [event.from, event.to].map(toBoxName);
+  const isForward = calls.some((call) => call.from === from && call.to === to);
+  return { ...(isForward ? { from, to } : { from: to, to: from }), label: event.label };
+}
+
+function markStep(outline: DesignOutline, design: FlowDesign, { event, line = 0 }: Step): DesignOutline {
   if (event) {
     const [from = '', to = ''] = [event.from, event.to].map(toBoxName);
     const label = event.client ? `${event.client}: ${event.label}` : event.label;
@@ -44,9 +62,7 @@ export function outlineFlowDesign(brief: Brief, design: FlowDesign, focus?: Diag
       label,
       hasFailed: event.hasFailed || event.kind === 'fault',
     });
-    // A reply, and the row that a timer picks up, travel against the arrow that asked for them.
-    const isForward = outline.calls.some((call) => call.from === from && call.to === to);
-    return emphasizeArrows(marked, [isForward ? { from, to } : { from: to, to: from }]);
+    return emphasizeArrows(marked, [findArrow(outline, event)]);
   }
   // Without an event, the step's line says which components it concerns.
   const declared = [
@@ -61,12 +77,12 @@ export function outlineFlowDesign(brief: Brief, design: FlowDesign, focus?: Diag
       ? [flow.service, statement && 'table' in statement ? findStoreName(design, statement.table) : '']
       : [declared?.store ?? ''];
   return emphasizeArrows(markComponents(outline, concerned), [
-    { from: concerned[0] ?? '', to: concerned[1] ?? '' },
+    { from: concerned[0] ?? '', to: concerned[1] ?? '', label: statement?.verb },
   ]);
 }
 
 /** Keeps only the two ends of the step that is marked. A step without any, such as a wait, keeps the first arrow's. */
-export function cropToStep(outline: DesignOutline): DesignOutline {
+export function cropToStep(outline: DesignOutline, isOneRow = false): DesignOutline {
   const marked = outline.components.flatMap(({ name, activity }) => (activity ? name : []));
   const names = marked.length > 0 ? marked : [outline.calls[0]?.from, outline.calls[0]?.to];
   const call =
@@ -75,7 +91,7 @@ export function cropToStep(outline: DesignOutline): DesignOutline {
     ...outline,
     components: outline.components.filter(({ name }) => names.includes(name)),
     // Without a label, the boxes fit side by side, and one of them already says what the step does.
-    calls: call ? [{ ...call, label: '' }] : [],
+    calls: call ? [isOneRow ? { ...call, label: '', activeLabel: '' } : call] : [],
   };
 }
 

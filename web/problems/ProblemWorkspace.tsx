@@ -1,4 +1,5 @@
 import { findHintTopic } from '@quorum/judge/hints';
+import { createFollowUpStarter } from '@quorum/judge/notation';
 import { ArrowRight, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { KeyedMutator } from 'swr';
@@ -97,7 +98,10 @@ export function ProblemWorkspace({
   const hidden = isFromMemory ? earlierSubmissions : [];
   const latest = submissions.find(({ id }) => !hidden.some((one) => one.id === id));
   const isDraftFinished = hidden.some((one) => one.text === draft.text && one.verdict.verdict === 'accepted');
-  const text = (isDraftFinished ? undefined : draft.text) ?? latest?.text ?? originalSolution ?? starter;
+  const text =
+    (isDraftFinished ? undefined : draft.text) ??
+    latest?.text ??
+    (originalSolution ? createFollowUpStarter(brief, originalSolution) : starter);
   // A link from a model answer or a shared design's page brings a design along.
   const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
   const [latestResult, setLatestResult] = useState<SubmissionDetails>();

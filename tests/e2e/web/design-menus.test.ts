@@ -37,7 +37,8 @@ class MouseUser {
       this.actionCount++;
       await closedMenu.click();
     }
-    await this.click(part);
+    this.actionCount++;
+    await this.#page.locator('details[open] .part code').getByText(part, { exact: true }).last().click();
   }
 
   async dragArrow(from: string, to: string): Promise<void> {
@@ -71,14 +72,14 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
   it('reaches Accepted on the first tutorial by following its text', async () => {
     const { page, user } = await openProblem('Eli', 'tutorial-1-tables');
     await user.click('Add table', /in postgres/);
-    await user.choose('Column after key (', 'author');
+    await user.choose('Column after key', 'author');
     expect(await page.getByRole('textbox', { name: /^Name/ }).inputValue()).toBe('authors');
-    await user.choose('Column after key (', 'note_id');
+    await user.choose('Column after key', 'note_id');
     await user.click('Add', 'Add step', /^insert into notes/, 'Add');
     await user.choose('Flow', 'on open (no steps)');
     await user.click('Add step', /^select \w+ from notes/);
     await user.choose(/after select$/, 'text');
-    await user.click('Add', 'Add step', 'return :text', 'Add');
+    await user.click('Add', 'Add step', /^return :text /, 'Add');
     const menus = await page.getByRole('region', { name: 'Design menus' }).boundingBox();
     const addStep = await page.getByRole('button', { name: 'Add step' }).boundingBox();
     expect(menus && addStep && addStep.y + addStep.height <= menus.y + menus.height).toBe(true);
@@ -91,8 +92,8 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
     const { page, user } = await openProblem('Ana', 'url-shortener');
     await user.click('Add table', /in dynamodb/, 'Add');
     await user.click('Add table', /in dynamodb/);
-    await user.changePart('Add', ', split 8 ways');
-    await user.choose(/^Number after , split/, '32');
+    await user.changePart('Add', 'split 8 ways');
+    await user.choose(/^Number after split/, '32');
     await user.click('Add', 'Add cache', /of codes in local/, 'Add');
 
     expect(await auditViewOn('desktop', page, 'menus-stores')).toEqual([]);
@@ -101,7 +102,7 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
     await user.click(/^insert into codes \(/);
     await user.changePart('Remove', 'on conflict do nothing');
     await user.changePart('Add', 'else return taken');
-    await user.changePart('Add', ", status = 'new'");
+    await user.changePart('Add', "status = 'new'");
     await user.click('Add');
 
     await user.choose('Flow', 'on open (no steps)');
@@ -110,7 +111,7 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
     await user.changePart('Add', 'else return missing');
     await page.getByText('Reads from a replica').waitFor();
     expect(await auditViewOn('desktop', page, 'menus-form')).toEqual([]);
-    await user.click('Add', 'Add step', /^Counter in codes2/, 'Add step', 'return :url', 'Add');
+    await user.click('Add', 'Add step', /^Counter in codes2/, 'Add step', /^return :url /, 'Add');
     expect(await auditViewOn('desktop', page, 'menus')).toEqual([]);
 
     await user.choose('Flow', 'on remove (no steps)');
@@ -119,7 +120,7 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
     await user.click('Add step', /^select n from codes2/);
     await user.changePart('Add', /^else return/);
     await user.choose('Reply after else return', '0');
-    await user.click('Add', 'Add step', 'return :n', 'Add');
+    await user.click('Add', 'Add step', /^return :n /, 'Add');
     await user.submit('Accepted');
     console.info(`URL shortener: ${user.actionCount} actions`);
     await page.context().close();
@@ -127,16 +128,16 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
 
   it('reaches Accepted on Payments, after playing a counterexample', async () => {
     const { page, user } = await openProblem('Ben', 'payments');
-    await user.click('Add component', 'db: postgres');
-    await user.changePart('Add', ', 4 vCPUs');
+    await user.click('Add component', /^db: postgres/);
+    await user.changePart('Add', '4 vCPUs');
     await user.choose(/^Number after/, '8');
-    await user.changePart('Add', ', standby');
+    await user.changePart('Add', 'standby');
     await user.click('Add');
     await user.dragArrow('api', 'db');
     await user.click(/^table purchases in db/);
-    await user.choose('Column after key (', 'purchase_id');
-    await user.changePart('Add', /^, index/);
-    await user.choose('Column after index (', 'reader');
+    await user.choose('Column after key', 'purchase_id');
+    await user.changePart('Add', /^index/);
+    await user.choose('Column after index', 'reader');
     await user.click('Add', 'Add step', /^Outbox in purchases/);
     await page.getByRole('button', { name: /^on change in purchases/ }).waitFor();
 
@@ -145,12 +146,12 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
     await user.choose(/after select$/, 'count(*)');
     await user.changePart('Add', /^and status/);
     await user.choose(/after status =$/, "'done'");
-    await user.click('Add', 'Add step', 'return :count', 'Add');
+    await user.click('Add', 'Add step', /^return :count /, 'Add');
 
     await user.choose('Flow', "on change in purchases where status = 'pending'");
-    await user.click('Add step', 'call charge');
+    await user.click('Add step', /^call charge /);
     await user.changePart('Add', 'else return');
-    await user.click('Add', 'Add step', 'call unlock', 'Add');
+    await user.click('Add', 'Add step', /^call unlock /, 'Add');
     expect(await auditViewOn('desktop', page, 'menus-outbox')).toEqual([]);
     await user.submit('Rejected by the Races test');
 
@@ -173,6 +174,60 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
     await user.click('Save');
     await user.submit('Accepted');
     console.info(`Payments: ${user.actionCount} actions`);
+    await page.context().close();
+  }, 240_000);
+
+  it('keeps the diagram in view while it is built, and both ends of each step while it plays', async () => {
+    const { page, user } = await openProblem('Fay', 'payments');
+    const countHiddenBoxes = (scope: string) =>
+      page.evaluate(`[...document.querySelectorAll('${scope} .component')].filter((node) => {
+        const [box, pane] = [node, node.closest('.design-canvas')].map((one) => one.getBoundingClientRect());
+        return box.left < pane.left || box.right > pane.right || box.top < pane.top || box.bottom > pane.bottom;
+      }).length`);
+    await user.click('Add table', /in postgres/, 'Add');
+    await user.dragArrow('api', 'postgres');
+    await user.click(/^insert into/, 'Add', 'Add step', /^send to jobs/, 'Add');
+    // The message about the new flow covers a corner of the diagram.
+    await page.locator('.toast').waitFor({ state: 'detached' });
+    for (const [box, step] of [
+      ['processor', /^call charge/],
+      ['postgres', /^update/],
+      ['library', /^call unlock/],
+    ] as const) {
+      await user.dragArrow('worker', box);
+      await user.click(step, 'Add');
+      await expect.poll(() => countHiddenBoxes('main')).toBe(0);
+    }
+    expect(await auditViewOn('desktop', page, 'menus-diagram')).toEqual([]);
+    const readPositions = () =>
+      page.locator('.react-flow__node').evaluateAll((nodes) => nodes.map((node) => node.style.transform));
+    const positions = await readPositions();
+    await user.click('Auto layout');
+    expect(await readPositions()).toEqual(positions);
+
+    await user.click('Set the size of postgres');
+    await page
+      .getByRole('dialog', { name: 'Set the size of postgres' })
+      .getByRole('combobox', { name: 'Number after postgres' })
+      .waitFor();
+    await user.click(/^Standby server/, 'Save');
+    await user.choose('Flow', 'on receipts (no steps)');
+    await user.click('Add step', /^select/);
+    await user.choose(/after select$/, 'count(*)');
+    await user.click('Add', 'Add step', /^return :count /, 'Add');
+    await user.submit('Rejected by the Races test');
+    for (const device of ['desktop', 'phone'] as const) {
+      await page.setViewportSize(VIEWPORTS[device]);
+      await page.reload();
+      await user.click('Play on the diagram');
+      const label = page.locator('dialog .react-flow__edge.active text');
+      await expect.poll(() => label.textContent()).toBe('buy');
+      await user.click('Next step');
+      await expect.poll(() => label.textContent()).toBe('send');
+      expect(await page.locator('dialog .component.active').count()).toBe(2);
+      await expect.poll(() => countHiddenBoxes('dialog')).toBe(0);
+      expect(await auditViewOn(device, page, 'player')).toEqual([]);
+    }
     await page.context().close();
   }, 240_000);
 
@@ -240,7 +295,7 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
       /^insert into orders/,
       'Add',
       'Add step',
-      'call charge',
+      /^call charge /,
       'Add',
       'Move up: call charge',
     );

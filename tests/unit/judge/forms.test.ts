@@ -97,6 +97,20 @@ describe('forms', () => {
     );
   });
 
+  it('names parts in plain words, and offers no fragment of a clause', () => {
+    const table = createForm('table orders in db, key (purchase_id), index (reader)');
+    expect(table.listRemovals()).toMatchObject([{ title: 'Index', code: 'index (reader)' }]);
+    expect(table.listAdditions().slice(0, 2)).toMatchObject([
+      { title: 'Key column', after: 'purchase_id' },
+      { title: 'Index column', after: 'reader' },
+    ]);
+    expect(
+      createForm('on buy:')
+        .listAdditions()
+        .filter(({ description }) => !description),
+    ).toEqual([]);
+  });
+
   it('adds and removes the steps of an exit', () => {
     expect(
       createForm('call unlock else return')

@@ -18,8 +18,8 @@ export interface Draft {
   readonly line: string;
   /** The component or third party that the line concerns. */
   readonly target?: string;
-  /** What the line does, unless that is plain from reading it. */
-  readonly description?: string;
+  /** What the line does, in plain words. */
+  readonly description: string;
 }
 
 const COMPONENT_NAMES: Readonly<Record<(typeof COMPONENT_TYPES)[number], string>> = {
@@ -36,6 +36,24 @@ const COMPONENT_NAMES: Readonly<Record<(typeof COMPONENT_TYPES)[number], string>
   service: 'backend',
 };
 
+const COMPONENT_DESCRIPTIONS: Readonly<Record<string, string>> = {
+  postgres: 'A relational database.',
+  dynamodb: 'A key-value store that is billed by the request.',
+  redis: 'An in-memory store.',
+  cassandra: 'A wide-column store.',
+  s3: 'An object store for large files.',
+  opensearch: 'A search index.',
+  cdn: 'A cache that is close to the clients.',
+  local: 'Lives in the memory of each instance, and is lost in a crash.',
+  queue: 'Holds messages for background work.',
+  stream: 'A log of records that several flows can read.',
+  service: 'Servers that run your flows.',
+};
+
+/** @param target The name of a component, or a type. */
+const describeTarget = ({ components }: FlowDesign, target: string): string =>
+  COMPONENT_DESCRIPTIONS[components.find(({ name }) => name === target)?.type ?? target] ?? '';
+
 function chooseName({ components, tables, caches }: FlowDesign, base: string): string {
   const taken = new Set([...components, ...tables, ...caches].map(({ name }) => name));
   let name = base;
@@ -44,7 +62,10 @@ function chooseName({ components, tables, caches }: FlowDesign, base: string): s
 }
 
 export const draftComponents = ({ design }: FormContext): Draft[] =>
-  COMPONENT_TYPES.map((type) => ({ line: `${chooseName(design, COMPONENT_NAMES[type])}: ${type}` }));
+  COMPONENT_TYPES.map((type) => ({
+    line: `${chooseName(design, COMPONENT_NAMES[type])}: ${type}`,
+    description: describeTarget(design, type),
+  }));
 
 /** Lists the declared components of these types, and then the types that are missing, which need no declaration. */
 function listStores({ components }: FlowDesign, types: readonly ComponentType[]): string[] {
@@ -70,9 +91,7 @@ export function draftTables({ brief, design }: FormContext): Draft[] {
   return listStores(design, TABLE_TYPES).map((target) => ({
     line: `table ${nameTable(design, key)} in ${target}, key (${key})`,
     target,
-    ...(target === 'local' && {
-      description: 'Lives in the memory of each instance, and is lost in a crash.',
-    }),
+    description: describeTarget(design, target),
   }));
 }
 
@@ -91,7 +110,7 @@ export const draftCaches = ({ design }: FormContext): Draft[] =>
     design.tables.map(({ name }) => ({
       line: `cache ${chooseName(design, `cached_${name}`)} of ${name} in ${target}, ttl 1 min`,
       target,
-      description: target === 'local' ? 'Lives in the memory of each instance.' : undefined,
+      description: describeTarget(design, target),
     })),
   );
 
@@ -104,11 +123,19 @@ export function draftTriggers({ brief, design }: FormContext): Draft[] {
   );
   return [
     ...Object.keys(brief.operations).flatMap((name) =>
-      handled.includes(name) ? [] : { line: `on ${name}:` },
+      handled.includes(name) ? [] : { line: `on ${name}:`, description: 'Handles a client’s request.' },
     ),
-    ...listQueues(design).map((target) => ({ line: `on message in ${target}:`, target })),
-    ...design.tables.map(({ name, store }) => ({ line: `on change in ${name}:`, target: store })),
-    { line: 'every 1 min:' },
+    ...listQueues(design).map((target) => ({
+      line: `on message in ${target}:`,
+      target,
+      description: 'Runs for each message.',
+    })),
+    ...design.tables.map(({ name, store }) => ({
+      line: `on change in ${name}:`,
+      target: store,
+      description: 'Runs after a row changes.',
+    })),
+    { line: 'every 1 min:', description: 'Runs on a timer.' },
   ];
 }
 
@@ -149,12 +176,22 @@ function draftTableSteps(context: FormContext, name: string): Draft[] {
     (one) => !table.key.includes(one) && one !== 'offset' && !columns.includes('status'),
   );
   return [
-    `insert into ${name} (${listInsertedValues(table, names)}) on conflict do nothing`,
-    select,
+    {
+      line: `insert into ${name} (${listInsertedValues(table, names)}) on conflict do nothing`,
+      description: 'Adds a row.',
+    },
+    { line: select, description: 'Reads rows.' },
     // An S3 object can be replaced, but not changed in part.
-    ...(type === 's3' ? [] : [`update ${name} set ${changed ? `:${changed}` : "status = 'done'"}${where}`]),
-    remove,
-  ].map((line) => ({ line }));
+    ...(type === 's3'
+      ? []
+      : [
+          {
+            line: `update ${name} set ${changed ? `:${changed}` : "status = 'done'"}${where}`,
+            description: 'Changes rows.',
+          },
+        ]),
+    { line: remove, description: 'Removes rows.' },
+  ];
 }
 
 /** An operation that has read a value usually replies with it. */
@@ -163,7 +200,7 @@ function draftValueReply(context: FormContext): Draft[] {
   if (trigger?.kind !== 'operation') return [];
   const fields = context.brief.operations[trigger.operation]?.fields ?? [];
   const value = listKnownNames(context).findLast((name) => !fields.includes(name) && name !== 'token');
-  return value ? [{ line: `return :${value}` }] : [];
+  return value ? [{ line: `return :${value}`, description: 'Replies with this value.' }] : [];
 }
 
 /** Lists the statements that can go at the context's line. */
@@ -179,9 +216,16 @@ export function draftSteps(context: FormContext): Draft[] {
       target,
       description: 'Hands the work to another flow, with every name that this one knows.',
     })),
-    ...Object.entries(brief.calls).map(([name, { party }]) => ({ line: `call ${name}`, target: party })),
-    ...design.namedSteps.map(({ name }) => ({ line: `run ${name}` })),
-    { line: 'if not found: return' },
+    ...Object.entries(brief.calls).map(([name, { party, description }]) => ({
+      line: `call ${name}`,
+      target: party,
+      description,
+    })),
+    ...design.namedSteps.map(({ name }) => ({
+      line: `run ${name}`,
+      description: 'Runs the steps that have this name.',
+    })),
+    { line: 'if not found: return', description: 'Stops if the step before it found no row.' },
     ...draftValueReply(context),
     { line: 'return ok', description: 'A flow that ends without a return does this too.' },
   ];

@@ -12,6 +12,7 @@ import {
 import type { Slot } from '../notation/tokens.ts';
 import { WORKFLOW_FORMS } from '../notation/workflows.ts';
 import type { Brief } from '../problem/brief.ts';
+import { describePart, type PartDescription } from './part-descriptions.ts';
 import {
   findExpectation,
   formatPhrases,
@@ -38,10 +39,11 @@ export interface FormField extends Phrase {
 }
 
 /** An optional part of a line that can be added or removed. */
-export interface FormPart {
-  readonly label: string;
-  /** The last few phrases before the part. */
-  readonly after: string;
+export interface FormPart extends PartDescription {
+  /** How many phrases come before the part. */
+  readonly position: number;
+  /** The last word or value before the part. It is absent if the part ends the line. */
+  readonly after?: string;
   /** The whole line once the part is added or removed. */
   readonly result: string;
 }
@@ -85,6 +87,15 @@ const LIST_SEPARATORS: Readonly<Partial<Record<string, readonly string[]>>> = {
 const OPERATORS: readonly string[] = [...COMPARISON_OPERATORS, 'in', 'not in', 'is'];
 /** The longest clause, an `update` in an exit, needs fewer defaults than this. */
 const MAX_DEFAULTS = 12;
+
+function isBalanced(phrases: readonly Phrase[]): boolean {
+  let depth = 0;
+  for (const { text } of phrases) {
+    depth += Number(text === '(') - Number(text === ')');
+    if (depth < 0) return false;
+  }
+  return depth === 0;
+}
 
 export class LineForm {
   readonly #context: FormContext;
@@ -160,7 +171,7 @@ export class LineForm {
       return this.#listOpenings(head, tail[0]).flatMap((opening) => {
         const joined = this.#join([...head, ...opening], tail);
         return joined
-          ? this.#describePart(head, joined.slice(index, joined.length - tail.length), joined)
+          ? this.#describePart(head, joined.slice(index, joined.length - tail.length), tail, joined)
           : [];
       });
     });
@@ -170,6 +181,8 @@ export class LineForm {
   listRemovals(): FormPart[] {
     const phrases = this.#phrases;
     const parts = range(this.#fixedCount, phrases.length).flatMap((start) => {
+      // Cutting from one parenthesis to another can leave a line that parses, but it merges two clauses.
+      if (['(', ')'].includes(phrases[start]?.text ?? '')) return [];
       const head = phrases.slice(0, start);
       // A part either starts with the keyword of its clause, or is the first item of a list, with its separator.
       const startsClause = this.#startsClause(start);
@@ -179,17 +192,36 @@ export class LineForm {
           ? end === phrases.length || this.#startsClause(end)
           : separators.includes(phrases[end - 1]?.text ?? '');
       const end = range(start + 1, phrases.length + 1).find(
-        (one) => canEndAt(one) && isComplete([...head, ...phrases.slice(one)]),
+        (one) =>
+          canEndAt(one) &&
+          isBalanced(phrases.slice(start, one)) &&
+          isComplete([...head, ...phrases.slice(one)]),
       );
-      return end ? this.#describePart(head, phrases.slice(start, end), [...head, ...phrases.slice(end)]) : [];
+      return end
+        ? this.#describePart(head, phrases.slice(start, end), phrases.slice(end), [
+            ...head,
+            ...phrases.slice(end),
+          ])
+        : [];
     });
     return uniqBy(parts, ({ result }) => result);
   }
 
-  #describePart(head: readonly Phrase[], part: readonly Phrase[], result: readonly Phrase[]): FormPart {
+  #describePart(
+    head: readonly Phrase[],
+    part: readonly Phrase[],
+    tail: readonly Phrase[],
+    result: readonly Phrase[],
+  ): FormPart {
     return {
-      label: formatPhrases(part),
-      after: formatPhrases(head.slice(-3)),
+      ...describePart(
+        formatPhrases(part),
+        head.flatMap(({ text, slot }) => (slot ? [] : text)),
+      ),
+      position: head.length,
+      after: tail.some(({ text }) => text !== ':')
+        ? formatPhrases(head.filter(({ text }) => /\w/.test(text)).slice(-1))
+        : undefined,
       result: formatPhrases(result),
     };
   }
@@ -208,6 +240,8 @@ export class LineForm {
   #listOpenings(head: readonly Phrase[], next: Phrase | undefined): Phrase[][] {
     // Nothing can come between the two terms of a sum.
     if (SIGNS.includes(next?.text ?? '')) return [];
+    // A word before an operation would turn its name into that of a queue or a table.
+    if (next?.slot === 'an operation') return [];
     const [beforeLast, last] = head.slice(-2);
     const expected = findExpectation(head);
     const wantsValue = expected?.slots.some((slot) => slot === 'a column' || slot === 'a number');

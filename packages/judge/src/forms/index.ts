@@ -26,5 +26,4 @@ export {
   wrapInTransaction,
 } from './edit.ts';
 export { type FormContext, type FormField, type FormPart, LineForm } from './form.ts';
-export { describePart } from './part-descriptions.ts';
 export { formatPhrases, isComplete, type Phrase, splitIntoPhrases } from './phrases.ts';

@@ -5,6 +5,7 @@ export {
   type Brief,
   type BriefSection,
   createBrief,
+  createFollowUpStarter,
   createStarter,
   describeDeepDives,
   listBriefSections,

@@ -42,6 +42,8 @@ export interface Brief {
   /** The peak load, the failures to survive and the budget, as sentences. */
   readonly load: readonly string[];
   readonly notJudged: readonly string[];
+  /** For a follow-up, the brief of the problem that it changes. */
+  readonly original?: Brief;
 }
 
 /** A text problem lists its requirements, so its brief doesn't have to generate the scenarios. */
@@ -84,6 +86,7 @@ export function createBrief(specification: Specification): Brief {
             ...[specification.monthlyBudget].filter(Number.isFinite).map(describeBudget),
           ],
     notJudged,
+    ...(specification.original && { original: createBrief(specification.original) }),
   };
 }
 
@@ -199,7 +202,28 @@ export interface BriefSection {
   readonly items: readonly string[];
 }
 
+/** An item's subject is what comes before its fields, its description or its first number. */
+const findSubject = (item: string) => item.split(/\(|: |\d/, 1)[0];
+
+/** In a follow-up, each item that differs from the original problem starts with "New" or "Changed." */
 export function listBriefSections(brief: Brief): BriefSection[] {
+  const sections = listUnmarkedSections(brief);
+  if (!brief.original) return sections;
+  const originals = listUnmarkedSections(brief.original);
+  return sections.map(({ title, items }) => {
+    const before = originals.find((one) => one.title === title)?.items ?? [];
+    const replaced = before.filter((item) => !items.includes(item)).map(findSubject);
+    const mark = (item: string) => {
+      const isChanged = title === NOT_JUDGED_TITLE || replaced.includes(findSubject(item));
+      return `**${isChanged ? 'Changed' : 'New'}:** ${item}`;
+    };
+    return { title, items: items.map((item) => (before.includes(item) ? item : mark(item))) };
+  });
+}
+
+const NOT_JUDGED_TITLE = 'Not judged';
+
+function listUnmarkedSections(brief: Brief): BriefSection[] {
   return [
     { title: 'What is judged', items: brief.simplifications },
     { title: 'Operations', items: Object.entries(brief.operations).map(describeOperation) },
@@ -220,7 +244,7 @@ export function listBriefSections(brief: Brief): BriefSection[] {
     { title: 'Time', items: brief.timing },
     { title: 'Load, failures and budget', items: brief.load },
     {
-      title: 'Not judged',
+      title: NOT_JUDGED_TITLE,
       items: brief.notJudged.length > 0 ? [`${capitalize(joinWithAnd(brief.notJudged))}.`] : [],
     },
   ].filter(({ items }) => items.length > 0);
@@ -262,11 +286,24 @@ export function createStarter({ operations, calls, data }: Brief): string {
       ([name, { fields, returns, deduplicates }]) =>
         `# \`call ${name}${deduplicates === 'by key' ? ' [idempotency key :name]' : ''}\` uses ${formatNames(fields)}${returns ? ` and gives ${formatNames(returns)}` : ''}.`,
     ),
-    ...Object.entries(operations).flatMap(([name, { fields, refusals = [] }]) => [
-      '',
-      `on ${name}:`,
-      `  # Knows ${formatNames(fields) || 'nothing'}.${refusals.length > 0 ? ` Can return ${joinWithOr(['ok', ...refusals])}.` : ''}`,
-    ]),
+    ...Object.entries(operations).flatMap(createStub),
     '',
   ].join('\n');
+}
+
+function createStub([name, { fields, refusals = [] }]: [string, OperationSpecification]): string[] {
+  return [
+    '',
+    `on ${name}:`,
+    `  # Knows ${formatNames(fields) || 'nothing'}.${refusals.length > 0 ? ` Can return ${joinWithOr(['ok', ...refusals])}.` : ''}`,
+  ];
+}
+
+/** Returns a solution to the original problem, with an empty flow for each operation that the follow-up adds. */
+export function createFollowUpStarter({ operations, original }: Brief, solution: string): string {
+  const stubs = Object.entries(operations)
+    .filter(([name]) => original && !Object.hasOwn(original.operations, name))
+    .filter(([name]) => !new RegExp(`^[ \\t]*on +${name}\\b`, 'im').test(solution))
+    .flatMap(createStub);
+  return stubs.length > 0 ? [solution.trimEnd(), ...stubs, ''].join('\n') : solution;
 }

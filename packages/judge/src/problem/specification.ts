@@ -73,10 +73,12 @@ export interface Specification {
   );
   /** Submissions are stored under a follow-up's number, which counts from 1, so a new one goes at the end. */
   readonly followUps?: readonly FollowUp[];
+  /** The problem that this one changes. Only `getFollowUp` sets it. */
+  readonly original?: Specification;
 }
 
 /** A change to the original problem, never to another follow-up. Each property that it has replaces the original's. */
-export interface FollowUp extends Partial<Omit<Specification, 'followUps' | 'deepDives'>> {
+export interface FollowUp extends Partial<Omit<Specification, 'followUps' | 'deepDives' | 'original'>> {
   /** Lowercase words with hyphens, such as `waiting-room`. */
   readonly name: string;
   /** What has changed, as complete sentences. The brief starts with it. */
@@ -378,5 +380,5 @@ export function getFollowUp(original: Specification, number = 1): Specification 
     {} as Specification,
     omit(properties, ['followUps', 'deepDives', 'name', 'change']),
   );
-  return Object.assign(changed, { simplifications: [followUp.change, ...changed.simplifications] });
+  return Object.assign(changed, { original, simplifications: [followUp.change, ...changed.simplifications] });
 }

@@ -1,7 +1,7 @@
 /** The private replies of `/design submit` and its buttons. */
 
 import { findHintTopic, listRejectionHints } from '@quorum/judge/hints';
-import { LOST_LINE_BREAKS_MESSAGE } from '@quorum/judge/notation';
+import { createFollowUpStarter, LOST_LINE_BREAKS_MESSAGE } from '@quorum/judge/notation';
 import { canAbridge, describeDeepCheck, formatVerdictTitle } from '@quorum/judge/report';
 import { capitalize, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
@@ -133,9 +133,12 @@ export const createDescribeButtons = (
 
 /** Returns the text that the form opens with if it doesn't show the draft. */
 export const getInitialFormText = (
-  { summary }: ResolvedTarget,
+  { summary, followUp }: ResolvedTarget,
   submission: DesignSubmission | undefined,
-): string => submission?.text ?? summary.starter;
+): string =>
+  submission && submission.followUp !== followUp
+    ? createFollowUpStarter(summary.brief, submission.text)
+    : (submission?.text ?? summary.starter);
 
 /** Creates a button that opens the form with a submission's text, or with the starter if there is none. */
 export function createWriteButton(

@@ -58,8 +58,10 @@ it('goes from the starter to Accepted, which unlocks the follow-up and the other
   );
   const followUp = ana.button('Follow-up').action;
   expect(await ana.press('Accepted designs')).toContain('on buy:');
-  expect(await ana.sendEvent({ kind: 'press', action: followUp })).toMatch(/follow-up.*Status: Not started/s);
-  expect(getDraft()).toBe(RIGHT_DESIGN);
+  const brief = await ana.sendEvent({ kind: 'press', action: followUp });
+  expect(brief).toMatch(/follow-up.*Status: Not started/s);
+  expect(brief).toMatch(/- `buy\(.*- \*\*New:\*\* `return_book\(/s);
+  expect(getDraft()).toBe(`${RIGHT_DESIGN.trimEnd()}\n\non return_book:\n  # Knows :purchase_id, :reader.\n`);
   expect(await getStatus()).toBe('Solved');
 });
 
