@@ -99,7 +99,11 @@ function auditStoredData(episodes: readonly Episode[]): AuditFinding[] {
           }).map((finding) => ({ ...finding, episode: sameClaims[0]!.episode }));
         },
       ),
-      ...checkCount(`${name}: repetitions on cards`, sumColumn(cards, 'reps'), exactly(reviews.length)),
+      ...checkCount(
+        `${name}: repetitions on cards`,
+        sumColumn(cards, 'reps'),
+        exactly(reviews.filter(({ mode }) => mode !== 'design').length),
+      ),
       ...checkCount(
         `${name}: points on the board`,
         sumColumn(boards, 'points'),

@@ -169,7 +169,12 @@ export function ProblemWorkspace({
       <span className="hint">{NO_LONGER_PASSES_EXPLANATION}</span>
     ) : shown.verdict.verdict === 'accepted' ? (
       !own && (
-        <NextSteps judged={judged} nextTutorial={nextTutorial} onShowAnswer={() => selectTab('answer')} />
+        <>
+          <NextSteps judged={judged} nextTutorial={nextTutorial} onShowAnswer={() => selectTab('answer')} />
+          {latestResult?.submission.id === shown.id && latestResult.reward && (
+            <span className="hint">{latestResult.reward}</span>
+          )}
+        </>
       )
     ) : (
       !own && judged.sizingOnly && <SizingOnlyLink sizingOnly={judged.sizingOnly} />

@@ -14,6 +14,7 @@
  *   verdict.ts   The result.
  *   hints.ts     Hints for each way in which a design can fail.
  *   stress/      What the models of tests 3 to 5 say at more traffic, or with servers killed.
+ *   right-size.ts What a design costs at sizes that the judge chooses, by which designs are ranked.
  *   outline.ts   What a design does, whatever its names and layout, by which copies are recognized.
  *   readback/    A design in plain English.
  *   forms/       The menus with which the web app edits a design.

@@ -264,6 +264,8 @@ export interface SubmissionDetails {
   readonly submission: DesignSubmission;
   /** The status of the submission's problem or follow-up now. */
   readonly status: ProblemStatus;
+  /** A sentence about the points and the streak. Only the response to a problem's first solution has one. */
+  readonly reward?: string;
   /** The counterexample as a sequence diagram, with its size in pixels. Only a rejection by Races has one. */
   readonly diagram?: {
     readonly url: string;

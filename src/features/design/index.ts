@@ -6,7 +6,7 @@
  * 1. `commands/index.ts` defines the subcommands and buttons. `commands/submit.ts` and `commands/judge-replies.ts` answer
  *    those of the judge, and `commands/removed.ts` those that no longer exist.
  * 2. `judge/submissions.ts` handles submissions by the rules in `judge/rules.ts`, and `judge/verdicts.ts` runs the judge.
- *    `judge/rechecks.ts` runs it again on the solutions that an earlier version accepted.
+ *    `judge/rechecks.ts` runs it again on the solutions that an earlier version accepted. `judge/scoring.ts` awards points.
  * 3. `jobs.ts` declares the work that leaves the main thread. `worker.ts` draws, and `text-handlers.ts` parses and judges.
  * 4. `design-cache.ts` keeps the designs that buttons and forms refer to by a short id, through `store/designs.ts`.
  * 5. `api.ts` describes the web app's views, which `commands/judge-endpoints.ts` serves.
@@ -23,7 +23,7 @@ export {
   saveDesign,
   subscribeToDesignCacheUpdates,
 } from './design-cache.ts';
-export { designJob, outlineJob, reviewTranslationJob } from './jobs.ts';
+export { designJob, outlineJob, reviewTranslationJob, rightSizeJob } from './jobs.ts';
 export { presentListedDesign } from './judge/listed-designs.ts';
 export { normalizeDesign } from './judge/rules.ts';
 export { assertNotInterviewedOn, requireUnlockedTarget, submitDesign } from './judge/submissions.ts';

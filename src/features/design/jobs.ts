@@ -122,6 +122,11 @@ export const outlineJob: WorkerJobDescriptor<DesignJobInput, readonly string[]> 
   name: 'design-outline',
 };
 
+/** Runs `estimateRightSizedCost` on a design that the judge has accepted. */
+export const rightSizeJob: WorkerJobDescriptor<DesignJobInput, number | undefined> = {
+  name: 'design-right-size',
+};
+
 export const sequenceRenderJob = defineRenderJob<SequenceView>('design-sequence');
 
 export interface RecognizedDesign {

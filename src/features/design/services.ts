@@ -5,6 +5,7 @@ import type { QuestionBank } from '../../content/questions/index.ts';
 import type { DeliveryRepository, DraftRepository, LearnerRepository } from '../../infra/db/index.ts';
 import type { InterviewerModel } from '../../infra/llm/interviewer-model.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
+import type { AnswerRepository } from '../practice/index.ts';
 import type { PuzzleServices } from '../puzzles/index.ts';
 import type { DesignSubmission } from './api.ts';
 import type { DesignRepository } from './store/designs.ts';
@@ -14,6 +15,7 @@ import type { DesignTranslationRepository } from './store/translations.ts';
 
 /** The repositories that this feature uses. */
 interface DesignStore {
+  readonly answers: AnswerRepository;
   readonly deliveries: DeliveryRepository;
   readonly designs: DesignRepository;
   readonly drafts: DraftRepository;

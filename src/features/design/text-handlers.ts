@@ -1,6 +1,12 @@
 /** Implements the jobs that parse a problem, or parse or judge a design. The main thread never parses a text that a user wrote. */
 
-import { auditProblem, deepCheckDesign, judgeDesign, stressDesign } from '@quorum/judge';
+import {
+  auditProblem,
+  deepCheckDesign,
+  estimateRightSizedCost,
+  judgeDesign,
+  stressDesign,
+} from '@quorum/judge';
 import { buildArchitectureGraph, createBrief, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
 import { getFollowUp, type Specification } from '@quorum/judge/problem';
 import { parseProblem } from '@quorum/judge/problem-text';
@@ -33,6 +39,7 @@ import {
   readProblemJob,
   recognizeDesignJob,
   reviewTranslationJob,
+  rightSizeJob,
   stressJob,
 } from './jobs.ts';
 import { summarizeSpecification } from './judge/rules.ts';
@@ -80,6 +87,11 @@ export const designTextJobHandlers: readonly JobHandler[] = [
       outlineDesign(specification, readFlowDesign(createBrief(specification), text).design),
     );
   }),
+  defineJobHandler(rightSizeJob, async ({ text, ...target }, { readText, isExhausted }) =>
+    estimateRightSizedCost(await loadSpecification(target, readText), text, () => {
+      if (isExhausted()) throw new BudgetExhaustedError();
+    }),
+  ),
   defineJobHandler(readbackJob, async ({ text, ...target }, { readText }) => {
     const brief = createBrief(await loadSpecification(target, readText));
     return readText(() => {

@@ -27,7 +27,7 @@ import type { PartnerRepository } from './store/partners.ts';
 interface InterviewStore
   extends RunViewStore,
     TimezoneStore,
-    Pick<DesignServices['store'], 'designTranslations' | 'ownProblems' | 'weekEntries'> {
+    Pick<DesignServices['store'], 'answers' | 'designTranslations' | 'ownProblems' | 'weekEntries'> {
   readonly deliveries: DeliveryRepository;
   readonly interviews: InterviewRepository;
   readonly behavioralRounds: BehavioralRoundRepository;

@@ -8,7 +8,7 @@ import type { AnswerGradeAndPoints, PriorAnswerState } from './store/recording.t
 import type { NewAnswer } from './store/reviews.ts';
 
 /** An achievement's ID starts with one of these and a colon. */
-const ACHIEVEMENT_TYPES = ['exercise', 'puzzle', 'bug'] as const;
+const ACHIEVEMENT_TYPES = ['exercise', 'puzzle', 'bug', 'design'] as const;
 
 export const isAchievementId = (id: string): boolean =>
   ACHIEVEMENT_TYPES.some((type) => id.startsWith(`${type}:`));

@@ -1,6 +1,7 @@
 /** Turns ordinary submissions to the judge into entries for the weeks during which they were made. */
 
 import { isCopyOf } from '@quorum/judge/notation';
+import { InvalidInputError } from '@quorum/util';
 import { uniqBy } from 'es-toolkit';
 import { isGuest } from '../../chat/guest-sessions.ts';
 import { buttons, text } from '../../chat/index.ts';
@@ -9,6 +10,7 @@ import {
   type DesignSubmission,
   isOwnProblemId,
   outlineJob,
+  rightSizeJob,
   type SubmissionListener,
 } from '../design/index.ts';
 import { weekActions } from './actions.ts';
@@ -85,10 +87,17 @@ async function toEnteredDesign(
   { store, workers }: EntryServices,
 ): Promise<EnteredDesign> {
   const own = isOwnProblemId(problem) ? await store.ownProblems.get(problem) : undefined;
-  const outline = await workers.run(outlineJob, { problem, followUp: 0, text, problemText: own?.text });
-  const design = { text, monthlyCost: verdict.monthlyCost ?? 0, outline };
+  const input = { problem, followUp: 0, text, problemText: own?.text };
+  const outline = await workers.run(outlineJob, input);
   if (!(await describeWeeklyProblem(problem, { store })).hasLoad)
-    return { ...design, unrankedReason: 'no-load' };
+    return { text, monthlyCost: 0, outline, unrankedReason: 'no-load' };
+  const rightSizedCost = await workers.run(rightSizeJob, input).catch((error: unknown) => {
+    // A timeout or a full queue must not lose the entry.
+    if (error instanceof InvalidInputError) return undefined;
+    throw error;
+  });
+  const design = { text, monthlyCost: rightSizedCost ?? verdict.monthlyCost ?? 0, outline };
+  if (rightSizedCost === undefined) return { ...design, unrankedReason: 'unsized' };
   if (own?.learner === learner) return { ...design, unrankedReason: 'author' };
   if (origin) return { ...design, unrankedReason: origin };
   // A design for a follow-up often solves the original problem too.
@@ -97,8 +106,7 @@ async function toEnteredDesign(
   for (const followUp of new Set([0, ...answers.map((answer) => answer.followUp)]))
     for (const earlier of await store.designSubmissions.list(learner, { problem, followUp })) {
       if (!earlier.origin || !earlier.verdict.passedTests.includes('Races') || earlier.at > at) continue;
-      const input = { problem, followUp, text: earlier.text, problemText: own?.text };
-      if (isCopyOf(outline, await workers.run(outlineJob, input)))
+      if (isCopyOf(outline, await workers.run(outlineJob, { ...input, followUp, text: earlier.text })))
         return { ...design, unrankedReason: earlier.origin };
     }
   const published = [...(await store.weekEntries.listShownOutlines(week, learner, at))];

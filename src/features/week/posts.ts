@@ -20,7 +20,7 @@ const MAX_NAMES_PER_LINE = 3;
 
 export const describeRanking = (hasLoad: boolean): string =>
   hasLoad
-    ? 'Designs are ranked by monthly cost, and those within 10% of a rank’s cheapest tie. There is no rank for one that was written after seeing an answer, or that has the same steps as a published design, even by coincidence.'
+    ? 'Designs are ranked by monthly cost once the judge has right-sized their services and stores, and those within 10% of a rank’s cheapest tie. There is no rank for one that was written after seeing an answer, or that has the same steps as a published design, even by coincidence.'
     : 'This problem has no load, so designs have no cost and aren’t ranked.';
 
 const UNRANKED_REASONS = {
@@ -28,6 +28,7 @@ const UNRANKED_REASONS = {
   assistant: 'sent by an assistant',
   copy: 'same steps as a published design',
   help: 'written after seeing an answer',
+  unsized: 'could not be right-sized',
   author: 'by the problem’s author',
 };
 
@@ -44,7 +45,9 @@ export function describeEntry(entry: WeekEntry | undefined): string {
   if (!entry.design) return 'None of your designs has been accepted yet.';
   const { monthlyCost, unrankedReason } = entry.design;
   if (unrankedReason === 'no-load') return 'Your entry is accepted.';
-  const cost = `Your entry costs ${formatDollars(monthlyCost)} a month.`;
+  if (unrankedReason === 'unsized')
+    return 'Your entry is accepted, but has no rank because the judge couldn’t right-size it. Submit it again, or simplify it.';
+  const cost = `Right-sized by the judge, your entry costs ${formatDollars(monthlyCost)} a month.`;
   if (unrankedReason === 'author') return `${cost} It has no rank, because you wrote the problem.`;
   if (unrankedReason === 'translated' || unrankedReason === 'assistant')
     return `${cost} It has no rank, because it was ${UNRANKED_REASONS[unrankedReason]}.`;

@@ -37,7 +37,7 @@ export async function buildSummaryPost(week: Week, services: WeekServices): Prom
     items.length > 0 ? [`**${label}:** ${joinWithAnd(items)}.`] : [];
   const lines = [
     formatLine(
-      'Quiz leaderboard',
+      'Leaderboard',
       leaders.map(({ name, points }) => `${name} (${formatThousands(points)} points)`),
     ),
     formatLine(
@@ -48,9 +48,9 @@ export async function buildSummaryPost(week: Week, services: WeekServices): Prom
   ].flat();
   return reply(
     heading('The week in review'),
-    text(lines.join('\n') || 'No one earned quiz points, and no sessions are scheduled.'),
+    text(lines.join('\n') || 'No one earned points, and no sessions are scheduled.'),
     footnote(
-      'Earn points with `/quiz`, see everyone with `/leaderboard`, and plan a session with `/mock schedule`.',
+      'Earn points with `/design submit` or `/quiz`, see everyone with `/leaderboard`, and plan a session with `/mock schedule`.',
     ),
   );
 }

@@ -257,7 +257,8 @@ export function createWeeklyStoryline(simulation: Simulation): Storyline {
         )[0]!;
         pages.push(from);
       }
-      const visible = [post, problems![week]!, summaries![week]!, ...pages]
+      // The summary is left out, because it names the leaderboard's top members, who may have earned their points here.
+      const visible = [post, problems![week]!, ...pages]
         .map(({ text, options }) => `${text} ${options}`)
         .join();
       const named = new Set(visible.match(/Member\d+|secret\d+/gi)?.map((name) => name.replace(/^m/, 'M')));

@@ -49,8 +49,8 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     policy: allowAll,
     async run(request, context) {
       const target = await requireUnlockedTarget(request, context);
-      const { submission } = await submitDesign(target, request.text, context);
-      return describeSubmission(submission, context);
+      const { submission, reward } = await submitDesign(target, request.text, context);
+      return { ...(await describeSubmission(submission, context)), reward };
     },
   },
   'design/recheck': {

@@ -162,13 +162,16 @@ async function judgeAndReply(
 }
 
 export async function replyWithVerdict(
-  { submission, notice }: Awaited<ReturnType<typeof submitDesign>>,
+  { submission, reward, notice }: Awaited<ReturnType<typeof submitDesign>>,
   context: DesignContext,
 ): Promise<Reply> {
   // An assistant needs the steps to explain the verdict.
   const offersAttack =
     context.channelRef.platform !== 'mcp' && (await attackSubmission(submission, [], context)) !== undefined;
-  return buildSubmissionReply(submission, context, { notice, offersAttack });
+  return buildSubmissionReply(submission, context, {
+    notice: [...(reward ? [text(reward)] : []), ...notice],
+    offersAttack,
+  });
 }
 
 export async function completeJudgedProblem(query: string): Promise<SelectOption[]> {

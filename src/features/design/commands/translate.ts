@@ -101,7 +101,9 @@ export const translationEndpoints = defineEndpoints<TranslationApi, DesignServic
   'design/confirm': {
     input: z.object({ id: z.int().min(0) }),
     policy: allowAll,
-    run: async ({ id }, context) =>
-      describeSubmission((await confirmTranslation(id, context)).submission, context),
+    async run({ id }, context) {
+      const { submission, reward } = await confirmTranslation(id, context);
+      return { ...(await describeSubmission(submission, context)), reward };
+    },
   },
 });

@@ -1,7 +1,7 @@
 /** The rules for submissions and statuses. They use no I/O, so the static demo applies them in the browser. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { createBrief, createStarter, describeDeepDives } from '@quorum/judge/notation';
+import { COMPONENT_TYPES, createBrief, createStarter, describeDeepDives } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import { JUDGE_VERSION, type Verdict } from '@quorum/judge/verdict';
 import { DAY_MS } from '@quorum/util';
@@ -160,6 +160,30 @@ export const normalizeDesign = (text: string): string =>
     .map((line) => line.replace(/(?:#|--|\/\/).*|\s/gs, ''))
     .sort()
     .join('');
+
+/** Splits each line into words and symbols. It drops comments and the lines that declare components, which have the sizes. */
+const splitIntoWords = (text: string): string[][] =>
+  text
+    .toLowerCase()
+    .split('\n')
+    .filter((line) => !/^\w+ ?:/.test(line))
+    .map((line) => line.replace(/(?:#|--|\/\/).*/s, '').match(/\w+|[^\s;]/g) ?? [])
+    .filter((words) => words.length > 0);
+
+/**
+ * Returns the share (0 to 1) of an original's lines that a design repeats. A word that only one of them uses is taken
+ * for a name that was changed, unless it is a kind of component.
+ */
+export function measureRepeatedShare(original: string, text: string): number {
+  const maskNames = (source: string, other: string) => {
+    const kept = new Set([...splitIntoWords(other).flat(), ...COMPONENT_TYPES]);
+    return splitIntoWords(source).map((words) =>
+      words.map((word) => (kept.has(word) ? word : '_')).join(' '),
+    );
+  };
+  const [originalLines, lines] = [maskNames(original, text), new Set(maskNames(text, original))];
+  return originalLines.filter((line) => lines.has(line)).length / originalLines.length;
+}
 
 /** Identifies a design and its copies, so that someone else's text need not be stored. */
 export const hashDesign = (text: string): string =>

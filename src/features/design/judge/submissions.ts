@@ -23,6 +23,7 @@ import {
   isSameTarget,
   isSolved,
 } from './rules.ts';
+import { creditSolution } from './scoring.ts';
 import { type ResolvedTarget, requireTarget, type TargetRequest } from './targets.ts';
 import { judgeInWorker } from './verdicts.ts';
 
@@ -109,7 +110,7 @@ export async function describeJudgedProblem(
 /**
  * Judges a design and keeps it as one of the learner's submissions. A repeated request keeps only one.
  *
- * @returns The submission, and the notice from the `SubmissionListener`.
+ * @returns The submission, a sentence about what it earned, and the notice from the `SubmissionListener`.
  * @throws InvalidInputError if the problem has no specification or the queue is full.
  */
 export async function submitDesign(
@@ -117,7 +118,7 @@ export async function submitDesign(
   text: string,
   context: JudgeContext,
   { isTranslated = false } = {},
-): Promise<{ submission: DesignSubmission; notice: readonly MessageBlock[] }> {
+): Promise<{ submission: DesignSubmission; reward?: string; notice: readonly MessageBlock[] }> {
   const { store, learner, eventKey, now } = context;
   const startedAt = now();
   const target = await requireTarget(request, context);
@@ -132,7 +133,12 @@ export async function submitDesign(
     isAssisted: await checkIsAssisted(target, text, context),
     origin: isTranslated ? 'translated' : await findOrigin(target, text, context),
   });
-  return { submission, notice: (await context.onDesignSubmitted?.(submission, context, startedAt)) ?? [] };
+  const reward = await creditSolution(target, submission, context);
+  return {
+    submission,
+    reward,
+    notice: (await context.onDesignSubmitted?.(submission, context, startedAt)) ?? [],
+  };
 }
 
 /** A design keeps its origin if it is submitted again, such as from the draft that an assistant left. */

@@ -49,7 +49,7 @@ export async function buildEntryBlocks(week: Week, { store, learner }: WeekConte
     text(`${describeEntry(entry)} Submit as often as you like until ${formatTimeTag(week.closesAt)}.`),
     text(
       shownAs === undefined
-        ? `**Your design won’t be shown.** The results will list only ${hasLoad ? 'its cost' : 'that it was accepted'}, without your name.`
+        ? `**Your design won’t be shown.** The results will list only ${hasLoad ? 'its cost' : 'that it was accepted'}, without your name. Any points still appear on the leaderboard.`
         : `**Your design will be shown** under the name ${escapeDisplayName(shownAs)} once the week closes, if it is accepted. You can hide it at any time.`,
     ),
     footnote(describeRanking(hasLoad)),

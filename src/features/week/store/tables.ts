@@ -7,15 +7,16 @@ import { defineTables, type Transaction } from '../../../infra/db/sql/index.ts';
 /** A member's best accepted design of a week. It is a copy, because the design feature prunes old submissions. */
 export interface EnteredDesign {
   readonly text: string;
-  /** US dollars per month. */
+  /** US dollars per month, once right-sized if that was possible. */
   readonly monthlyCost: number;
   /** The result of `outlineDesign`, by which later copies are recognized. */
   readonly outline: readonly string[];
   /**
    * `copy` means that it matches a published design, `help` that its author had seen the answer, `author` that they wrote
-   * the problem, and `no-load` that the problem has no load, so that no design has a cost. The others are the submission's `origin`.
+   * the problem, `unsized` that it could not be right-sized, and `no-load` that the problem has no load, so that no design
+   * has a cost. The others are the submission's `origin`.
    */
-  readonly unrankedReason?: 'copy' | 'help' | 'author' | 'no-load' | 'translated' | 'assistant';
+  readonly unrankedReason?: 'copy' | 'help' | 'author' | 'unsized' | 'no-load' | 'translated' | 'assistant';
 }
 
 /** A way in which a design was rejected, in the problem's own words. It has nothing from the design. */

@@ -262,6 +262,8 @@ describe('as the problem of the week', () => {
     await call(ana, 'design/delete-problem', { id });
     expect(await group.perform(ben, 'design:brief')).toContain('one marzipan renter');
     for (const member of [ana, ben]) await submit(copyId, RIGHT_LOCKER_DESIGN, member);
+    for (const member of [ana, ben])
+      expect(await group.site.store.answers.listByLearner(await group.getLearnerId(member))).toEqual([]);
     await group.advanceMinutes(WEEK_MINUTES);
     expect(await group.perform(ben, 'week:results:1')).toMatch(
       /Marzipan lockers.*Your design:\*\* Rank 1.*No rank.*problem’s author/s,

@@ -4,7 +4,8 @@ import { createInbox } from '../../../../src/bot/inbox.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
 import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
-import { judgeJob } from '../../../../src/features/design/jobs.ts';
+import { judgeJob, rightSizeJob } from '../../../../src/features/design/jobs.ts';
+import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import { waitForIdleStores } from '../../../support/engine.ts';
 import { createGroupMember, type GroupMember, TestStudyGroup } from '../../../support/group.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
@@ -18,6 +19,11 @@ const [ana, ben, cho, dev] = ['Ana', 'Ben', 'Cho', 'Dev'].map((name) => createGr
   GroupMember,
 ];
 const payments = await requireJudgedTarget('payments');
+/** Its store is billed by the request, so it costs more than `createUnlistedDesign` once both are right-sized. */
+const COSTLY_DESIGN = RIGHT_DESIGN.replace(/postgres.*/, 'dynamodb')
+  .replace('key (purchase_id), index (reader)', 'key (reader, purchase_id)')
+  .replace('where purchase_id', 'where reader = :reader and purchase_id')
+  .replaceAll('payments', 'secret');
 const WEEK_MINUTES = 7 * 24 * 60;
 /** The first week opens on a Thursday at 18:00, and closes on Monday at 09:00. */
 const FIRST_WEEK_MINUTES = (3 * 24 + 15) * 60;
@@ -63,14 +69,15 @@ const readPosts = (title: string, channel = 'general') =>
 
 it('ranks the designs, and shows only those whose authors agreed', async () => {
   await group.earnPoints(cho);
+  await group.perform(ben, '/settings public=off');
   for (const member of [ana, ben]) await submit(member, LOST_CHARGE_DESIGN.replaceAll('payments', 'secret'));
   for (const _ of [1, 2, 3]) await submit(dev, 'on buy:\n  return ok');
   await submit(ana, createUnlistedDesign(4));
   await submit(ana, createUnlistedDesign(16));
   await submit(ana, payments.answers[0]!.text.replace('8 vCPUs', '4 vCPUs'));
-  await submit(ben, createUnlistedDesign(8, 'secret'));
+  await submit(ben, COSTLY_DESIGN);
   await submit(cho, payments.answers[1]!.text.replaceAll('payments', 'secret'));
-  expect(await group.perform(ana, '/week')).toMatch(/costs \$2,336 a month\. Submit.*won’t be shown/s);
+  expect(await group.perform(ana, '/week')).toMatch(/costs \$1,747 a month\. Submit.*won’t be shown/s);
   await group.perform(ana, 'week:consent:1:show');
   for (const choice of ['show', 'hide']) await press(ben, `week:consent:1:${choice}`);
   await group.advanceMinutes(1);
@@ -82,8 +89,8 @@ it('ranks the designs, and shows only those whose authors agreed', async () => {
     [
       "Results: Payment system (Kindle purchases)
     4 members submitted, and 3 solved it.
-    - **Rank 1**, $2,336 a month: Ana
-    - **Rank 2**, $2,800 a month: 1 member
+    - **Rank 1**, $1,747 a month: Ana
+    - **Rank 2**, $3,990 a month: 1 member
     - **Also accepted**: 1 member
     **Most common counterexample** (2 members): A sends \`buy\`. The broken requirement: A purchase that is acknowledged is charged, unless the card is declined.
     What did you try, and what would you change? Discuss it in the thread.
@@ -93,17 +100,17 @@ it('ranks the designs, and shows only those whose authors agreed', async () => {
   expect(readPosts('The week in review')).toMatchInlineSnapshot(`
     [
       "The week in review
-    **Quiz leaderboard:** Cho (20 points).
-    Earn points with \`/quiz\`, see everyone with \`/leaderboard\`, and plan a session with \`/mock schedule\`.",
+    **Leaderboard:** Ana (160 points) and Cho (20 points).
+    Earn points with \`/design submit\` or \`/quiz\`, see everyone with \`/leaderboard\`, and plan a session with \`/mock schedule\`.",
     ]
   `);
   expect(await press(ben, 'week:results:1')).toMatchInlineSnapshot(`
     "Results: Payment system (Kindle purchases)
-    **Your design:** Rank 2, $2,800 a month.
-    - Rank 1, $2,336 a month: Ana
-    - Rank 2, $2,800 a month: anonymous
-    - No rank, $3,161 a month (same steps as a published design): anonymous
-    Designs are ranked by monthly cost, and those within 10% of a rank’s cheapest tie. There is no rank for one that was written after seeing an answer, or that has the same steps as a published design, even by coincidence.
+    **Your design:** Rank 2, $3,990 a month.
+    - Rank 1, $1,747 a month: Ana
+    - Rank 2, $3,990 a month: anonymous
+    - No rank, $2,804 a month (same steps as a published design): anonymous
+    Designs are ranked by monthly cost once the judge has right-sized their services and stores, and those within 10% of a rank’s cheapest tie. There is no rank for one that was written after seeing an answer, or that has the same steps as a published design, even by coincidence.
     (Open a design (counts as seeing the answer): Ana)"
   `);
   expect(await openDesign(dev, ana)).toContain('table sales in db');
@@ -134,6 +141,11 @@ it('gives no rank for help, or for a copy of a design that an earlier week showe
   expect(await group.perform(cho, '/week')).not.toContain('counts as solved');
 });
 
+it('gives no rank to a design that could not be right-sized', async () => {
+  group.site.workers.stub(rightSizeJob, () => Promise.reject(new JobTimeoutError(1000)));
+  expect(await attempt(ana, createSubmission(RIGHT_DESIGN))).toMatch(/You earned.*couldn’t right-size it/s);
+});
+
 it('gives no rank to a translation, even once it is resized and submitted as text', async () => {
   const id = await group.site.store.designTranslations.replace(await group.getLearnerId(ana), payments, {
     design: createUnlistedDesign(8),
@@ -141,7 +153,7 @@ it('gives no rank to a translation, even once it is resized and submitted as tex
   expect(await press(ana, `design:confirm:${id}`)).toContain('no rank, because it was translated');
   await submit(ana, createUnlistedDesign(4));
   expect(await group.perform(ana, '/week')).toMatch(
-    /\$2,336 a month. It has no rank, because it was translated/,
+    /\$1,747 a month. It has no rank, because it was translated/,
   );
 });
 
@@ -178,7 +190,7 @@ it('leaves out a former member, and lets a member hide their design after the cl
   for (const member of [ana, ben, dev]) await group.earnPoints(member);
   expect(await attempt(ana, '/progress group')).toContain('This group has 2');
   await group.advanceMinutes(FIRST_WEEK_MINUTES);
-  expect(readPosts('Results').join()).toMatch(/1 member submitted.*Rank 1\*\*, \$2,800 a month: Ana/s);
+  expect(readPosts('Results').join()).toMatch(/1 member submitted.*Rank 1\*\*, \$1,747 a month: Ana/s);
   expect(await openDesign(ben, dev)).toContain('isn’t shown');
 
   expect(await press(ana, 'week:results:1')).toContain('[Hide my design for good]');

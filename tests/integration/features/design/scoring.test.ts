@@ -1,0 +1,74 @@
+import { judgeDesign } from '@quorum/judge';
+import { memoize } from 'es-toolkit';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { toPlainText } from '../../../../src/chat/index.ts';
+import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
+import { judgeJob } from '../../../../src/features/design/jobs.ts';
+import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
+import { createUnlistedDesign, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
+
+const ana = createGroupMember('Ana');
+const payments = await requireJudgedTarget('payments');
+const judge = memoize((text: string) => judgeDesign(payments.specification, text));
+
+let group: TestStudyGroup;
+beforeEach(async () => {
+  group = await TestStudyGroup.open();
+  group.site.workers.stub(judgeJob, ({ text }) => judge(text));
+  await attempt('/design submit payments');
+});
+afterEach(() => expect(group.site.errors).toEqual([]));
+
+const attempt = async (input: string | object, member = ana) =>
+  toPlainText((await group.attempt(member, input))!.blocks);
+const submit = (design: string, problem = 'payments', member = ana) =>
+  attempt({ kind: 'command', name: 'design', subcommand: 'submit', options: { problem, design } }, member);
+const listPoints = async (member = ana) =>
+  (await group.site.store.answers.listByLearner(await group.getLearnerId(member))).map(
+    ({ points }) => points,
+  );
+
+it('gives points and a day of the streak for the first solution only', async () => {
+  await submit(LOST_CHARGE_DESIGN);
+  expect(await listPoints()).toEqual([]);
+  expect(await submit(RIGHT_DESIGN)).toContain('You earned 160 points');
+  expect(await attempt('/leaderboard')).toMatch(/Ana.*160/s);
+  await group.advanceMinutes(24 * 60);
+  expect(await submit(createUnlistedDesign(4))).not.toContain('streak');
+  expect(await listPoints()).toEqual([160]);
+  expect(await group.site.store.answers.listActivity(await group.getLearnerId(ana), 5)).toHaveLength(1);
+  // The stub accepts the same design for the follow-up.
+  expect(await submit(RIGHT_DESIGN, 'payments:follow-up')).toContain('already submitted it');
+  expect(await listPoints()).toEqual([160, 0]);
+});
+
+it('gives no points for a listed design that was renamed, resized and padded', async () => {
+  const copy = payments.answers[0]!.text.replaceAll('payments', 'sales').replace('8 vCPUs', '4 vCPUs');
+  expect(await submit(`api: service, 4 instances\n${copy}`)).toContain('matches a published design');
+  expect(await listPoints()).toEqual([0]);
+});
+
+it('gives no points after a look at the answer, even a day later', async () => {
+  await attempt({ kind: 'press', action: 'design:answer:payments::confirmed' });
+  await group.advanceMinutes(25 * 60);
+  expect(await submit(RIGHT_DESIGN)).toContain('you had seen an answer');
+  expect(await listPoints()).toEqual([0]);
+});
+
+it.each([
+  ['accepted', RIGHT_DESIGN],
+  ['rejected', LOST_CHARGE_DESIGN],
+])('gives no points for a translation that was %s and comes back as text', async (_verdict, design) => {
+  const id = await group.site.store.designTranslations.replace(await group.getLearnerId(ana), payments, {
+    design,
+  });
+  await attempt({ kind: 'press', action: `design:confirm:${id}` });
+  await submit(RIGHT_DESIGN);
+  expect(await listPoints()).toEqual([0]);
+});
+
+it('gives no points for a design from an assistant', async () => {
+  const assistant = createGroupMember('Ben', {}, { platform: 'mcp' });
+  expect(await submit(RIGHT_DESIGN, 'payments', assistant)).toContain('sent by an assistant');
+  expect(await listPoints(assistant)).toEqual([0]);
+});
