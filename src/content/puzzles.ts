@@ -64,20 +64,21 @@ const getPuzzleSchema = once(() => {
 /** @throws ContentFileError if the puzzle's file is malformed. */
 export const readPuzzle = (id: string): Puzzle => ({ id, ...readYaml(id, getPuzzleSchema()) });
 
+/** Lists the IDs without reading the puzzles. */
+export const listPuzzleIds = once((): readonly string[] =>
+  readdirSync(join(projectRoot, FOLDER))
+    .filter((file) => file.endsWith('.yaml'))
+    .map((file) => basename(file, '.yaml'))
+    .filter((id) => id !== KINDS_FILE),
+);
+
 /**
  * Lists the puzzles by level, and then by ID. The first call reads them.
  *
  * @throws ContentFileError if a file is malformed.
  */
 export const listPuzzles = once((): readonly Puzzle[] =>
-  sortBy(
-    readdirSync(join(projectRoot, FOLDER))
-      .filter((file) => file.endsWith('.yaml'))
-      .map((file) => basename(file, '.yaml'))
-      .filter((id) => id !== KINDS_FILE)
-      .map(readPuzzle),
-    [({ level }) => PUZZLE_LEVELS.indexOf(level), 'id'],
-  ),
+  sortBy(listPuzzleIds().map(readPuzzle), [({ level }) => PUZZLE_LEVELS.indexOf(level), 'id']),
 );
 
 export const findPuzzle = (id: string): Puzzle | undefined => listPuzzles().find((one) => one.id === id);

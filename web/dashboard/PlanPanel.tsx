@@ -27,6 +27,7 @@ interface PlanProps {
 const TASK_ICONS = {
   lesson: BookOpen,
   puzzles: Puzzle,
+  puzzle: Puzzle,
   tutorial: Network,
   design: Network,
   'follow-up': Network,

@@ -4,6 +4,7 @@ export interface PlanTask {
   readonly kind:
     | 'lesson'
     | 'puzzles'
+    | 'puzzle'
     | 'tutorial'
     | 'design'
     | 'follow-up'

@@ -138,6 +138,7 @@ export function createBehavioralRounds(
     return {
       ...BEHAVIORAL_ROUND,
       title: `${BEHAVIORAL_ROUND.title}, ${(focus ?? stage).label}: ${names.join(' · ')}`,
+      principles: chosen.map(({ principle }) => principle.name),
       durationMinutes:
         stage.minutes + EXTRA_MINUTES.subject * advice.length + (focus ? EXTRA_MINUTES.focus : 0),
       note: [

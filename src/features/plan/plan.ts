@@ -9,6 +9,7 @@ import { addDays, getIsoWeekday } from '../../lib/time/index.ts';
 import { REVIEWS_PER_MINUTE } from '../practice/index.ts';
 import { findActiveGoal } from './goal.ts';
 import { loadStudyHistory, type StudyHistory } from './history.ts';
+import { listShortfalls } from './readiness/shortfalls.ts';
 import {
   buildSchedule,
   type CompletedStudyTask,
@@ -29,6 +30,8 @@ export interface StudyPlan extends StudySchedule {
   readonly openToday: readonly StudyTask[];
   /** Tasks from today's list that were solved with help, and so can't be completed until a later day. */
   readonly postponedToday: readonly StudyTask[];
+  /** The readiness targets that completing the plan won't meet, each as in `1 of the 3 exercises`. */
+  readonly shortfalls: readonly string[];
   /** Present if planned days have passed without any study. `droppedTasks` is what no longer fits as a result. */
   readonly absence?: { readonly missedDays: number; readonly droppedTasks: readonly StudyTask[] };
 }
@@ -56,10 +59,16 @@ export async function loadStudyPlan(
   const startedOn = goal.startedOn < today ? goal.startedOn : today;
   const { soloMockAt, dayPlan } = learner.preferences ?? {};
   const savedTasks = dayPlan?.day === today ? dayPlan.tasks : undefined;
+  const puzzleSetDays = [
+    ...tasks.completedTasks,
+    ...(savedTasks ?? []).map((task) => ({ ...task, day: today })),
+  ].flatMap(({ kind, day }) => (kind === 'puzzles' ? day : []));
   const completedTasks = tasks.completedTasks.filter(
     // Any quiz on a topic completes its extra practice, which is worth listing only if it was called for.
     ({ day, kind, id, priority }) =>
       day >= startedOn &&
+      // One of the first three puzzles is not also listed by itself.
+      (kind !== 'puzzle' || !puzzleSetDays.includes(day)) &&
       (kind !== 'practice' ||
         priority === 'urgent' ||
         savedTasks?.some((task) => task.kind === kind && task.id === id)),
@@ -119,6 +128,7 @@ export async function loadStudyPlan(
     ],
     openToday: [...doable, ...(isReviewDue ? [createReviewTask(dueCount)] : [])],
     postponedToday: waiting,
+    shortfalls: listShortfalls(input, schedule, history, sources),
     absence: learner.preferences?.goal && findAbsence(input, schedule, listActivityTimes(history).map(toDay)),
   };
 }

@@ -1,10 +1,12 @@
 /** The tasks that belong to a problem: its design, its follow-up, its repeats from memory and its mock interviews. */
 
 import { getElementOrThrow } from '@quorum/util';
+import { uniqBy } from 'es-toolkit/array';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { FREQUENCY_SCORES } from '../../content/frequency.ts';
 import { loadJudgedProblem } from '../../content/problems/judged.ts';
 import { listJudgedTitles } from '../../content/problems/judged-targets.ts';
+import { listPuzzleIds } from '../../content/puzzles.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { normalizeDesign } from '../design/index.ts';
 import { INTERVIEW_DURATION_MS } from '../interview/index.ts';
@@ -38,7 +40,7 @@ const getLessonKey = (id: string) => getTaskKey({ kind: 'lesson', id });
 
 /**
  * The tutorials teach the design notation, which a learner who has solved a problem already knows. They are one task,
- * which opens the first that is unsolved and comes just before the first design.
+ * which opens the first that is unsolved and comes before the first design or mock interview.
  */
 export async function trackTutorials({ acceptedDesigns }: StudyHistory): Promise<TrackedTask> {
   const ids = (await listJudgedTitles()).filter(({ isTutorial }) => isTutorial).map(({ id }) => id);
@@ -52,34 +54,47 @@ export async function trackTutorials({ acceptedDesigns }: StudyHistory): Promise
     actionId: judge.brief.id({ problemId: nextId }),
     path: `/problems/${nextId}`,
     priority: acceptedDesigns.some(({ problem }) => !ids.includes(problem)) ? 'excluded' : 'urgent',
-    prerequisites: FOUNDATION_LESSON_IDS.map(getLessonKey),
+    prerequisites: ['lesson'],
     completedAt: solvedTimes.includes(Infinity) ? undefined : Math.max(...solvedTimes),
   };
 }
 
 /**
  * A learner reads a few designs before writing one, so the puzzles follow the plan's first lesson. Any finished first
- * attempt counts, whatever its score.
+ * attempt counts, whatever its score. The remaining puzzles are tasks of their own, for the days that have no design.
  *
- * @param priority That of the tutorials, because whoever can skip those can skip the puzzles too.
+ * @param priority That of the tutorials, because whoever can skip those can skip the first puzzles too.
  */
 export function trackPuzzles(
-  { finishedPuzzles }: StudyHistory,
+  { history: { finishedPuzzles }, toDay }: StudyTaskContext,
   priority: StudyTask['priority'],
-): TrackedTask {
+): TrackedTask[] {
   const times = finishedPuzzles.map(({ at }) => at).sort((a, b) => a - b);
   const isUnderway = times.length > 0 && times.length < PUZZLE_COUNT;
-  return {
-    kind: 'puzzles',
+  const single: StudyTask = {
+    kind: 'puzzle',
     id: '',
-    title: `Design review: ${isUnderway ? `puzzle ${times.length + 1} of ${PUZZLE_COUNT}` : `${PUZZLE_COUNT} puzzles`}`,
-    durationMinutes: MINUTES.puzzle * PUZZLE_COUNT,
+    title: 'Design review: one puzzle',
+    durationMinutes: MINUTES.puzzle,
     actionId: crossFeatureActions.puzzle.review.id(),
     path: '/puzzles',
+  };
+  const firstSet: TrackedTask = {
+    ...single,
+    kind: 'puzzles',
+    title: `Design review: ${isUnderway ? `puzzle ${times.length + 1} of ${PUZZLE_COUNT}` : `${PUZZLE_COUNT} puzzles`}`,
+    durationMinutes: MINUTES.puzzle * PUZZLE_COUNT,
     priority,
     prerequisites: ['lesson'],
     completedAt: times[PUZZLE_COUNT - 1],
   };
+  return [
+    firstSet,
+    ...uniqBy(times, (at) => toDay(at)).map((completedAt) => ({ ...single, completedAt })),
+    ...Array.from({ length: listPuzzleIds().length - Math.max(times.length, PUZZLE_COUNT) }, () => ({
+      ...single,
+    })),
+  ];
 }
 
 /**

@@ -2,8 +2,9 @@
  * Assigns tasks to the days before an interview by playing the plan forward, as if the learner did every task. Dates
  * are the learner's local dates, as `YYYY-MM-DD`.
  *
- * A few interviews near the end have fixed days. Otherwise, each day is filled up to its share of the weekly hours with
- * the kinds of task that are furthest behind. A missed day is never made up, so the least important tasks are left out.
+ * The first mock interview and a few interviews near the end have fixed days. Otherwise, each day is filled up to its
+ * share of the weekly hours with the kinds of task that are furthest behind, and gets a puzzle if it has no design.
+ * A missed day is never made up, so the least important tasks are left out.
  */
 
 import { minBy, partition, sortBy } from 'es-toolkit/array';
@@ -20,6 +21,7 @@ import {
   type StudyDay,
   type StudyWeek,
 } from './calendar.ts';
+import { READINESS_TARGETS } from './readiness/targets.ts';
 
 type TaskKind = PlanTask['kind'];
 type InterviewKind = 'mock' | 'behavioral';
@@ -31,6 +33,8 @@ export interface StudyTask {
   readonly title: string;
   /** A lesson's own title. The task's title also says whether to read the lesson or take its quiz. */
   readonly lessonTitle?: string;
+  /** The Leadership Principles that a behavioral round will ask about. */
+  readonly principles?: readonly string[];
   /** An estimate of how long the task takes. */
   readonly durationMinutes: number;
   /** The action id of the button that starts or resumes the task. */
@@ -42,7 +46,7 @@ export interface StudyTask {
   /**
    * - `urgent` tasks go before all others.
    * - `essential` lessons and stories are needed in every interview, so they come at twice the usual pace.
-   * - `core` lessons come before any exercise.
+   * - `core` lessons come before any exercise beyond those that readiness asks for.
    * - `reserved` designs wait until the problem has been used in a dress rehearsal or one of the last mock interviews.
    * - `excluded` tasks are never assigned, but stay on a day's list once they are there.
    */
@@ -110,13 +114,13 @@ const TIME_SHARES = {
     exercise: 0.03,
   },
   4: {
-    behavioral: 0.26,
+    behavioral: 0.28,
     mock: 0.17,
-    lesson: 0.23,
+    lesson: 0.22,
     design: 0.16,
     'follow-up': 0.08,
     repeat: 0.06,
-    exercise: 0.04,
+    exercise: 0.03,
   },
   5: {
     behavioral: 0.28,
@@ -128,6 +132,8 @@ const TIME_SHARES = {
     exercise: 0.03,
   },
 } as const;
+/** In a plan with `minMinutes` for tasks, exercises get this share until there are as many as readiness asks for. */
+const NEEDED_EXERCISES = { share: 0.16, minMinutes: 20 * 60 };
 const MAX_PER_DAY = {
   behavioral: 1,
   mock: 1,
@@ -140,17 +146,27 @@ const MAX_PER_DAY = {
 type StudyKind = keyof typeof MAX_PER_DAY;
 const STUDY_KINDS = Object.keys(MAX_PER_DAY) as StudyKind[];
 const NEW_MATERIAL: readonly TaskKind[] = ['lesson', 'design', 'follow-up', 'exercise'];
+const DESIGN_PRACTICE: readonly TaskKind[] = ['puzzles', 'puzzle', 'design', 'follow-up', 'repeat'];
 /** A plan uses fewer hours than it may, but at least `hoursPerWeek`, if new material would fill less than this share. */
 const MIN_LOAD = { materialShare: 0.52, hoursPerWeek: 5.5 };
 
-/** In the plan's final stretch, mock interviews use the reserved problems, and there are no more coding exercises. */
+/** In the plan's final stretch, mock interviews use the reserved problems, and there are no extra coding exercises. */
 const FINAL_STRETCH_DAYS = 14;
 /** With less time left than this, the lessons that the last interviews need go before the others. */
 const TRIAGE_MINUTES = 12 * 60;
+/** Tasks can't be split, so only about this share of the time in short sessions can be counted on. */
+const USABLE_SHARE = 0.75;
 /** A plan of `minDays` starts no design in its `lastDays`, and no problem at all after its last dress rehearsal. */
 const LONG_PLAN = { minDays: 42, lastDays: 10 };
 /** With fewer than `extraMockHours` a week, the dress rehearsal is the last mock interview, and below `minHours` none fits. */
 const DRESS_REHEARSAL = { minDays: 21, midpointMinDays: 60, daysBefore: 7, minHours: 3, extraMockHours: 4 };
+/**
+ * The first mock interview is in the plan's `firstDays`, unless one is booked for up to `bookingDays` later. It is the
+ * only one in a single week with less than `minHoursForSecond`.
+ */
+const BASELINE = { firstDays: 3, bookingDays: 7, minHoursForSecond: 7 };
+const BASELINE_NOTE =
+  'This one shows where you stand, so don’t prepare for it. The lessons that its scorecard recommends move up in your plan.';
 const DRESS_REHEARSAL_NOTE =
   'Take both interviews back to back, aloud, and with a partner if you can. Use no story twice. The real loop has more rounds.';
 const PRINCIPAL_REHEARSAL_NOTE =
@@ -176,18 +192,7 @@ const isBuildingBlock = ({ id, priority }: StudyTask) =>
 export const isInterview = ({ kind }: TaskRef): boolean => kind === 'mock' || kind === 'behavioral';
 
 /** Builds the schedule. It stays the same for as long as the learner follows it. */
-export function buildSchedule(input: StudyScheduleInput): StudySchedule {
-  const has = ({ days }: StudySchedule, kind: TaskKind) =>
-    days.some(({ tasks }) => tasks.some((task) => task.kind === kind));
-  const schedule = new Scheduler(input).build();
-  if (has(schedule, 'design') || !has(schedule, 'puzzles')) return schedule;
-  // The puzzles prepare for a design, so they must not crowd out a short plan's only one.
-  const openTasks = input.openTasks.map(
-    (task): StudyTask => (task.kind === 'puzzles' ? { ...task, priority: 'excluded' } : task),
-  );
-  const withoutPuzzles = new Scheduler({ ...input, openTasks }).build();
-  return has(withoutPuzzles, 'design') ? withoutPuzzles : schedule;
-}
+export const buildSchedule = (input: StudyScheduleInput): StudySchedule => new Scheduler(input).build();
 
 /** Days are numbers here, counted from the plan's start, so work from before the plan has negative ones. */
 class Scheduler {
@@ -200,6 +205,7 @@ class Scheduler {
   readonly #interviewGap: number;
   readonly #sessions: readonly StudyDay[];
   readonly #dressRehearsalDays: readonly number[];
+  readonly #baselineDay: number | undefined;
   /** These take place whether or not the learner is ready. */
   readonly #fixedInterviews: readonly { readonly kind: InterviewKind; readonly day: number }[];
   #open: StudyTask[];
@@ -230,19 +236,41 @@ class Scheduler {
 
     const days = this.#sessions.map(({ index }) => index);
     // The last mock interview leaves a session to act on its feedback, if one can be spared.
-    const lastDays = { behavioral: days.at(-1), mock: days.at(days.length > 3 ? -2 : -1) };
+    const lastMockDay = days.at(days.length > 3 ? -2 : -1);
+    const hasRoomForTwo = this.#length > 7 || hours >= BASELINE.minHoursForSecond;
+    const lastDays = {
+      behavioral: days.at(-1),
+      mock: hasRoomForTwo ? lastMockDay : (days.findLast((day) => day < BASELINE.firstDays) ?? lastMockDay),
+    };
     const { minDays, midpointMinDays, daysBefore, minHours, extraMockHours } = DRESS_REHEARSAL;
     const target = hours < extraMockHours ? (lastDays.mock ?? 0) : this.#length - daysBefore;
     this.#dressRehearsalDays = (this.#length >= midpointMinDays ? [this.#length / 2, target] : [target])
       .filter(() => this.#length >= minDays && hours >= minHours)
       .flatMap((wanted) => minBy(days, (day) => Math.abs(day - wanted)) ?? []);
-    this.#fixedInterviews = (['mock', 'behavioral'] as const).flatMap((kind) =>
-      [...new Set([...this.#dressRehearsalDays, lastDays[kind]])].flatMap((day) =>
-        day === undefined ? [] : { kind, day },
-      ),
-    );
     for (const task of input.completedTasks.toSorted((a, b) => a.day.localeCompare(b.day)))
       this.#record(task, this.#toIndex(task.day));
+    this.#baselineDay = this.#chooseBaselineDay(days, this.#dressRehearsalDays[0] ?? lastDays.mock ?? 0);
+    this.#fixedInterviews = (['mock', 'behavioral'] as const).flatMap((kind) =>
+      [
+        ...new Set([
+          kind === 'mock' ? this.#baselineDay : undefined,
+          ...this.#dressRehearsalDays,
+          lastDays[kind],
+        ]),
+      ].flatMap((day) => (day === undefined ? [] : { kind, day })),
+    );
+  }
+
+  /** A baseline that was missed moves to the next session, until another mock interview takes its place. */
+  #chooseBaselineDay(sessions: readonly number[], nextMockDay: number): number | undefined {
+    const today = this.#toIndex(this.#input.today);
+    const ahead = sessions.filter((day) => day >= today);
+    const day = ahead.findLast((one) => one < BASELINE.firstDays) ?? ahead[0];
+    if (day === undefined || day >= nextMockDay || this.#getLastDay('mock') >= 0) return undefined;
+    const isBooked = this.#input.bookings
+      .map((booking) => this.#toIndex(booking.day))
+      .some((booked) => booked >= today && booked <= day + BASELINE.bookingDays);
+    return isBooked ? undefined : day;
   }
 
   build(): StudySchedule {
@@ -264,6 +292,11 @@ class Scheduler {
               this.#dressRehearsalDays.includes(day.index) && isInterview(task)
                 ? { ...task, title: `${task.title} (dress rehearsal)`, note }
                 : task,
+            )
+            .map((task) =>
+              day.index === this.#baselineDay && task.kind === 'mock'
+                ? { ...task, title: `${task.title} (baseline)`, note: BASELINE_NOTE, prerequisites: [] }
+                : task,
             );
           return { day: addDays(startedOn, day.index), tasks: [...tasks, ...(waiting ?? [])] };
         }),
@@ -277,6 +310,9 @@ class Scheduler {
   #listMissing = ({ prerequisites = [] }: StudyTask) => prerequisites.filter((key) => !this.#doneOn.has(key));
   #getLastDayOnProblem = ({ id }: StudyTask) =>
     Math.max(...['design', 'repeat', 'follow-up', 'mock'].map((kind) => this.#getLastDay(`${kind}:${id}`)));
+  #needsExercise = () =>
+    (this.#doneOn.get('exercise')?.length ?? 0) < READINESS_TARGETS[this.#input.level].exercises &&
+    sumBy(this.#sessions, ({ minutes }) => minutes) >= NEEDED_EXERCISES.minMinutes;
   #getNextBehavioralRound = (day: number) =>
     this.#input.getBehavioralRound(this.#length - day, this.#behavioralRounds);
 
@@ -325,7 +361,9 @@ class Scheduler {
   }
 
   #fillDay({ index: day, minutes: share }: StudyDay, week: StudyWeek): void {
-    const getUsed = (index: number) => sumMinutes(this.#listTasks(index));
+    // A single puzzle is short enough to come out of the time for reviews.
+    const getUsed = (index: number) =>
+      sumMinutes(this.#listTasks(index).filter(({ kind }) => kind !== 'puzzle'));
     // What the week's earlier sessions left over, or overran, is shared by the rest. A missed one leaves nothing over.
     const earlier = week.days.filter(({ index }) => index < day && getUsed(index) > 0);
     const leftOver = sumBy(earlier, ({ index, minutes }) => minutes - getUsed(index));
@@ -341,9 +379,14 @@ class Scheduler {
         one.day <= lastDay ? this.#chooseInterview(one.kind, one.day).durationMinutes : 0,
       );
     const [heldToday, heldThisWeek] = [getMinutesHeld(day), getMinutesHeld(day - (day % 7) + 6)];
+    const getSpareMinutes = () =>
+      60 * this.#input.hoursPerWeek -
+      heldThisWeek -
+      sumMinutes(week.days.flatMap(({ index }) => this.#listTasks(index)));
     const canFit = ({ durationMinutes }: StudyTask) => {
       const usedToday = getUsed(day) + heldToday;
       return (
+        durationMinutes <= getSpareMinutes() &&
         sumBy(week.days, ({ index }) => getUsed(index)) + heldThisWeek + durationMinutes <= week.maxMinutes &&
         (usedToday === 0 || usedToday + durationMinutes / 2 <= allowance)
       );
@@ -353,7 +396,27 @@ class Scheduler {
       if (!task) break;
       this.#assign(task, day);
     }
-    for (const one of fixed) if (one.day === day) this.#assign(this.#chooseInterview(one.kind, day), day);
+    const interviews = fixed.filter((one) => one.day === day);
+    this.#addWarmUps(
+      day,
+      interviews.some(({ kind }) => kind === 'mock'),
+      getSpareMinutes,
+    );
+    for (const { kind } of interviews) this.#assign(this.#chooseInterview(kind, day), day);
+  }
+
+  /** Adds the short tasks that may overrun a day: what has to precede a mock interview, and a puzzle if there is no design. */
+  #addWarmUps(day: number, hasMock: boolean, getSpareMinutes: () => number): void {
+    const add = (kind: TaskKind, maxMinutes = getSpareMinutes()) => {
+      const task = this.#open.find((one) => one.kind === kind);
+      if (task && task.durationMinutes <= maxMinutes) this.#assign(task, day);
+    };
+    add('puzzles');
+    // Even a week that is full has one puzzle before the first full problem.
+    const needsPuzzle = hasMock && this.#open.some(({ kind }) => kind === 'puzzles');
+    if (day === this.#baselineDay) add('tutorial');
+    if (!this.#listTasks(day).some(({ kind }) => DESIGN_PRACTICE.includes(kind)))
+      add('puzzle', needsPuzzle ? Infinity : getSpareMinutes());
   }
 
   #chooseInterview = (kind: InterviewKind, day: number) =>
@@ -385,7 +448,9 @@ class Scheduler {
         [(mock) => (isLate ? 0 : (this.#doneOn.get(getTaskKey(mock))?.length ?? 0))],
       ),
       ...sortBy(
-        seen.filter(({ id }) => day - this.#getLastDay(`design:${id}`) > 1),
+        seen.filter(
+          ({ id }) => day - this.#getLastDay(`design:${id}`) > 1 && day - this.#getLastDay(`mock:${id}`) > 7,
+        ),
         [this.#getLastDayOnProblem],
       ),
     ];
@@ -410,9 +475,21 @@ class Scheduler {
           day,
         );
         if (!task) return [];
-        // The first design follows the tutorials at once, and shows what the remaining lessons are for.
-        const minutes = kind === 'design' && !this.#doneOn.has(kind) ? 0 : this.#getMinutesAfter(task);
-        return { task, turn: minutes / TIME_SHARES[this.#input.level][kind] };
+        // The plan's first design comes as soon as it can, and shows what the remaining lessons are for.
+        if (this.#getLastDay('design') < 0) {
+          if (kind === 'design') return { task, turn: 0 };
+          if (
+            kind === 'lesson' &&
+            !available.some((one) => one.kind === 'design') &&
+            day < BASELINE.firstDays
+          )
+            return { task, turn: 0 };
+        }
+        const share =
+          kind === 'exercise' && this.#needsExercise()
+            ? NEEDED_EXERCISES.share
+            : TIME_SHARES[this.#input.level][kind];
+        return { task, turn: this.#getMinutesAfter(task) / share };
       })
       .sort((a, b) => a.turn - b.turn);
     // A mock interview on a fixed day can't wait for its lessons, so after the first week they go first in the days before it.
@@ -446,8 +523,9 @@ class Scheduler {
         const isDue =
           [this.#getLastDay(kind), ...fixedDays].every((other) => Math.abs(day - other) >= gap) &&
           day < Math.max(...fixedDays) &&
-          (kind !== 'mock' || !this.#hasBookingSoon(day));
+          (kind !== 'mock' || (!this.#hasBookingSoon(day) && day > (this.#baselineDay ?? -1)));
         const task = isDue ? this.#chooseInterview(kind, day) : undefined;
+        if (task && kind === 'behavioral' && this.#crowdsOutPreparation(task, day)) return undefined;
         const isFresh = task && (kind !== 'mock' || getDaysSince(task) >= MIN_RETAKE_DAYS);
         return isFresh && this.#listMissing(task).length === 0 ? task : undefined;
       }
@@ -471,8 +549,29 @@ class Scheduler {
       case 'repeat':
         return tasks.find((task) => getDaysSince(task) >= 2 && this.#isRepeatDue(task, day));
       case 'exercise':
+        if (this.#needsExercise())
+          return day < this.#rehearsalStart && !this.#open.some(isBuildingBlock)
+            ? minBy(tasks, ({ durationMinutes }) => durationMinutes)
+            : undefined;
         return daysLeft > FINAL_STRETCH_DAYS && !this.#open.some(isCoreLesson) ? tasks[0] : undefined;
     }
+  }
+
+  /** Whether the task would leave too little time for what the last mock interview builds on. */
+  #crowdsOutPreparation({ durationMinutes }: StudyTask, day: number): boolean {
+    const mockDay = this.#fixedInterviews.findLast(({ kind }) => kind === 'mock')?.day ?? day;
+    const minutes = sumBy(this.#sessions, (one) =>
+      one.index >= day && one.index < mockDay ? one.minutes : 0,
+    );
+    if (this.#length <= 7 || mockDay <= day || minutes >= TRIAGE_MINUTES) return false;
+    const mock = this.#chooseMock(mockDay);
+    // Putting off the story inventory must not make the last week too long.
+    const lastRound = this.#getNextBehavioralRound(this.#sessions.at(-1)?.index ?? day);
+    if (sumMinutes([mock, lastRound]) > 60 * this.#input.hoursPerWeek) return false;
+    const missing = this.#listMissing(mock).flatMap(
+      (key) => this.#open.find((task) => task.kind === key || getTaskKey(task) === key) ?? [],
+    );
+    return missing.length > 0 && USABLE_SHARE * (minutes - durationMinutes) < sumMinutes(missing);
   }
 
   #isRepeatDue({ id }: StudyTask, day: number): boolean {

@@ -62,7 +62,7 @@ export async function collectTasks(
         .map(({ lesson }) => ({ kind: 'lesson', id: lesson.id })),
     ].map(getTaskKey);
   const tasks: TrackedTask[] = [
-    trackPuzzles(history, tutorials.priority),
+    ...trackPuzzles(context, tutorials.priority),
     tutorials,
     ...lessons.flatMap(({ lesson, priority }) => {
       const task = { ...trackLesson(lesson, context), priority };

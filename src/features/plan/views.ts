@@ -21,8 +21,10 @@ import { countDaysUntil } from '../practice/index.ts';
 import { planActions } from './actions.ts';
 import { getWeeklyTaskMinutes, isCramPlan } from './calendar.ts';
 import { loadStudyPlan, type StudyPlan } from './plan.ts';
+import { READINESS_TARGETS } from './readiness/targets.ts';
 import { isCoreLesson, isInterview, type ScheduledDay, type StudyTask, sumMinutes } from './schedule.ts';
 import type { PlanSources } from './services.ts';
+import { QUIZ_LENGTH } from './tasks.ts';
 
 /** A week of full-time study has to fit in one Discord message, which has 2,000 characters including its heading. */
 const MAX_WEEK_LENGTH = 1900;
@@ -138,7 +140,7 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
   ];
 }
 
-/** Explains how missed days and recent designs have changed the plan. */
+/** Explains what a new plan has no room for, and how missed days and recent designs have changed it. */
 export function describeChanges(plan: StudyPlan): string[] {
   const remedies = plan.days
     .slice(1)
@@ -150,7 +152,16 @@ export function describeChanges(plan: StudyPlan): string[] {
   const postponed = plan.postponedToday.map(
     ({ title, note }) => `*${title}* has moved to a later day. ${note}`,
   );
-  return [...describeAbsence(plan), ...postponed, ...remedies];
+  const warnings =
+    plan.today <= plan.goal.startedOn && plan.shortfalls.length > 0 ? [describeReadiness(plan)] : [];
+  return [...warnings, ...describeAbsence(plan), ...postponed, ...remedies];
+}
+
+function describeReadiness({ shortfalls, goal }: StudyPlan): string {
+  if (shortfalls.length > 0)
+    return `Not everything that readiness asks for fits in this plan. Completing it gets you to ${joinWithAnd(shortfalls)}.`;
+  const needsSecondQuiz = READINESS_TARGETS[goal.level].questionsPerLesson > QUIZ_LENGTH;
+  return `This plan has all the practice that readiness asks for${needsSecondQuiz ? ', if you take each lesson’s quiz twice' : ''}. Your figures depend on how well it goes.`;
 }
 
 function describeAbsence({ absence }: StudyPlan): string[] {
@@ -167,7 +178,8 @@ function describeFreeDay({ completedToday }: StudyPlan, upcoming: ScheduledDay |
 }
 
 /** Says how the plan fits the learner's hours, and what it doesn't cover. */
-export function describeTimeBudget({ goal, days, omittedTasks }: StudyPlan): string {
+export function describeTimeBudget(plan: StudyPlan): string {
+  const { goal, days, omittedTasks } = plan;
   const plannedPerWeek = (7 * sumMinutes(days.flatMap(({ tasks }) => tasks))) / days.length;
   const usedShare = plannedPerWeek / getWeeklyTaskMinutes(goal.hoursPerWeek);
   const omitted = omittedTasks
@@ -176,6 +188,7 @@ export function describeTimeBudget({ goal, days, omittedTasks }: StudyPlan): str
   const hasSpareHours = omitted.length === 0 && !isCramPlan(days.length) && usedShare < MIN_USED_SHARE;
   return [
     `Times are estimates${isCramPlan(days.length) ? '' : ', and leave about a fifth of your hours for reviewing questions'}.`,
+    describeReadiness(plan),
     ...(omitted.length > 0
       ? [`With more hours, the next lessons would be ${formatTitles(omitted, 3)}.`]
       : []),

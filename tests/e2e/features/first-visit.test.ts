@@ -64,7 +64,7 @@ it.each(sampleSweep(['the web app', 'Discord', 'Slack'], 1))(
     await press('Start now');
     expect((await waitForText('This Senior SDE interview takes')).text).not.toContain('open a thread');
 
-    // The plan offers the tutorials on a later day.
+    // The plan has a button only for its next task, which is still the lesson.
     const { id, title } = (await listJudgedTitles()).find(({ isTutorial }) => isTutorial)!;
     await ana.command(`/design submit ${id}`);
     await waitFor(({ text, buttons }) => text.includes(title) && buttons.includes('Write design'));

@@ -16,16 +16,16 @@ import {
   listFullStories,
 } from '../../interview/index.ts';
 import type { ReadinessArea } from '../../practice/index.ts';
+import {
+  FOLLOW_UP_CREDIT,
+  getLevelCredit,
+  READINESS_TARGETS,
+  TARGET_INTERVIEW_COUNT,
+  TARGET_PROBLEM_COUNT,
+} from './targets.ts';
 
-const TARGET_PROBLEM_COUNT = 8;
-const FOLLOW_UP_CREDIT = 0.5;
-const TARGET_INTERVIEW_COUNT = 3;
 /** An interview without any points is a real attempt only if the candidate sent this many messages. */
 const MIN_MESSAGES_WITHOUT_POINTS = 5;
-const TARGET_PRINCIPLE_COUNTS = { 3: 8, 4: 10, 5: 12 } as const;
-
-/** Work counts half as much for each level that it is below the target. */
-const getLevelCredit = (level: number, target: InterviewLevel): number => 0.5 ** Math.max(0, target - level);
 
 const describeLowerLevelWork = (levels: readonly number[], target: InterviewLevel): string => {
   const { length } = levels.filter((level) => level < target);
@@ -151,7 +151,7 @@ export function measureStories(
   const levels = [...Map.groupBy(listFullStories(rounds), ({ principle }) => principle).values()].map(
     (stories) => Math.max(...stories.map((story) => story.level)),
   );
-  const target = TARGET_PRINCIPLE_COUNTS[level];
+  const target = READINESS_TARGETS[level].principles;
   return {
     name: 'Behavioral stories',
     share: Math.min(1, sum(levels.map((one) => getLevelCredit(one, level))) / target),

@@ -11,6 +11,7 @@ import { getCurriculum, type Lesson } from '../../course/index.ts';
 import type { ReadinessArea, Review } from '../../practice/index.ts';
 import { planActions } from '../actions.ts';
 import type { PlanSources } from '../services.ts';
+import { READINESS_TARGETS } from './targets.ts';
 
 interface KnowledgeEvidence {
   /** Oldest first, including those that were undone. */
@@ -20,15 +21,12 @@ interface KnowledgeEvidence {
   readonly recallByQuestion: ReadonlyMap<string, number>;
 }
 
-/** A lesson's quiz asks its easiest questions first, so more questions also means harder ones. */
-const TARGETS = {
-  3: { questionsPerLesson: 3, exercises: 2 },
-  4: { questionsPerLesson: 5, exercises: 3 },
-  5: { questionsPerLesson: 7, exercises: 4 },
-} as const;
 const EXERCISE_WEIGHT = 0.2;
 /** With this penalty, guessing among four options earns nothing on average. */
 const WRONG_ANSWER_PENALTY = 1 / 3;
+
+export const isMainLesson = ({ frequency }: Lesson, level: InterviewLevel): boolean =>
+  scoreFrequency(frequency, level) >= FREQUENCY_SCORES.often;
 
 export function measureKnowledge(
   level: InterviewLevel,
@@ -37,7 +35,7 @@ export function measureKnowledge(
 ): ReadinessArea {
   const lessons = scoreLessons(level, evidence, sources);
   const passedIds = new Set(evidence.passedExercises.map(({ exercise }) => exercise));
-  const exerciseTarget = TARGETS[level].exercises;
+  const exerciseTarget = READINESS_TARGETS[level].exercises;
   const lessonShare = lessons.length === 0 ? 0 : meanBy(lessons, ({ share }) => share);
   const exerciseShare = Math.min(1, passedIds.size / exerciseTarget);
   const rightCount = sumBy(lessons, (one) => one.rightCount);
@@ -67,11 +65,11 @@ function scoreLessons(
   );
   const rate = ({ frequency }: Lesson) => scoreFrequency(frequency, level);
   return course.lessons
-    .filter((lesson) => rate(lesson) >= FREQUENCY_SCORES.often && questionsByLesson.has(lesson))
+    .filter((lesson) => isMainLesson(lesson, level) && questionsByLesson.has(lesson))
     .sort((a, b) => rate(b) - rate(a))
     .map((lesson) => {
       const questions = questionsByLesson.get(lesson) ?? [];
-      const target = Math.min(TARGETS[level].questionsPerLesson, questions.length);
+      const target = Math.min(READINESS_TARGETS[level].questionsPerLesson, questions.length);
       const tried = questions.flatMap(({ id }) => attempts.get(id) ?? []);
       const right = tried.filter(({ score, hinted }) => score >= 1 && !hinted);
       const wrong = tried.filter((answer) => answer.score === 0 && getResponseKind(answer) !== 'none');

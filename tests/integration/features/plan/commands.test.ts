@@ -8,7 +8,7 @@ import { listTutorialIds, loadJudgedProblem } from '../../../../src/content/prob
 import { listPuzzles, readPuzzle } from '../../../../src/content/puzzles.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { DesignSubmission } from '../../../../src/features/design/api.ts';
-import type { WholePlan } from '../../../../src/features/plan/api.ts';
+import type { PlanOverview, WholePlan } from '../../../../src/features/plan/api.ts';
 import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
 import type { PuzzleState } from '../../../../src/features/puzzles/api.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
@@ -116,6 +116,7 @@ describe('setting up a plan', () => {
     expect(new Set(tasks.map(({ kind }) => kind))).toEqual(
       new Set([
         'puzzles',
+        'puzzle',
         'tutorial',
         'design',
         'follow-up',
@@ -127,6 +128,16 @@ describe('setting up a plan', () => {
       ]),
     );
     expect(tasks.slice(0, tasks.length / 2).map(({ id }) => id)).not.toContain('pbft');
+  });
+
+  it('says on its first day which readiness targets don’t fit, and later only in the whole plan', async () => {
+    const user = await submitGoal({ interview: '10 days', level: ['4'] });
+    const shortfall = /Not everything that readiness asks for fits.* 0 of the 3 exercises/;
+    expect(await user.press('Skip to my plan')).toMatch(shortfall);
+    expect((await user.callEndpoint<PlanOverview>('plan/today', {})).plan!.note).toMatch(shortfall);
+    now += DAY_MS;
+    expect(await user.runCommand('/plan')).not.toMatch(shortfall);
+    expect(await user.runCommand('/plan all')).toMatch(shortfall);
   });
 
   it('plans a rehearsal for an interview tomorrow, and then stops', async () => {
@@ -190,7 +201,7 @@ describe('following a plan', () => {
     const listIds = async (kind: string) =>
       (await listTasks(user)).flatMap((task) => (task.kind === kind ? task.id : []));
     expect((await listTasks(user)).map(({ kind }) => kind).join(' ')).toMatch(
-      /^((?!design).)*tutorial (behavioral )?design/,
+      /^((?!design|mock).)*tutorial .*design/,
     );
     for (const id of listTutorialIds().slice(0, 2)) {
       expect((await listTasks(user)).find(({ kind }) => kind === 'tutorial')!.path).toBe(`/problems/${id}`);
@@ -407,6 +418,13 @@ describe('design review puzzles', () => {
     expect(await user.sendEvent({ kind: 'press', action: actionId })).toContain('Call it');
     for (const puzzle of others) await giveUp(user, puzzle);
     expect(await user.runCommand('/plan')).toContain('✓ Design review: 3 puzzles');
+    expect(user.replyText).not.toContain('one puzzle');
+
+    now += DAY_MS;
+    expect(await user.runCommand('/plan')).toContain('Design review: one puzzle (3 min)');
+    await giveUp(user, listPuzzles()[3]!);
+    expect(await user.runCommand('/plan')).toContain('✓ Design review: one puzzle');
+    expect(user.replyText).not.toContain('one puzzle (3 min)');
   });
 
   it('show in progress once they are finished, beside the bugs that the learner wrote', async () => {

@@ -15,6 +15,7 @@ import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { StudyHistory } from '../../../../src/features/plan/history.ts';
 import { findLessonForVerdict, rankProblems } from '../../../../src/features/plan/priorities.ts';
+import { listShortfalls } from '../../../../src/features/plan/readiness/shortfalls.ts';
 import {
   buildSchedule,
   getTaskKey,
@@ -68,6 +69,10 @@ const listTasks = (input: StudyScheduleInput) =>
   );
 const listKind = (input: StudyScheduleInput, kind: string) =>
   listTasks(input).filter((task) => task.kind === kind);
+const countPracticeDays = (tasks: ReturnType<typeof listTasks>) =>
+  new Set(tasks.filter(({ kind }) => /puzzle|design|follow-up|repeat/.test(kind)).map(({ day }) => day)).size;
+const findShortfalls = (input: StudyScheduleInput) =>
+  listShortfalls(input, buildSchedule(input), NO_HISTORY, content);
 
 const GOALS = [1, 3, 5, 7, 10, 14, 22, 28, 45, 90, 180]
   .flatMap((days) =>
@@ -93,7 +98,15 @@ it.each(GOALS)(
     if (hours >= 10 && daysOff.length === 0)
       expect(days - new Set(tasks.map(({ day }) => day)).size, 'empty days').toBeLessThanOrEqual(days / 4.5);
 
-    // Only the last interviews of the very shortest plans may come without their lessons. A day lists its mock last.
+    expect(ofKind('mock')[0]!.index, 'first mock interview').toBeLessThan(3);
+    expect(tasks.find(({ kind }) => /puzzle|design|mock/.test(kind))!.kind).toMatch('puzzle');
+    if (totalHours >= 3)
+      expect(countPracticeDays(tasks), 'days with a design or puzzle').toBeGreaterThan(
+        new Set(tasks.map(({ day }) => day)).size / 2,
+      );
+
+    // Apart from the baseline, only the last interviews of the very shortest plans may come without their lessons.
+    // A day lists its mock last.
     if (totalHours >= 8 + 2 * daysOff.length)
       for (const [position, { title, prerequisites = [] }] of tasks.entries())
         expect(
@@ -146,6 +159,45 @@ it.each(GOALS)(
 );
 
 describe('a plan', () => {
+  it.each([false, true])(
+    'practices from the start of three weeks (has solved a problem: %s)',
+    async (hasSolved) => {
+      const at = Date.parse(START) - 1;
+      const acceptedDesigns = (hasSolved ? [0, 1] : []).map(
+        (followUp) =>
+          ({
+            problem: 'payments',
+            followUp,
+            isAssisted: false,
+            text: '',
+            at,
+          }) as StudyHistory['acceptedDesigns'][number],
+      );
+      const input = {
+        ...createInput(21, 4, 10),
+        ...(await collectTasks({} as Learner, 4, { ...NO_HISTORY, acceptedDesigns }, content, at)),
+      };
+      expect(listKind(input, 'mock')[0]!.index).toBeLessThan(3);
+      expect(listKind(input, 'design')[0]!.index).toBeLessThan(hasSolved ? 3 : 4);
+      expect(countPracticeDays(listTasks(input))).toBeGreaterThan(14);
+      expect(listKind(input, 'exercise')).toHaveLength(3);
+      expect(findShortfalls(input)[0]).toMatch(
+        new RegExp(`^${listKind(input, 'lesson').length} of the \\d+ main lessons`),
+      );
+      expect(findShortfalls(input).join()).not.toMatch(/exercises|mock/);
+    },
+  );
+
+  it.each(INTERVIEW_LEVELS)('meets every readiness target of level %i if there is time', (level) => {
+    expect(findShortfalls(createInput(90, level, 15))).toEqual([]);
+    expect(findShortfalls(createInput(3, level, 5))).toHaveLength(5);
+  });
+
+  it('moves a missed baseline interview to the next session, still after the puzzles', () => {
+    const [today] = buildSchedule({ ...createInput(28, 3, 6), today: addDays(START, 4) }).days;
+    expect(today!.tasks.map(({ kind }) => kind)).toEqual(['puzzles', 'tutorial', 'mock']);
+  });
+
   it('has three mock interviews and two behavioral rounds in one intense week', () => {
     expect(listKind(createInput(7, 4, 20), 'mock').length).toBeGreaterThanOrEqual(3);
     expect(listKind(createInput(7, 4, 20), 'behavioral').length).toBeGreaterThanOrEqual(2);
@@ -236,7 +288,7 @@ describe('a plan', () => {
     for (const index of [1, Math.floor(days / 2), days - 2]) {
       const completedTasks = tasks.filter((task) => task.index < index);
       const doneKeys = completedTasks
-        .filter(({ kind }) => kind !== 'mock' && kind !== 'repeat')
+        .filter(({ kind }) => kind !== 'mock' && kind !== 'repeat' && kind !== 'puzzle')
         .map(getTaskKey);
       const rounds = completedTasks
         .filter(({ kind }) => kind === 'behavioral')
