@@ -26,7 +26,7 @@ import type { PartnerRepository } from './store/partners.ts';
 /** The repositories that this feature uses. */
 interface InterviewStore
   extends RunViewStore,
-    TimezoneStore,
+    Omit<TimezoneStore, 'answers'>,
     Pick<DesignServices['store'], 'answers' | 'designTranslations' | 'ownProblems' | 'weekEntries'> {
   readonly deliveries: DeliveryRepository;
   readonly interviews: InterviewRepository;
