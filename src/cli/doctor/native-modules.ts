@@ -67,7 +67,10 @@ export function describeMissingRequirement(failure: string): string | undefined 
 }
 
 /** Returns the messages of the error and its causes, if any. A child process does the loading, which can crash. */
-function findLoadFailure({ name, load = `import('${name}')` }: NativeModule): Promise<string | undefined> {
+function findLoadFailure({
+  name,
+  load = `import(${JSON.stringify(name)})`,
+}: NativeModule): Promise<string | undefined> {
   const script = `(async () => ${load})().catch((error) => {
     for (; error; error = error.cause) console.log(error.message ?? String(error));
     process.exitCode = 1;
