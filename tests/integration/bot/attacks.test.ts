@@ -623,8 +623,8 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   }
 
   for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);
-  // The attackers are about to start exams, during which a stress test is refused.
-  await expectNoBreach('anyone', ['design/stress']);
+  // The attackers are about to start exams, during which stress tests and descriptions are refused.
+  await expectNoBreach('anyone', ['design/stress', 'design/describe', 'design:describe:payments']);
   // The requests for anyone run simulations and load all the content, so a quick run sends only those that are probes.
   // Erasure comes last, because it would cut the former member's ties to the victim.
   await expectNoBreach(
