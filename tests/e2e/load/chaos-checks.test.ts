@@ -90,7 +90,10 @@ it.runIf(IS_FULL_SWEEP)(
       expect(await listAuditResults()).toEqual([]);
 
       const { world } = deployment.slack;
-      const verdict = episodes[0]!.people[0].listDirectMessages().find(({ text }) => /Rejected/.test(text))!;
+      const [solver] = episodes[0]!.people;
+      const verdict = episodes[0]!
+        .listMessages()
+        .find(({ text, only }) => only === solver.id && /Rejected/.test(text))!;
       world.add(world.messages.find(({ ts }) => ts === verdict.id)!);
       const file = new Database(deployment.url.slice('file:'.length));
       file.exec(`update design_submissions set "disputeNote" = null;
