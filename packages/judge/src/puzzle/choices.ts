@@ -162,10 +162,10 @@ export function labelChoices(
     labelChoice(machine, createTrace(machine, { before, clients: [...played, move] }), move, played.at(-1)),
   );
   return choices.map((choice, index) => {
-    const twins = choices.flatMap(({ label }, other) => (label === choice.label ? other : []));
-    if (twins.length === 1) return choice;
+    const duplicates = choices.flatMap(({ label }, other) => (label === choice.label ? other : []));
+    if (duplicates.length === 1) return choice;
     const listDetails = (one: number) => [...listStartValues(offered[one]), `line ${choices[one]?.line}`];
-    const [detail] = difference(listDetails(index), without(twins, index).flatMap(listDetails));
-    return { ...choice, label: `${choice.label} (${detail ?? twins.indexOf(index) + 1})` };
+    const [detail] = difference(listDetails(index), without(duplicates, index).flatMap(listDetails));
+    return { ...choice, label: `${choice.label} (${detail ?? duplicates.indexOf(index) + 1})` };
   });
 }

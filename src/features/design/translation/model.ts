@@ -48,7 +48,7 @@ export async function requestTranslation(
     interviewKey: budgetKey,
     instructions: [TRANSLATION_RULES, TASK, formatJudgeNotationHelp()].join('\n\n'),
     messages: [{ role: 'user', content: JSON.stringify(data) }],
-    tools: [{ name: 'write_design', description: 'Hand in the translation.', input: translationSchema, run }],
+    tools: [{ name: 'write_design', description: 'Submit the translation.', input: translationSchema, run }],
     maxOutputTokens: MAX_OUTPUT_TOKENS,
     isFinished: () => isFinished,
   });
