@@ -6,7 +6,8 @@ import { evaluateAsk } from './ask.ts';
 import { evaluateDesigns } from './designs.ts';
 import { evaluateGraders } from './graders.ts';
 import { evaluateHistories } from './histories.ts';
-import { evaluateJudge, evaluateReaders, evaluateSyntax } from './judge.ts';
+import { evaluateJudge, evaluateReaders, evaluateRejectionReaders, evaluateSyntax } from './judge.ts';
+import { evaluateNewcomers } from './newcomers.ts';
 import { printPlans } from './plans.ts';
 import { evaluatePuzzles, evaluatePuzzleTrials } from './puzzles.ts';
 import { evaluateQuestions, QUESTION_MATCHERS } from './questions.ts';
@@ -15,12 +16,15 @@ import { evaluateTranslations } from './translations.ts';
 
 const MATCHER_HELP = 'what reads the text (default: the first of these that is configured)';
 
+/** A path is relative to where the user ran npm, which starts this script in the project's root. */
+const resolveInput = (path: string) => resolve(process.env.INIT_CWD ?? '.', path);
+
 const program = new Command('npm run -s eval --');
 program
   .command('designs')
   .description('Import each drawing in a folder, and list what becomes of its boxes')
   .argument('<folder>', 'a folder of Excalidraw, draw.io and Mermaid files')
-  .action((folder) => evaluateDesigns(resolve(process.env.INIT_CWD ?? '.', folder)));
+  .action((folder) => evaluateDesigns(resolveInput(folder)));
 program
   .command('judge')
   .description("Compare the judge's verdicts with expected ones")
@@ -29,17 +33,27 @@ program
     'designs, each below a line `## PROBLEM, TITLE`. A wrong design has "Wrong" in its title, and a translation can start with `# Substitute: WHAT`.',
   )
   .option('--races', 'run only the Races test, on the scenarios for which the design has flows')
-  .action((file, { races }) => evaluateJudge(resolve(process.env.INIT_CWD ?? '.', file), races === true));
+  .action((file, { races }) => evaluateJudge(resolveInput(file), races === true));
 program
   .command('syntax')
   .description('Count the designs that have no mistake in their text')
   .argument('<file>', 'designs, each below a line `## PROBLEM, TITLE`')
-  .action((file) => evaluateSyntax(resolve(process.env.INIT_CWD ?? '.', file)));
+  .action((file) => evaluateSyntax(resolveInput(file)));
 program
   .command('readback')
   .description('Score the answers of readers who saw only the readbacks of designs')
   .argument('<file>', 'a TSV file with the columns id, question, expect and answer')
-  .action((file) => evaluateReaders(resolve(process.env.INIT_CWD ?? '.', file)));
+  .action((file) => evaluateReaders(resolveInput(file)));
+program
+  .command('rejections')
+  .description('Count the faulty lines that readers named from only a design and its verdict')
+  .argument('<file>', 'a JSONL file like tools/eval/rejections.jsonl')
+  .action((file) => evaluateRejectionReaders(resolveInput(file)));
+program
+  .command('newcomers')
+  .description('Report how newcomers did at their first puzzle and at Payments, and where they were stuck')
+  .argument('<file>', 'a TSV file like tools/eval/newcomers.tsv')
+  .action((file) => evaluateNewcomers(resolveInput(file)));
 program
   .command('puzzles')
   .description('Solve design review puzzles, and measure how far random play and guessing get')
@@ -51,12 +65,12 @@ program
     'Report how first-time players did at puzzles, and whether a blind reviewer named the same bugs',
   )
   .argument('<file>', 'a TSV file with the columns id, solved (yes or no), presses and kind')
-  .action((file) => evaluatePuzzleTrials(resolve(process.env.INIT_CWD ?? '.', file)));
+  .action((file) => evaluatePuzzleTrials(resolveInput(file)));
 program
   .command('translations')
   .description('Judge recorded translations of spoken designs, and score interviews with them')
   .argument('<file>', 'a JSONL file like tools/eval/translations.jsonl')
-  .action((file) => evaluateTranslations(resolve(process.env.INIT_CWD ?? '.', file)));
+  .action((file) => evaluateTranslations(resolveInput(file)));
 program
   .command('ask')
   .description('Measure how often /ask finds the right lesson and declines off-topic questions')
@@ -64,13 +78,13 @@ program
     '<file>',
     'a TSV file with the columns id, question and expect (lesson IDs separated by |, or none)',
   )
-  .action((file) => evaluateAsk(resolve(process.env.INIT_CWD ?? '.', file)));
+  .action((file) => evaluateAsk(resolveInput(file)));
 program
   .command('rubric')
   .description('Measure the recall and precision with which the interviewer recognizes rubric points')
   .argument('<file>', 'a JSONL file whose lines have problem, stage, text, makes and optionally eitherWay')
   .addOption(new Option('--judge <judge>', MATCHER_HELP).choices(RUBRIC_MATCHERS))
-  .action((file, { judge }) => evaluateRubric(resolve(process.env.INIT_CWD ?? '.', file), judge));
+  .action((file, { judge }) => evaluateRubric(resolveInput(file), judge));
 program
   .command('questions')
   .description('Measure how often the interviewer answers a clarifying question with the right fact')
@@ -79,7 +93,7 @@ program
     'a TSV file with the columns problem (an ID or *), question and expect (fact IDs separated by |, any or none)',
   )
   .addOption(new Option('--judge <judge>', MATCHER_HELP).choices(QUESTION_MATCHERS))
-  .action((file, { judge }) => evaluateQuestions(resolve(process.env.INIT_CWD ?? '.', file), judge));
+  .action((file, { judge }) => evaluateQuestions(resolveInput(file), judge));
 program
   .command('graders')
   .description(
@@ -91,10 +105,9 @@ program
   )
   .option('--only <text>', 'grade only the files whose path contains this text', '')
   .option('--checkout <folder>', 'compare with the graders of another installed checkout')
-  .action((folder, { only, checkout }) => {
-    const resolveInput = (path: string) => resolve(process.env.INIT_CWD ?? '.', path);
-    return evaluateGraders(resolveInput(folder), only, checkout && resolveInput(checkout));
-  });
+  .action((folder, { only, checkout }) =>
+    evaluateGraders(resolveInput(folder), only, checkout && resolveInput(checkout)),
+  );
 program
   .command('histories')
   .description('Compare the verdicts of check-history with published ones')
@@ -102,7 +115,7 @@ program
     '<paths...>',
     'checkouts of Porcupine, Knossos or elle-cli, or TSV files with the columns file, expect (valid or invalid) and optionally model, initial and isolation',
   )
-  .action((paths) => evaluateHistories(paths.map((path) => resolve(process.env.INIT_CWD ?? '.', path))));
+  .action((paths) => evaluateHistories(paths.map(resolveInput)));
 program
   .command('plans')
   .description('Print the whole study plans of new learners as Markdown, for a person to review')
