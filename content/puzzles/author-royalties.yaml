@@ -13,6 +13,9 @@ problem: |
     for each acknowledged settle, in the end: exists (pay with the same bill)
   always "No statement is paid twice."
     for each pay: not exists (other pay with the same bill)
+  when nothing fails "The new account is paid after a switch, and not before."
+    for each settle where exists (earlier switch with the same author), in the end: exists (pay with the same bill where bank = 'new')
+    for each pay where bank = 'new': exists (attempted switch with the same author)
   scenario "A releases a statement while its author, B, switches accounts."
     A sends settle while B sends switch (author = 'ann')
 design: |

@@ -4,10 +4,11 @@ kind: replica-lag
 story: A biology lab records which freezer holds each vial, and vials never move. When a freezer fails, a technician lists its vials in an app whose reads are strongly consistent wherever DynamoDB allows it.
 problem: |
   operation store (vial, freezer): "Records a new vial.", identified by vial
-  operation find (vial, freezer): "Looks up one vial.", only after store, can refuse with unknown
+  operation find (vial, freezer): "Looks up one vial.", can refuse with unknown
   operation list (freezer): "Lists a freezer's vials.", returns up to 100 vial
-  even after a pause "A vial can be found as soon as it has been stored."
-    for each find refused with unknown: not exists (store with the same vial)
+  even after a pause "A vial can be found as soon as it has been stored, and not before."
+    for each find refused with unknown: not exists (store with the same vial and freezer)
+    for each find: exists (attempted store with the same vial)
   always "A list has no other freezer's vials."
     for each list: (select vial from attempted store with the same freezer) contains reply
   even after a pause "A list has every vial stored there before it."

@@ -1,22 +1,23 @@
 title: Ten violins
 level: easy
 kind: read-skew
-story: A school owns ten violins, and each is either on the shelf or on loan. An audit for the insurer adds up the two counts.
+story: Each school in a district owns up to ten violins, which are either on the shelf or on loan. An audit for the insurer adds up the two counts.
 problem: |
-  data stock (id)
+  field owned: tested with 10 or 1
+  data stock (id, owned)
   operation lend (loan, id): "A student borrows a violin.", identified by loan, can refuse with none_left
   operation audit (id): "Counts the violins of the school with this ID.", returns a number
-  when nothing fails "An audit never finds more than ten."
-    for each audit: reply <= 10
-  always "An audit never finds fewer than ten."
-    for each audit: reply >= 10
-  when nothing fails "A loan is refused exactly when all ten are out."
-    for each lend refused with none_left: (select count(*) from lend with the same id) >= 10
-    for each lend: (select count(*) from lend with the same id) <= 10
+  when nothing fails "An audit never finds more than the school owns."
+    for each audit: reply <= owned
+  always "An audit never finds fewer than the school owns."
+    for each audit: reply >= owned
+  when nothing fails "A loan is refused exactly when all violins are out."
+    for each lend refused with none_left: (select count(*) from lend with the same id) >= owned
+    for each lend: (select count(*) from lend with the same id) <= owned
   scenario "A borrows a violin while B runs an audit."
     A sends lend while B sends audit
 design: |
-  table shelf in postgres, key (id), starts with (:id, n = 10)
+  table shelf in postgres, key (id), starts with (:id, n = :owned)
   table lent in postgres, key (id), starts with (:id, n = 0)
   on lend:
     transaction:
@@ -30,7 +31,7 @@ design: |
 fixes:
   - label: Put the audit in a plain transaction
     design: |
-      table shelf in postgres, key (id), starts with (:id, n = 10)
+      table shelf in postgres, key (id), starts with (:id, n = :owned)
       table lent in postgres, key (id), starts with (:id, n = 0)
       on lend:
         transaction:
@@ -44,7 +45,7 @@ fixes:
         return :here + :away
   - label: Run the audit in a repeatable read transaction
     design: |
-      table shelf in postgres, key (id), starts with (:id, n = 10)
+      table shelf in postgres, key (id), starts with (:id, n = :owned)
       table lent in postgres, key (id), starts with (:id, n = 0)
       on lend:
         transaction:
@@ -58,7 +59,7 @@ fixes:
         return :here + :away
   - label: Lend in a serializable transaction
     design: |
-      table shelf in postgres, key (id), starts with (:id, n = 10)
+      table shelf in postgres, key (id), starts with (:id, n = :owned)
       table lent in postgres, key (id), starts with (:id, n = 0)
       on lend:
         transaction serializable:
@@ -71,7 +72,7 @@ fixes:
         return :here + :away
   - label: Count the loans first
     design: |
-      table shelf in postgres, key (id), starts with (:id, n = 10)
+      table shelf in postgres, key (id), starts with (:id, n = :owned)
       table lent in postgres, key (id), starts with (:id, n = 0)
       on lend:
         transaction:

@@ -44,6 +44,12 @@ export async function judgeEdited(problem: string, name: string, ...edits: Edit[
   return judgeDesign(specification, text);
 }
 
+/** Lists copies of a design in which one flow does nothing but give one of these replies. */
+export const listEmptiedDesigns = (text: string, replies: readonly string[] = ['ok']): string[] =>
+  [...text.matchAll(/^((?:on|every) .*:\n)(?: .*\n?)+/gm)].flatMap(([flow, header]) =>
+    replies.map((reply) => text.replace(flow, `${header}  return ${reply}\n`)),
+  );
+
 /** Runs only the Races test. It returns undefined if the text has a mistake. */
 export function searchRaces(
   specification: Specification,

@@ -9,9 +9,11 @@ import {
   PUZZLE_LEVELS,
   type PuzzleAction,
 } from '@quorum/judge/puzzle-play';
+import { uniq } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
 import { listBugKinds, listPuzzles, readPuzzle } from '../../../src/content/puzzles.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { listEmptiedDesigns } from '../../support/judge.ts';
+import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
 
 describe('the puzzles', () => {
   const puzzles = listPuzzles();
@@ -154,3 +156,15 @@ it.each(sampleSweep(listPuzzles(), 6))(
     }
   },
 );
+
+it.each(listPuzzles())('$id can’t be fixed by emptying one flow', ({ problem, design, fixes, answer }) => {
+  const { specification } = parseProblem(problem, { isTrusted: true }).problem!;
+  const refusals = Object.values(specification.operations).flatMap((one) => one.refusals ?? []);
+  const replies = IS_FULL_SWEEP
+    ? uniq(['ok', '0', '1', ...refusals, ...(problem.match(/\b\d+\b/g) ?? [])])
+    : ['ok'];
+  const texts = [fixes[answer.fix]!.design, ...(IS_FULL_SWEEP ? [design] : [])];
+  const emptied = texts.flatMap((text) => listEmptiedDesigns(text, replies));
+  expect(emptied).not.toEqual([]);
+  expect(emptied.filter((text) => judgeDesign(specification, text).verdict === 'accepted')).toEqual([]);
+});
