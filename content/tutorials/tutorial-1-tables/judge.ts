@@ -1,5 +1,5 @@
 import type { Rule, Specification } from '@quorum/judge/problem';
-import { findForAnyClient } from '@quorum/judge/problem';
+import { findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const noteComesBack: Rule = {
   requirement: '`open` returns the text that was saved for that note, and nothing else.',
@@ -33,7 +33,7 @@ export default {
         ['A', 'open'],
         ['B', 'open'],
       ],
-      rules: [noteComesBack],
+      rules: [noteComesBack, succeeds(['A', 'B'], ['save'], 'A note can be saved.')],
     },
   ],
   traffic: [],

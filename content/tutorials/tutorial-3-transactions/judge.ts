@@ -17,19 +17,33 @@ const countedOnce: Rule = {
   },
 };
 
+const showsOwnDeposit: Rule = {
+  requirement: 'A deposit shows in its own account as soon as it is acknowledged, and in no other.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation(history) {
+    const [own, other] = [history.getTotal('A', 'balance'), history.getTotal('B', 'balance')];
+    const { amount } = history.getFields('A');
+    return (
+      (own !== amount || other !== 0) &&
+      `A deposited ${amount} and has ${own}. B deposited nothing and has ${other}.`
+    );
+  },
+};
+
 const oneAccount = { shared: ['account'], later: [['C', 'balance']] } as const;
 
 export default {
-  simplifications: ['Every balance starts at 0.'],
+  simplifications: ['Every balance starts at 0.', 'Over time, each account gets a million deposits.'],
   fields: {
-    deposit_id: { description: 'The client sends the same one when it retries.', distinct: 1e6 },
-    account: { distinct: 1e5 },
+    deposit_id: { description: 'The client sends the same one when it retries.', distinct: 1e9 },
+    account: { distinct: 1e3 },
     amount: { distinct: 1e4, value: AMOUNT },
   },
   data: { accounts: { description: 'The accounts.', fields: ['account'] } },
   operations: {
     deposit: { description: 'Adds the amount to the account.', fields: ['deposit_id', 'account', 'amount'] },
-    balance: { description: "Returns the account's balance.", fields: ['account'] },
+    balance: { description: "Returns the account's balance.", fields: ['account'], p99Ms: 100 },
   },
   scenarios: [
     { title: 'A makes a deposit.', ...oneAccount, clients: [['A', 'deposit']], rules: [countedOnce] },
@@ -42,12 +56,23 @@ export default {
       ],
       rules: [countedOnce, succeeds(['A', 'B'], ['deposit'], 'A deposit succeeds.')],
     },
+    {
+      title: 'A checks the balance before and after a deposit. B has another account.',
+      fields: { amount: 25 },
+      before: [['A', { operation: 'balance', as: 'first balance' }]],
+      clients: [['A', 'deposit', 'balance']],
+      later: [['B', 'balance']],
+      rules: [showsOwnDeposit],
+    },
   ],
-  traffic: [],
+  traffic: [
+    { name: 'deposits', perSecond: 100, clients: [['A', 'deposit']] },
+    { name: 'balance checks', perSecond: 200, before: [['A', 'deposit']], clients: [['A', 'balance']] },
+  ],
   peakToAverage: 1,
   faults: [],
-  monthlyBudget: 0,
-  notJudged: ['load', 'cost'],
+  monthlyBudget: 5000,
+  notJudged: ['withdrawals'],
   hints: [
     'An insert with the key `deposit_id` fails the second time, and its `else` can simply return `ok`.',
     'If the server crashes after remembering the deposit and before adding it, the retry skips it. The two writes belong together.',

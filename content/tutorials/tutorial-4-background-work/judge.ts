@@ -1,5 +1,5 @@
 import type { Rule, Specification } from '@quorum/judge/problem';
-import { atMostOnce, findForAnyClient } from '@quorum/judge/problem';
+import { atMostOnce, findForAnyClient, succeeds } from '@quorum/judge/problem';
 
 const welcomed: Rule = {
   requirement: 'A user whose sign-up is acknowledged gets a welcome email.',
@@ -43,7 +43,7 @@ export default {
         ['A', 'sign_up'],
         ['B', 'sign_up'],
       ],
-      rules,
+      rules: [...rules, succeeds(['A', 'B'], ['sign_up'], 'A sign-up succeeds.')],
     },
   ],
   traffic: [{ name: 'sign-ups', perSecond: 50, clients: [['A', 'sign_up']] }],

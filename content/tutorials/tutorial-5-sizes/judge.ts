@@ -22,6 +22,7 @@ export default {
     },
     set_price: { description: 'Changes the price.', fields: ['product', 'price'] },
   },
+  retentionDays: { price: 365 },
   scenarios: [
     { title: 'B looks up a price.', clients: [['B', 'look_up']], rules: [showsPrice(20)] },
     {
@@ -33,6 +34,12 @@ export default {
       later: [['B', 'look_up']],
       rules: [showsPrice(25)],
     },
+    {
+      title: 'A changes the price of one product, and B looks up another.',
+      clients: [['A', { operation: 'set_price', fields: { price: 25 } }]],
+      later: [['B', 'look_up']],
+      rules: [showsPrice(20)],
+    },
   ],
   traffic: [
     {
@@ -43,12 +50,13 @@ export default {
     },
     { name: 'price changes', perSecond: 10, clients: [['A', 'set_price']] },
   ],
+  maxDatabaseReadsPerSecond: 25_000,
   peakToAverage: 2,
   faults: [],
   monthlyBudget: 15_000,
   notJudged: ['failures'],
   hints: [
-    'A rejection shows how many cores a store needs. You can buy them, or keep most lookups from reaching it.',
+    'No database may take all the lookups, so `look_up` has to select from a cache. Then size each store for what reaches it.',
     'The TTL bounds how long an old price can be shown.',
   ],
 } satisfies Specification;

@@ -45,17 +45,18 @@ const getLessonKey = (id: string) => getTaskKey({ kind: 'lesson', id });
 export async function trackTutorials({ acceptedDesigns }: StudyHistory): Promise<TrackedTask> {
   const ids = (await listJudgedTitles()).filter(({ isTutorial }) => isTutorial).map(({ id }) => id);
   const solvedTimes = ids.map((id) => acceptedDesigns.find(({ problem }) => problem === id)?.at ?? Infinity);
+  const unsolvedCount = solvedTimes.filter((at) => at === Infinity).length;
   const nextId = getElementOrThrow(ids, Math.max(0, solvedTimes.indexOf(Infinity)));
   return {
     kind: 'tutorial',
     id: '',
     title: 'Design tutorials: the notation',
-    durationMinutes: MINUTES.tutorial * ids.length,
+    durationMinutes: MINUTES.tutorial * (unsolvedCount || ids.length),
     actionId: judge.brief.id({ problemId: nextId }),
     path: `/problems/${nextId}`,
     priority: acceptedDesigns.some(({ problem }) => !ids.includes(problem)) ? 'excluded' : 'urgent',
     prerequisites: ['lesson'],
-    completedAt: solvedTimes.includes(Infinity) ? undefined : Math.max(...solvedTimes),
+    completedAt: unsolvedCount > 0 ? undefined : Math.max(...solvedTimes),
   };
 }
 

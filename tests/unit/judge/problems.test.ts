@@ -10,9 +10,10 @@ import {
   MAX_FOLLOW_UPS,
   type Specification,
 } from '@quorum/judge/problem';
+import { union } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
 import { getProblemCatalog } from '../../../src/content/problems/index.ts';
-import { loadAllJudgedProblems } from '../../../tests/support/judge.ts';
+import { judgeEdited, listEmptiedDesigns, loadAllJudgedProblems } from '../../../tests/support/judge.ts';
 import { IS_FULL_SWEEP, sampleSweep } from '../../../tests/support/sweep.ts';
 
 const problems = await loadAllJudgedProblems();
@@ -54,9 +55,9 @@ describe.each(problems)('$id', ({ id, specification, designs, tutorial }) => {
     const isComplete = !tutorial && !specification.sizingOnly;
     expect(Boolean(tutorial) || getProblemCatalog().find(id)?.id === id).toBe(true);
     expect(count(specification.sizingOnly ? 'sized' : 'accepted')).toBeGreaterThanOrEqual(
-      isComplete && !WITHOUT_SECOND_DESIGN.includes(id) ? 2 : 1,
+      !specification.sizingOnly && !WITHOUT_SECOND_DESIGN.includes(id) ? 2 : 1,
     );
-    expect(count('rejected')).toBeGreaterThanOrEqual(isComplete ? 3 : 1);
+    expect(count('rejected')).toBeGreaterThanOrEqual(specification.sizingOnly ? 1 : 3);
     expect(followUps.length > 0).toBe(isComplete && !WITHOUT_FOLLOW_UP.includes(id));
     expect(followUps.length).toBeLessThanOrEqual(MAX_FOLLOW_UPS);
     const answered = designs.filter(({ isRejected }) => !isRejected).map(({ followUp }) => followUp);
@@ -127,7 +128,22 @@ it('names a timer that is too slow for a deadline', () => {
   );
 });
 
-describe.each(sampleSweep(problems, 4))('the listed designs of $id', ({ specification, designs }) => {
+it('says that a store is at its limit if both figures round to the same number', async () => {
+  const { headline } = await judgeEdited('tutorial-5-sizes', '1-cache', [', 8 shards', '']);
+  expect(headline).toBe('The CPU of `memory` is at its limit, with nothing to spare.');
+});
+
+const tutorials = problems.filter(({ tutorial }) => tutorial);
+
+it.each(tutorials)('$id accepts no constant reply in place of a flow', ({ specification, designs }) => {
+  const emptied = listEmptiedDesigns(designs[0]!.text, ['ok', 'retry', '0']);
+  expect(emptied).not.toEqual([]);
+  expect(emptied.filter((text) => judgeDesign(specification, text).verdict === 'accepted')).toEqual([]);
+});
+
+const sampled = union(tutorials, sampleSweep(problems, 4));
+
+describe.each(sampled)('the listed designs of $id', ({ specification, designs }) => {
   it.each(designs)('$folder/$name', ({ folder, followUp, isRejected, text }) => {
     const judged = getFollowUp(specification, followUp) ?? specification;
     const [, test, requirement] = /^# Fails (\w+)(?:\.|: (.+))$/m.exec(text) ?? [];

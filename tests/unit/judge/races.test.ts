@@ -9,7 +9,9 @@ import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { createRandomDesign, searchRaces } from '../../../tests/support/judge.ts';
 import { chooseSweepSize, sampleSweep } from '../../../tests/support/sweep.ts';
 
-const { specification: deposits } = (await loadJudgedProblem('tutorial-3-transactions'))!;
+const { specification: tutorial } = (await loadJudgedProblem('tutorial-3-transactions'))!;
+/** Only the scenarios about counting once are kept, so that a design may add a deposit in the background. */
+const deposits = { ...tutorial, scenarios: tutorial.scenarios.slice(0, 2), traffic: [] };
 
 const READ_BALANCE =
   'on balance:\n  select balance from accounts where account = :account\n  return :balance';

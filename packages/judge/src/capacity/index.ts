@@ -38,7 +38,10 @@ export function describeOverload(resource: Resource): TestFailure {
     ({ amount }, index) => index === 0 || (index < MAX_PARTS && amount > needed / 20),
   );
   return {
-    headline: `${capitalize(name)} needs ${formatAmount(needed)} ${unit}, and the limit is ${formatAmount(capacity)}.`,
+    headline:
+      formatAmount(needed) === formatAmount(capacity)
+        ? `${capitalize(name)} is at its limit, with nothing to spare.`
+        : `${capitalize(name)} needs ${formatAmount(needed)} ${unit}, and the limit is ${formatAmount(capacity)}.`,
     requirement: isStorage
       ? 'The design holds all the data that must be kept.'
       : 'The design carries the peak load.',

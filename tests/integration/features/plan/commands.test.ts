@@ -203,8 +203,11 @@ describe('following a plan', () => {
     expect((await listTasks(user)).map(({ kind }) => kind).join(' ')).toMatch(
       /^((?!design|mock).)*tutorial .*design/,
     );
-    for (const id of listTutorialIds().slice(0, 2)) {
-      expect((await listTasks(user)).find(({ kind }) => kind === 'tutorial')!.path).toBe(`/problems/${id}`);
+    for (const [solvedCount, id] of listTutorialIds().slice(0, 2).entries()) {
+      expect((await listTasks(user)).find(({ kind }) => kind === 'tutorial')).toMatchObject({
+        path: `/problems/${id}`,
+        durationMinutes: 4 * (listTutorialIds().length - solvedCount),
+      });
       await submitListedDesign(user, id, 'accepted');
     }
     for (const id of await listIds('design'))
