@@ -1,7 +1,7 @@
 /** The subcommands of `quorum design` that belong to the judge. They keep no submissions, so nothing is locked. */
 import type { Command } from '@commander-js/extra-typings';
 import { auditProblem, judgeDesign, stressDesign } from '@quorum/judge';
-import { findHintTopic, listRejectionHints } from '@quorum/judge/hints';
+import { findFailedTest, findHintTopic, listProblemHints, listRejectionHints } from '@quorum/judge/hints';
 import {
   buildArchitectureGraph,
   createBrief,
@@ -144,13 +144,17 @@ export function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: (
     .argument('<problem>', PROBLEM_DESCRIPTION)
     .argument('[number]', 'which hint', '1')
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
-    .option('--design <file>', 'judge this design, and start with the hints for its rejection')
+    .option('--design <file>', 'judge this design, and give only the hints for its rejection')
     .action(async (name, numberText, { followUp, design: file }) => {
       const { specification } = await requireTarget(name, followUp);
-      const topic =
-        file && findHintTopic(judgeDesign(specification, requireDesign(specification, file).text));
-      const hints = [...listRejectionHints(topic), ...specification.hints];
-      if (hints.length === 0) throw new UsageError('This problem has no hints.');
+      const verdict = file && judgeDesign(specification, requireDesign(specification, file).text);
+      const hints = verdict
+        ? [
+            ...listRejectionHints(findHintTopic(verdict)),
+            ...listProblemHints(specification.hints, findFailedTest(verdict)),
+          ]
+        : listProblemHints(specification.hints);
+      if (hints.length === 0) throw new UsageError(`This ${verdict ? 'verdict' : 'problem'} has no hints.`);
       const number = parseInteger(numberText, 'The hint', 1, hints.length);
       writeOutput(`Hint ${number} of ${hints.length}: ${hints[number - 1]}`, getOptions().out);
     });

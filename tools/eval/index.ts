@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { Command, Option } from '@commander-js/extra-typings';
 import { runCliProgram } from '../../src/cli/command-line.ts';
 import { evaluateAsk } from './ask.ts';
+import { evaluateBriefs } from './briefs.ts';
 import { evaluateDesigns } from './designs.ts';
 import { evaluateGraders } from './graders.ts';
 import { evaluateHistories } from './histories.ts';
@@ -34,6 +35,10 @@ program
   )
   .option('--races', 'run only the Races test, on the scenarios for which the design has flows')
   .action((file, { races }) => evaluateJudge(resolveInput(file), races === true));
+program
+  .command('briefs')
+  .description('Count the words of every brief, and those that are visible at first')
+  .action(evaluateBriefs);
 program
   .command('syntax')
   .description('Count the designs that have no mistake in their text')

@@ -1,4 +1,5 @@
 /** Answers the problem page's endpoints with the app's own judge and rules, and with the browser's storage. */
+import { listProblemHints } from '@quorum/judge/hints';
 import { MAX_FOLLOW_UPS } from '@quorum/judge/problem';
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
 import { getElementOrThrow } from '@quorum/util';
@@ -145,8 +146,11 @@ export const judgeEndpoints: LocalEndpoints<
     };
   },
   'design/submission': async ({ id }) => describeSubmission(await requireSubmission(id)),
-  'design/hint': async ({ index, ...target }) => ({
-    hint: getElementOrThrow((await loadSpecification(getSource(target))).hints, index),
+  'design/hint': async ({ index, test, ...target }) => ({
+    hint: getElementOrThrow(
+      listProblemHints((await loadSpecification(getSource(target))).hints, test),
+      index,
+    ),
   }),
   async 'design/answer'(target) {
     const { answers } = await readContent(target);

@@ -1,9 +1,40 @@
-import { type Brief, listBriefSections } from '@quorum/judge/notation';
+import { type Brief, listBriefSections, summarizeBrief } from '@quorum/judge/notation';
+import { type ReactNode, useMemo, useState } from 'react';
 import { Markdown } from '../components/Markdown.tsx';
 
 /** What the judge requires: the operations, the calls, the rules and the load. */
 export function BriefSections({ brief }: { readonly brief: Brief }) {
   return listBriefSections(brief).map((section) => <BriefSection key={section.title} {...section} />);
+}
+
+interface BriefSummaryProps {
+  readonly brief: Brief;
+  /** The text above the brief, which counts toward its two minutes. */
+  readonly introduction?: string;
+  /** They appear only with the details. */
+  readonly children?: ReactNode;
+}
+
+/** The switch is above the sections, so that it stays in place when they grow. */
+export function BriefSummary({ brief, introduction, children }: BriefSummaryProps) {
+  const [showsDetails, setShowsDetails] = useState(false);
+  const { sections, note } = useMemo(() => summarizeBrief(brief, introduction), [brief, introduction]);
+  return (
+    <>
+      <div className="toolbar">
+        <button type="button" aria-expanded={showsDetails} onClick={() => setShowsDetails(!showsDetails)}>
+          {showsDetails ? 'Hide details' : 'Show details'}
+        </button>
+        {!showsDetails && <span className="hint">{note}</span>}
+      </div>
+      {showsDetails ? (
+        <BriefSections brief={brief} />
+      ) : (
+        sections.map((section) => <BriefSection key={section.title} {...section} />)
+      )}
+      {showsDetails && children}
+    </>
+  );
 }
 
 /** The title and the items are Markdown. */

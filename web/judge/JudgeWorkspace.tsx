@@ -20,7 +20,7 @@ import { ImportButton } from '../import/ImportButton.tsx';
 import { useElementSize } from '../lib/element-size.ts';
 import { useStoredText } from '../lib/storage.ts';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
-import { BriefSections } from './BriefSections.tsx';
+import { BriefSummary } from './BriefSections.tsx';
 import { DesignMenus } from './DesignMenus.tsx';
 import { FurtherChecks, type OfferedChecks } from './FurtherChecks.tsx';
 import { createFlowLanguage } from './language.ts';
@@ -168,7 +168,7 @@ export function JudgeWorkspace({
       label: 'Requirements',
       content: (
         <div className="panel stack">
-          <BriefSections brief={brief} />
+          <BriefSummary brief={brief} />
         </div>
       ),
     });

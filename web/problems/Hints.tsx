@@ -1,58 +1,48 @@
-import { listRejectionHints } from '@quorum/judge/hints';
-import { getElementOrThrow } from '@quorum/util';
+import { findFailedTest, findHintTopic, listRejectionHints } from '@quorum/judge/hints';
+import type { Verdict } from '@quorum/judge/verdict';
 import { Lightbulb } from 'lucide-react';
 import { useState } from 'react';
-import type { JudgeTarget } from '../../src/features/design/api.ts';
+import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { designApi } from '../design/api.ts';
 
 interface HintsProps {
-  readonly target: JudgeTarget;
-  /** How many hints the problem has. */
-  readonly count: number;
-  /** The topic of the rejection that is shown, if there is one. */
-  readonly topic: string | undefined;
+  readonly judged: JudgedProblemDetails;
+  /** The verdict that is shown, if there is one. */
+  readonly verdict: Verdict | undefined;
 }
 
-export function Hints({ target, count, topic }: HintsProps) {
+/** After a rejection, the hints for its cause come first, and then the problem's own for the test that failed. */
+export function Hints({ judged: { problem, followUp, hintCount, hintCountsByTest }, verdict }: HintsProps) {
+  const topic = verdict && findHintTopic(verdict);
+  const test = verdict && findFailedTest(verdict);
   const rejectionHints = listRejectionHints(topic);
+  const count = rejectionHints.length + ((test && hintCountsByTest[test]) ?? hintCount);
+  const load = async (index: number) =>
+    rejectionHints[index] ??
+    (await designApi.call('design/hint', { problem, followUp, test, index: index - rejectionHints.length }))
+      .hint;
   return (
     <div className="problem-text hints" aria-live="polite">
+      {test && <strong>Your design failed the {test} test</strong>}
       <p className="hint">
-        {count + rejectionHints.length === 0
-          ? 'This problem has no hints.'
+        {count === 0
+          ? `This ${test ? 'rejection' : 'problem'} has no hints.`
           : 'Each hint gives away more than the last. Hints don’t affect whether the problem counts as solved.'}
       </p>
-      {rejectionHints.length > 0 && (
-        <>
-          <strong>For this rejection</strong>
-          <HintList
-            key={topic}
-            noun="rejection hint"
-            count={rejectionHints.length}
-            load={async (index) => getElementOrThrow(rejectionHints, index)}
-          />
-          {count > 0 && <strong>For the whole problem</strong>}
-        </>
-      )}
-      <HintList
-        noun="hint"
-        count={count}
-        load={async (index) => (await designApi.call('design/hint', { ...target, index })).hint}
-      />
+      <HintList key={`${test} ${topic}`} count={count} load={load} />
     </div>
   );
 }
 
 interface HintListProps {
-  readonly noun: string;
   readonly count: number;
   readonly load: (index: number) => Promise<string>;
 }
 
 /** Hints range from a nudge to nearly the answer, so they are revealed one at a time. */
-function HintList({ noun, count, load }: HintListProps) {
+function HintList({ count, load }: HintListProps) {
   const [hints, setHints] = useState<readonly string[]>([]);
   const [error, setError] = useState<unknown>();
   const showNext = () => {
@@ -71,7 +61,7 @@ function HintList({ noun, count, load }: HintListProps) {
       {hints.length < count && (
         <div className="toolbar">
           <button type="button" onClick={showNext}>
-            <Lightbulb /> Show {noun} {hints.length + 1} of {count}
+            <Lightbulb /> Show hint {hints.length + 1} of {count}
           </button>
         </div>
       )}

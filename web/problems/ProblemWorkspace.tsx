@@ -1,4 +1,3 @@
-import { findHintTopic } from '@quorum/judge/hints';
 import { createFollowUpStarter } from '@quorum/judge/notation';
 import { ArrowRight, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
@@ -261,13 +260,7 @@ export function ProblemWorkspace({
     {
       id: 'hints',
       label: 'Hints',
-      content: (
-        <Hints
-          target={target}
-          count={judged.hintCount}
-          topic={judgedDesign && findHintTopic(judgedDesign.verdict)}
-        />
-      ),
+      content: <Hints judged={judged} verdict={judgedDesign?.verdict} />,
     },
     {
       id: 'submissions',

@@ -6,7 +6,7 @@ import { formatFollowUp, formatTargetTitle, isSolved } from '../../src/features/
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { FullAppLink } from '../components/FullAppLink.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { BriefSection, BriefSections } from '../judge/BriefSections.tsx';
+import { BriefSection, BriefSummary } from '../judge/BriefSections.tsx';
 import { useHasServer } from '../lib/session.ts';
 import { OwnProblemNotes } from '../own-problems/OwnProblemNotes.tsx';
 import { getWorkspacePath } from '../own-problems/paths.ts';
@@ -21,6 +21,10 @@ interface StatementProps {
   /** It appears below the title. */
   readonly notice?: ReactNode;
 }
+
+/** A follow-up's brief starts with what has changed. */
+const describeChange = ({ brief }: JudgedProblemDetails) =>
+  `**What has changed:** ${brief.simplifications[0]}`;
 
 /** The prompt and what the judge requires, with links to the follow-ups, an interview and lessons. */
 export function Statement({ problem, judged, notice }: StatementProps) {
@@ -49,8 +53,7 @@ export function Statement({ problem, judged, notice }: StatementProps) {
       {problem && hasServer && <EarlierDraftNotice problemId={problem.id} />}
       {judged && judged.followUp > 0 && (
         <div className="callout info">
-          {/* A follow-up's brief starts with what has changed. */}
-          <Markdown source={`**What has changed:** ${judged.brief.simplifications[0]}`} />
+          <Markdown source={describeChange(judged)} />
         </div>
       )}
       {!judged?.own && <Markdown source={judged?.statement ?? problem?.prompt ?? ''} />}
@@ -90,10 +93,14 @@ function Requirements({ judged }: { readonly judged: JudgedProblemDetails }) {
           )}
         </section>
       )}
-      <BriefSections
+      <BriefSummary
         brief={followUp > 0 ? { ...brief, simplifications: brief.simplifications.slice(1) } : brief}
-      />
-      {deepDives && <BriefSection {...deepDives} />}
+        introduction={[followUp > 0 ? describeChange(judged) : '', judged.statement, sizingOnly?.reason].join(
+          ' ',
+        )}
+      >
+        {deepDives && <BriefSection {...deepDives} />}
+      </BriefSummary>
       {followUps.length > (followUp > 0 ? 1 : 0) && (
         <section className="card stack">
           <h2>{followUps.length > 1 ? 'Follow-ups' : 'Follow-up'}</h2>

@@ -335,9 +335,18 @@ const amazonLocker = {
     { question: 'Are six digits secure enough?', coverage: 'not judged', note: 'The judge has no attacker.' },
   ],
   hints: [
-    'Two packages can be between the same two lines at once. Which single statement decides who gets a compartment?',
-    'Every request can arrive twice. A second `reserve` or `deposit` must not take a second compartment.',
-    'A second `collected` can arrive after the compartment has a new package. Free a door only if this package is the one behind it.',
+    {
+      tests: ['Races'],
+      text: 'Two packages can be between the same two lines at once. Which single statement decides who gets a compartment?',
+    },
+    {
+      tests: ['Races'],
+      text: 'Every request can arrive twice. A second `reserve` or `deposit` must not take a second compartment.',
+    },
+    {
+      tests: ['Races'],
+      text: 'A second `collected` can arrive after the compartment has a new package. Free a door only if this package is the one behind it.',
+    },
   ],
 } satisfies Specification;
 
@@ -397,7 +406,12 @@ export default {
         },
         createTwoSiteScenario(LARGE),
       ],
-      hints: ['Among the free compartments that fit, which one leaves the most room for later packages?'],
+      hints: [
+        {
+          tests: ['Races'],
+          text: 'Among the free compartments that fit, which one leaves the most room for later packages?',
+        },
+      ],
     },
   ],
 } satisfies Specification;

@@ -370,9 +370,18 @@ const chat = {
     },
   ],
   hints: [
-    'A device remembers only one number per conversation. What goes wrong if position 2 becomes visible before position 1?',
-    'A send can arrive twice, and a server can crash between any two lines. Which field identifies the repeat?',
-    'Choose the position and store the message in one atomic step, or let one consumer per conversation do both in order.',
+    {
+      tests: ['Races'],
+      text: 'A device remembers only one number per conversation. What goes wrong if position 2 becomes visible before position 1?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A send can arrive twice, and a server can crash between any two lines. Which field identifies the repeat?',
+    },
+    {
+      tests: ['Races'],
+      text: 'Choose the position and store the message in one atomic step, or let one consumer per conversation do both in order.',
+    },
   ],
 } satisfies Specification;
 
@@ -608,8 +617,14 @@ const connections = {
   ],
   notJudged: ['the sockets themselves', 'a gateway that dies', 'presence', 'read receipts'],
   hints: [
-    'Keep a registry of who is connected where. After a reconnect, which row should the late `disconnect` remove?',
-    'A flow has one `for each row`. Go through the members in one flow, and `send` to another that goes through a member’s connections.',
+    {
+      tests: ['Races'],
+      text: 'Keep a registry of who is connected where. After a reconnect, which row should the late `disconnect` remove?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A flow has one `for each row`. Go through the members in one flow, and `send` to another that goes through a member’s connections.',
+    },
   ],
 } satisfies Partial<Specification> & { change: string };
 
@@ -707,8 +722,14 @@ const chatList = {
   ],
   notJudged: ['connections and reconnects', 'unread counts', 'presence', 'read receipts'],
   hints: [
-    'Either write a row for each member when a message arrives, or read each conversation when the list is loaded.',
-    'The rows of a fan-out are written in any order, and some of them twice. What keeps an older message from replacing a newer one?',
+    {
+      tests: ['Races', 'Capacity', 'Load'],
+      text: 'Either write a row for each member when a message arrives, or read each conversation when the list is loaded.',
+    },
+    {
+      tests: ['Races'],
+      text: 'The rows of a fan-out are written in any order, and some of them twice. What keeps an older message from replacing a newer one?',
+    },
   ],
 } satisfies Partial<Specification> & { change: string };
 
@@ -729,7 +750,12 @@ export default {
           deadlineSeconds: 10,
         },
       ],
-      hints: ['More shards do not help one conversation. How could many of its messages share one commit?'],
+      hints: [
+        {
+          tests: ['Capacity', 'Load'],
+          text: 'More shards do not help one conversation. How could many of its messages share one commit?',
+        },
+      ],
     },
     { name: 'connections', ...connections },
     { name: 'chat-list', ...chatList },

@@ -255,9 +255,18 @@ const checkout = {
     { question: 'One deal is in half of all orders. What breaks?', coverage: 'judged' },
   ],
   hints: [
-    'Three other teams take part, and no transaction spans them. For each step, what undoes it if a later one is refused?',
-    'Saving the order and telling a worker about it are two steps, and a crash can come between them.',
-    'Canceling and shipping compete. Let one conditional write on the order decide between them, just before the step that cannot be undone.',
+    {
+      tests: ['Races'],
+      text: 'Three other teams take part, and no transaction spans them. For each step, what undoes it if a later one is refused?',
+    },
+    {
+      tests: ['Races'],
+      text: 'Saving the order and telling a worker about it are two steps, and a crash can come between them.',
+    },
+    {
+      tests: ['Races'],
+      text: 'Canceling and shipping compete. Let one conditional write on the order decide between them, just before the step that cannot be undone.',
+    },
   ],
 } satisfies Specification;
 
@@ -284,7 +293,7 @@ export default {
           rules: safety,
         },
       ],
-      hints: ['What has already happened by the time that `ship` is refused?'],
+      hints: [{ tests: ['Races'], text: 'What has already happened by the time that `ship` is refused?' }],
     },
   ],
 } satisfies Specification;

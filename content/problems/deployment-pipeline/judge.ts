@@ -273,9 +273,15 @@ export default {
     { question: 'The release changes how data is stored. Can you still roll back?', coverage: 'not judged' },
   ],
   hints: [
-    'A promotion can arrive just after the alarm, and a repeated `release` after both. What must they leave alone?',
-    'Two versions in a row can fail. Is it enough to remember the previous one?',
-    'Keep a row for each version, with a status that only moves forward. What a host should run is then a query.',
+    {
+      tests: ['Races'],
+      text: 'A promotion can arrive just after the alarm, and a repeated `release` after both. What must they leave alone?',
+    },
+    { tests: ['Races'], text: 'Two versions in a row can fail. Is it enough to remember the previous one?' },
+    {
+      tests: ['Races'],
+      text: 'Keep a row for each version, with a status that only moves forward. What a host should run is then a query.',
+    },
   ],
   followUps: [
     {
@@ -289,7 +295,12 @@ export default {
           'A failure also fails the higher versions that have already been released.',
         ),
       ],
-      hints: ['The alarm can be repeated after the fix has been released. How do you recognize the repeat?'],
+      hints: [
+        {
+          tests: ['Races'],
+          text: 'The alarm can be repeated after the fix has been released. How do you recognize the repeat?',
+        },
+      ],
     },
   ],
 } satisfies Specification;

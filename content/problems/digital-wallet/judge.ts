@@ -290,9 +290,18 @@ const digitalWallet = {
     },
   ],
   hints: [
-    'Two transfers can read the same balance. Which single statement both checks it and changes it?',
-    'If the debit and the credit are separate commits, a server can crash between them. What makes the credit happen anyway?',
-    'Requests and messages can both arrive twice. Record the transfer in the same transaction as each change to a balance.',
+    {
+      tests: ['Races'],
+      text: 'Two transfers can read the same balance. Which single statement both checks it and changes it?',
+    },
+    {
+      tests: ['Races'],
+      text: 'If the debit and the credit are separate commits, a server can crash between them. What makes the credit happen anyway?',
+    },
+    {
+      tests: ['Races'],
+      text: 'Requests and messages can both arrive twice. Record the transfer in the same transaction as each change to a balance.',
+    },
   ],
 } satisfies Specification;
 
@@ -352,7 +361,10 @@ export default {
         },
       ],
       hints: [
-        'A credit can now be refused after the debit. Where do you record that decision, so that a repeated message cannot make the opposite one?',
+        {
+          tests: ['Races'],
+          text: 'A credit can now be refused after the debit. Where do you record that decision, so that a repeated message cannot make the opposite one?',
+        },
       ],
     },
   ],

@@ -267,9 +267,18 @@ const fileSync = {
     },
   ],
   hints: [
-    'Two devices can both believe that they have the latest version. Which single statement decides between them?',
-    'The content and the metadata cannot be written together. If the server crashes between them, which one is harmless alone?',
-    'Store the content under a key that no other edit overwrites, and then commit only if the version is still the base version.',
+    {
+      tests: ['Races'],
+      text: 'Two devices can both believe that they have the latest version. Which single statement decides between them?',
+    },
+    {
+      tests: ['Races'],
+      text: 'The content and the metadata cannot be written together. If the server crashes between them, which one is harmless alone?',
+    },
+    {
+      tests: ['Races'],
+      text: 'Store the content under a key that no other edit overwrites, and then commit only if the version is still the base version.',
+    },
   ],
 } satisfies Specification;
 
@@ -543,9 +552,18 @@ const chunks = {
     ...fileSync.notJudged.filter((topic) => topic !== 'chunking' && topic !== 'resuming an upload'),
   ],
   hints: [
-    'If a block is stored under its hash, what can an upload overwrite? And what is left of a version, besides a list?',
-    'The server cannot trust a device to have finished. `count(*)` with `in (:hashes)` tells how many of the blocks are there.',
-    'If one table says which blocks exist and another holds them, a crash can come between the two writes. Which goes first?',
+    {
+      tests: ['Races'],
+      text: 'If a block is stored under its hash, what can an upload overwrite? And what is left of a version, besides a list?',
+    },
+    {
+      tests: ['Races'],
+      text: 'The server cannot trust a device to have finished. `count(*)` with `in (:hashes)` tells how many of the blocks are there.',
+    },
+    {
+      tests: ['Races'],
+      text: 'If one table says which blocks exist and another holds them, a crash can come between the two writes. Which goes first?',
+    },
   ],
 } satisfies FollowUp;
 
@@ -766,9 +784,18 @@ const otherDevices = {
     ...fileSync.notJudged.filter((topic) => topic !== 'telling other devices'),
   ],
   hints: [
-    'Give each save a position in its folder, and let a device ask for what comes after its cursor.',
-    'Two saves take positions 7 and 8, and 8 commits first. What does a device that asks in between do with its cursor?',
-    'A counter in a row stays locked until its transaction commits, which a sequence or a clock does not.',
+    {
+      tests: ['Races'],
+      text: 'Give each save a position in its folder, and let a device ask for what comes after its cursor.',
+    },
+    {
+      tests: ['Races'],
+      text: 'Two saves take positions 7 and 8, and 8 commits first. What does a device that asks in between do with its cursor?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A counter in a row stays locked until its transaction commits, which a sequence or a clock does not.',
+    },
   ],
 } satisfies FollowUp;
 
@@ -784,7 +811,12 @@ export default {
         { title: 'Only A edits a file.', ...syncedFile, clients: [['A', 'save']], rules: [noFalseConflict] },
         createOverlappingRetry('save', { shared: ['folder', 'file', 'save_id', 'content', 'hash'] }),
       ],
-      hints: ['The commit succeeds, but its reply is lost. How could the retry recognize its own version?'],
+      hints: [
+        {
+          tests: ['Races'],
+          text: 'The commit succeeds, but its reply is lost. How could the retry recognize its own version?',
+        },
+      ],
     },
     chunks,
     otherDevices,

@@ -319,9 +319,18 @@ export default {
     },
   ],
   hints: [
-    'There are two things to guard: an order has one courier, and a courier has one order. Can a crash leave one claimed without the other?',
-    'A courier whose `accept` timed out sends it again. What does your flow say if the order is already theirs?',
-    'Positions are more than 99% of the writes, and each is replaced in five seconds. Do they need the same store as the orders?',
+    {
+      tests: ['Races'],
+      text: 'There are two things to guard: an order has one courier, and a courier has one order. Can a crash leave one claimed without the other?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A courier whose `accept` timed out sends it again. What does your flow say if the order is already theirs?',
+    },
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'Positions are more than 99% of the writes, and each is replaced in five seconds. Do they need the same store as the orders?',
+    },
   ],
   followUps: [
     {
@@ -329,7 +338,10 @@ export default {
       change: 'A courier can now carry two orders at once.',
       scenarios: listScenarios(2),
       hints: [
-        "Count each courier's orders. The count must change together with the order, and only once if the request is repeated.",
+        {
+          tests: ['Races'],
+          text: "Count each courier's orders. The count must change together with the order, and only once if the request is repeated.",
+        },
       ],
     },
   ],

@@ -235,9 +235,18 @@ const hotelBooking = {
     { question: 'How do you search by dates without overloading the index?', coverage: 'not judged' },
   ],
   hints: [
-    'Two guests can both see one free room. Which single statement, or which lock, decides who gets it?',
-    'A payment can finish just as the hold expires. Both the expiry and the confirmation must check what the other has done.',
-    'A server can crash right after the charge, and the guest may never retry. Something in the background has to notice, and return or never take the money.',
+    {
+      tests: ['Races'],
+      text: 'Two guests can both see one free room. Which single statement, or which lock, decides who gets it?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A payment can finish just as the hold expires. Both the expiry and the confirmation must check what the other has done.',
+    },
+    {
+      tests: ['Races'],
+      text: 'A server can crash right after the charge, and the guest may never retry. Something in the background has to notice, and return or never take the money.',
+    },
   ],
 } satisfies Specification;
 
@@ -288,7 +297,12 @@ export default {
         },
       ],
       notJudged: ['search', 'stays of several nights', 'prices', 'cancellation deadlines'],
-      hints: ['A cancellation can be sent twice, and its server can crash before the refund.'],
+      hints: [
+        {
+          tests: ['Races'],
+          text: 'A cancellation can be sent twice, and its server can crash before the refund.',
+        },
+      ],
     },
   ],
 } satisfies Specification;

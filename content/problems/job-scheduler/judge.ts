@@ -239,9 +239,15 @@ const jobScheduler = {
     { question: 'One team submits a million jobs. How do you protect the rest?', coverage: 'not judged' },
   ],
   hints: [
-    'Store when each job is next due, and poll for the ones whose time has come.',
-    'The poller must start a run and move the job to its next time, and it can crash between the two. Which order repeats a run, and which skips one?',
-    'A cancellation can arrive while the next run is being scheduled, and a duplicate `create` can arrive after it. What is left to say that the job was canceled?',
+    { tests: ['Races'], text: 'Store when each job is next due, and poll for the ones whose time has come.' },
+    {
+      tests: ['Races'],
+      text: 'The poller must start a run and move the job to its next time, and it can crash between the two. Which order repeats a run, and which skips one?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A cancellation can arrive while the next run is being scheduled, and a duplicate `create` can arrive after it. What is left to say that the job was canceled?',
+    },
   ],
 } satisfies Specification;
 
@@ -355,7 +361,12 @@ export default {
         'Some jobs move money, so a run must never start twice, even after a crash. The executors now accept an idempotency key.',
       calls: { launch: { ...launch, deduplicates: 'by key' } },
       scenarios: listScenarios(startsOnce('always')),
-      hints: ['The key must be the same for every attempt at one run, and different for any two runs.'],
+      hints: [
+        {
+          tests: ['Races'],
+          text: 'The key must be the same for every attempt at one run, and different for any two runs.',
+        },
+      ],
     },
     {
       name: 'dead-worker',
@@ -404,8 +415,14 @@ export default {
         'the history of runs',
       ],
       hints: [
-        'A dead worker sends nothing. What can you store that runs out unless the worker renews it?',
-        'A short run can finish before `call launch` has returned. Which write must not undo that?',
+        {
+          tests: ['Races'],
+          text: 'A dead worker sends nothing. What can you store that runs out unless the worker renews it?',
+        },
+        {
+          tests: ['Races'],
+          text: 'A short run can finish before `call launch` has returned. Which write must not undo that?',
+        },
       ],
     },
   ],

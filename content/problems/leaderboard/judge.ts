@@ -294,9 +294,18 @@ const leaderboard: Specification = {
     { question: 'What do you do when one node is no longer enough?', coverage: 'not judged' },
   ],
   hints: [
-    'A rank is a count of higher totals. A database walks all those rows, but Redis counts a range of an index without walking it.',
-    'Redis can lose writes, and prizes depend on the totals. Which store is the source of truth?',
-    'Record the result and add its points in one transaction. Then copy the new total to the board, in a way that is safe to repeat.',
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'A rank is a count of higher totals. A database walks all those rows, but Redis counts a range of an index without walking it.',
+    },
+    {
+      tests: ['Races'],
+      text: 'Redis can lose writes, and prizes depend on the totals. Which store is the source of truth?',
+    },
+    {
+      tests: ['Races'],
+      text: 'Record the result and add its points in one transaction. Then copy the new total to the board, in a way that is safe to repeat.',
+    },
   ],
 };
 
@@ -338,7 +347,10 @@ export default {
       ],
       notJudged: leaderboard.notJudged.slice(1),
       hints: [
-        'Nothing tells you which writes Redis lost. What could you copy again, and how do you keep an old copy from replacing a newer total?',
+        {
+          tests: ['Races'],
+          text: 'Nothing tells you which writes Redis lost. What could you copy again, and how do you keep an old copy from replacing a newer total?',
+        },
       ],
     },
   ],

@@ -296,9 +296,15 @@ const newsFeed = {
     { question: 'Half of all feeds contain the same post. What gets hot?', coverage: 'judged' },
   ],
   hints: [
-    'You can do the work when a post is written or when a feed is read. Count the keys per second for each.',
-    'How long does it take to write one post to 50 million timelines?',
-    "Treat the two kinds of author differently, and merge when the feed is read. Where do the reader's own posts come from?",
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'You can do the work when a post is written or when a feed is read. Count the keys per second for each.',
+    },
+    { tests: ['Capacity', 'Load'], text: 'How long does it take to write one post to 50 million timelines?' },
+    {
+      tests: ['Races', 'Capacity', 'Load'],
+      text: "Treat the two kinds of author differently, and merge when the feed is read. Where do the reader's own posts come from?",
+    },
   ],
 } satisfies Specification;
 
@@ -328,7 +334,7 @@ export default {
         ),
       ],
       notJudged: ['photos', 'pagination', 'following and unfollowing', 'deleting posts'],
-      hints: ['A cache refills itself after a failover. Does a timeline?'],
+      hints: [{ tests: ['Races'], text: 'A cache refills itself after a failover. Does a timeline?' }],
     },
   ],
 } satisfies Specification;

@@ -296,8 +296,14 @@ const notifications = {
     { question: 'What happens to a message during quiet hours?', coverage: 'not judged' },
   ],
   hints: [
-    'A campaign can arrive faster than the provider accepts it. What does a login code wait behind?',
-    'The provider cannot recognize a repeat, and a loss is worse than a duplicate. Should you record the delivery before the call or after it?',
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'A campaign can arrive faster than the provider accepts it. What does a login code wait behind?',
+    },
+    {
+      tests: ['Races'],
+      text: 'The provider cannot recognize a repeat, and a loss is worse than a duplicate. Should you record the delivery before the call or after it?',
+    },
     'Give marketing a queue of its own, check the opt-out just before each attempt, and retry a call that is refused.',
   ],
 } satisfies Specification;
@@ -350,7 +356,10 @@ export default {
         },
       ],
       hints: [
-        "Claim the customer's slot for the day with one write. What should happen when the same message is retried?",
+        {
+          tests: ['Races'],
+          text: "Claim the customer's slot for the day with one write. What should happen when the same message is retried?",
+        },
       ],
     },
   ],

@@ -349,9 +349,18 @@ const orderFulfillment = {
     { question: "A package hasn't been scanned for two days. Is it lost?", coverage: 'not judged' },
   ],
   hints: [
-    'Only the warehouse knows whether an order is packed. Ask it before you refund, and make sure that a crash in between cannot lose the refund.',
-    'The order in which scans arrive says nothing about the order in which they were made.',
-    'Store each scan under a key that a repeat shares. Then either find the latest when you read, or update the status only if the scan is newer.',
+    {
+      tests: ['Races'],
+      text: 'Only the warehouse knows whether an order is packed. Ask it before you refund, and make sure that a crash in between cannot lose the refund.',
+    },
+    {
+      tests: ['Races'],
+      text: 'The order in which scans arrive says nothing about the order in which they were made.',
+    },
+    {
+      tests: ['Races'],
+      text: 'Store each scan under a key that a repeat shares. Then either find the latest when you read, or update the status only if the scan is newer.',
+    },
   ],
 } satisfies Specification;
 
@@ -380,7 +389,10 @@ export default {
         },
       ],
       hints: [
-        'The delivery can arrive before or after the scan with the wrong time. Both orders must end alike.',
+        {
+          tests: ['Races'],
+          text: 'The delivery can arrive before or after the scan with the wrong time. Both orders must end alike.',
+        },
       ],
     },
   ],

@@ -294,9 +294,18 @@ export default {
     },
   ],
   hints: [
-    'If you take the best few matches and then drop the forbidden ones, how many are left?',
-    'A search index shows a write a little later. What can you consult that already knows about a removal?',
-    'Version 2 can arrive after version 3 has removed the document. What is left to say that it is out of date?',
+    {
+      tests: ['Races'],
+      text: 'If you take the best few matches and then drop the forbidden ones, how many are left?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A search index shows a write a little later. What can you consult that already knows about a removal?',
+    },
+    {
+      tests: ['Races'],
+      text: 'Version 2 can arrive after version 3 has removed the document. What is left to say that it is out of date?',
+    },
   ],
   followUps: [
     {
@@ -323,7 +332,10 @@ export default {
         },
       ],
       hints: [
-        'Only the last few minutes of changes can be missing from the index. Where else can you search those?',
+        {
+          tests: ['Races'],
+          text: 'Only the last few minutes of changes can be missing from the index. Where else can you search those?',
+        },
       ],
     },
   ],

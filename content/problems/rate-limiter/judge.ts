@@ -310,16 +310,30 @@ export default {
     { question: "What should a gateway do when Redis doesn't answer?", coverage: 'not judged' },
   ],
   hints: [
-    'Two gateways can look at the same count at the same moment. Can checking and counting be one step?',
-    'Every request is a write. How many can one Redis node take, and when can a count be thrown away?',
-    'Counts may be lost, but quotas may not, and they rarely change. They need not live in the same store.',
+    {
+      tests: ['Races'],
+      text: 'Two gateways can look at the same count at the same moment. Can checking and counting be one step?',
+    },
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'Every request is a write. How many can one Redis node take, and when can a count be thrown away?',
+    },
+    {
+      tests: ['Races', 'Capacity', 'Load'],
+      text: 'Counts may be lost, but quotas may not, and they rarely change. They need not live in the same store.',
+    },
   ],
   followUps: [
     {
       name: 'hot-customer',
       change: 'Traffic has doubled, and the largest customer sends half of it.',
       traffic: [{ ...requests, perSecond: 400_000, hottest: { second: 1, api_key: 0.5 } }, quotaChanges],
-      hints: ['One key lives on one shard. Does its count have to be in one place?'],
+      hints: [
+        {
+          tests: ['Capacity', 'Load'],
+          text: 'One key lives on one shard. Does its count have to be in one place?',
+        },
+      ],
     },
     {
       name: 'window-boundaries',
@@ -332,8 +346,14 @@ export default {
         ...scenarios,
       ],
       hints: [
-        'What does your design remember about a request from 100 ms ago, once a new second has begun?',
-        'Keep the time of each request, or one balance that grows with the time that has passed.',
+        {
+          tests: ['Races'],
+          text: 'What does your design remember about a request from 100 ms ago, once a new second has begun?',
+        },
+        {
+          tests: ['Races'],
+          text: 'Keep the time of each request, or one balance that grows with the time that has passed.',
+        },
       ],
     },
   ],

@@ -381,9 +381,18 @@ const rideHailing = {
     },
   ],
   hints: [
-    'Positions are written 250,000 times per second, and are searched by area. Which store and which key suit that?',
-    'The positions only suggest candidates. One conditional write must decide who gets a driver, and the offer needs a deadline.',
-    'An `accept` can arrive after the driver has gone to another rider, and a repeated `request` can reach a second driver. Confirm the trip in a durable store, with a condition on each.',
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'Positions are written 250,000 times per second, and are searched by area. Which store and which key suit that?',
+    },
+    {
+      tests: ['Races'],
+      text: 'The positions only suggest candidates. One conditional write must decide who gets a driver, and the offer needs a deadline.',
+    },
+    {
+      tests: ['Races'],
+      text: 'An `accept` can arrive after the driver has gone to another rider, and a repeated `request` can reach a second driver. Confirm the trip in a durable store, with a condition on each.',
+    },
   ],
 } satisfies Specification;
 
@@ -410,7 +419,12 @@ export default {
         },
       ],
       notJudged: rideHailing.notJudged.filter((one) => one !== 'drivers who cross cells'),
-      hints: ['A report does not say which cell the driver was in before. Where could you look that up?'],
+      hints: [
+        {
+          tests: ['Races'],
+          text: 'A report does not say which cell the driver was in before. Where could you look that up?',
+        },
+      ],
     },
   ],
 } satisfies Specification;

@@ -176,9 +176,18 @@ const sessions = {
     },
   ],
   hints: [
-    'A million checks per second is a lot for a database, and a logout has a minute to take effect. How can you use that minute?',
-    'A check can put a session back in a cache just after the logout has removed it.',
-    'A Redis failover can lose the last write. Losing a login is tolerable, but what if that write was a logout?',
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'A million checks per second is a lot for a database, and a logout has a minute to take effect. How can you use that minute?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A check can put a session back in a cache just after the logout has removed it.',
+    },
+    {
+      tests: ['Races'],
+      text: 'A Redis failover can lose the last write. Losing a login is tolerable, but what if that write was a logout?',
+    },
   ],
 } satisfies Specification;
 
@@ -203,7 +212,10 @@ export default {
         },
       ],
       hints: [
-        'Any copy that can be behind, even for a moment, is now too old to answer `ok`. What does it cost to do without one?',
+        {
+          tests: ['Races', 'Capacity', 'Load'],
+          text: 'Any copy that can be behind, even for a moment, is now too old to answer `ok`. What does it cost to do without one?',
+        },
       ],
     },
   ],

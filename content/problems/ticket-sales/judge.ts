@@ -326,9 +326,18 @@ const ticketSales = {
     },
   ],
   hints: [
-    'Two fans can be between the same two lines of `hold` at once. Which single statement decides who gets the seat?',
-    'A charge takes seconds, and the hold can end meanwhile. What should happen if the seat has gone to someone else by then?',
-    'Make the sale a conditional write in a durable store, and undo the payment if that write fails.',
+    {
+      tests: ['Races'],
+      text: 'Two fans can be between the same two lines of `hold` at once. Which single statement decides who gets the seat?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A charge takes seconds, and the hold can end meanwhile. What should happen if the seat has gone to someone else by then?',
+    },
+    {
+      tests: ['Races'],
+      text: 'Make the sale a conditional write in a durable store, and undo the payment if that write fails.',
+    },
   ],
 } satisfies Specification;
 
@@ -563,7 +572,10 @@ export default {
       ],
       notJudged: ['the waiting room and its fairness', 'bots', 'orders of several seats'],
       hints: [
-        'The two orders touch different seats, so no condition on a seat can see both. What do they have in common?',
+        {
+          tests: ['Races'],
+          text: 'The two orders touch different seats, so no condition on a seat can see both. What do they have in common?',
+        },
       ],
     },
     {
@@ -595,8 +607,14 @@ export default {
       scenarios: [...ticketSales.scenarios, ...severalSeatScenarios],
       notJudged: ['the waiting room and its fairness', 'bots', 'the purchase limit'],
       hints: [
-        'The first seat is free and the second is taken. What happens to the first?',
-        'A hold can end during the charge, and another fan can take just one of its seats. The sale must be all or nothing too.',
+        {
+          tests: ['Races'],
+          text: 'The first seat is free and the second is taken. What happens to the first?',
+        },
+        {
+          tests: ['Races'],
+          text: 'A hold can end during the charge, and another fan can take just one of its seats. The sale must be all or nothing too.',
+        },
       ],
     },
     {
@@ -653,8 +671,14 @@ export default {
         'the purchase limit',
       ],
       hints: [
-        'A fan who reloads the page joins again. What must be stored so that they get the same place?',
-        'Every waiting fan asks for the same number. Where can it be kept for a second?',
+        {
+          tests: ['Races'],
+          text: 'A fan who reloads the page joins again. What must be stored so that they get the same place?',
+        },
+        {
+          tests: ['Capacity', 'Load'],
+          text: 'Every waiting fan asks for the same number. Where can it be kept for a second?',
+        },
       ],
     },
   ],

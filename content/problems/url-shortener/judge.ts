@@ -256,10 +256,22 @@ const urlShortener = {
     { question: 'You block a phishing link. When does it stop working?', coverage: 'judged' },
   ],
   hints: [
-    'Two owners can ask for the same alias at the same moment. Which single statement decides between them?',
-    'Follow the viral link. How many reads and how many writes per second reach one key?',
-    'A cache can be refilled with the old row just after you invalidate it. What limits how long that copy lives?',
-    'Counts may lag by minutes, so the clicks on one link can be added up before they are written.',
+    {
+      tests: ['Races'],
+      text: 'Two owners can ask for the same alias at the same moment. Which single statement decides between them?',
+    },
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'Follow the viral link. How many reads and how many writes per second reach one key?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A cache can be refilled with the old row just after you invalidate it. What limits how long that copy lives?',
+    },
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'Counts may lag by minutes, so the clicks on one link can be added up before they are written.',
+    },
   ],
 } satisfies Specification;
 
@@ -398,7 +410,10 @@ export default {
       peakToAverage: 77,
       monthlyBudget: 100_000,
       hints: [
-        'One key lives on one shard, however many shards there are. What is closer to the request than Redis?',
+        {
+          tests: ['Capacity', 'Load'],
+          text: 'One key lives on one shard, however many shards there are. What is closer to the request than Redis?',
+        },
       ],
     },
     {
@@ -431,9 +446,15 @@ export default {
         ...urlShortener.notJudged.filter((topic) => topic !== 'generating codes'),
       ],
       hints: [
-        'The reference’s page on IDs and codes has sequences, Snowflake IDs, random codes and hashes. Which of them can repeat?',
-        'Among 12 billion codes of seven characters, millions of pairs are equal. What does your insert do when its code is taken?',
-        'Trying again helps only if the next attempt has a different code.',
+        {
+          tests: ['Races'],
+          text: 'The reference’s page on IDs and codes has sequences, Snowflake IDs, random codes and hashes. Which of them can repeat?',
+        },
+        {
+          tests: ['Races'],
+          text: 'Among 12 billion codes of seven characters, millions of pairs are equal. What does your insert do when its code is taken?',
+        },
+        { tests: ['Races'], text: 'Trying again helps only if the next attempt has a different code.' },
       ],
     },
   ],

@@ -261,9 +261,18 @@ const videoStreaming: Specification = {
     { question: 'Which store should hold the positions?', coverage: 'judged' },
   ],
   hints: [
-    'Multiply the rate of `watch` by the size of a segment. Where can that much data come from?',
-    'A fifth of the viewers watch the same title. What does that do to a table whose key starts with the title?',
-    'A request that does nothing but read from a `cdn` cache is answered at the edge. Segments never change, so the TTL can be long.',
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'Multiply the rate of `watch` by the size of a segment. Where can that much data come from?',
+    },
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'A fifth of the viewers watch the same title. What does that do to a table whose key starts with the title?',
+    },
+    {
+      tests: ['Capacity', 'Load'],
+      text: 'A request that does nothing but read from a `cdn` cache is answered at the edge. Segments never change, so the TTL can be long.',
+    },
   ],
 };
 
@@ -382,7 +391,10 @@ export default {
         },
       ],
       hints: [
-        'The reports arrive out of order. Which field gives their real order, and where must it be compared?',
+        {
+          tests: ['Races'],
+          text: 'The reports arrive out of order. Which field gives their real order, and where must it be compared?',
+        },
       ],
     },
     {
@@ -433,8 +445,11 @@ export default {
       })),
       notJudged: ['how many chunks are encoded at once', 'stragglers', ...videoStreaming.notJudged],
       hints: [
-        'Give each chunk its own job. How does a job know that it was the last?',
-        'A job can run twice, so a counter can reach its goal too soon. What could you count instead?',
+        { tests: ['Races'], text: 'Give each chunk its own job. How does a job know that it was the last?' },
+        {
+          tests: ['Races'],
+          text: 'A job can run twice, so a counter can reach its goal too soon. What could you count instead?',
+        },
       ],
     },
   ],

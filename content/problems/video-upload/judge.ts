@@ -274,9 +274,18 @@ const videoUpload = {
     },
   ],
   hints: [
-    'Transcoding takes 10 seconds, and the reply cannot. What must be stored before you say `ok`?',
-    'A worker can finish after the video was deleted, and an upload can arrive a second time after that. What stops each of them?',
-    'Publish last, with an update that requires the video to be still in processing. Mark a deleted video instead of removing its row.',
+    {
+      tests: ['Races', 'Load', 'Faults'],
+      text: 'Transcoding takes 10 seconds, and the reply cannot. What must be stored before you say `ok`?',
+    },
+    {
+      tests: ['Races'],
+      text: 'A worker can finish after the video was deleted, and an upload can arrive a second time after that. What stops each of them?',
+    },
+    {
+      tests: ['Races'],
+      text: 'Publish last, with an update that requires the video to be still in processing. Mark a deleted video instead of removing its row.',
+    },
   ],
 } satisfies Specification;
 
@@ -359,7 +368,12 @@ export default {
           rules: [staysDeleted],
         },
       ],
-      hints: ['The worker for the old file can finish last. Which of its writes could then do harm?'],
+      hints: [
+        {
+          tests: ['Races'],
+          text: 'The worker for the old file can finish last. Which of its writes could then do harm?',
+        },
+      ],
     },
   ],
 } satisfies Specification;

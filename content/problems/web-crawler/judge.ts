@@ -227,9 +227,18 @@ const webCrawler = {
     { question: 'How do you avoid spending the crawl on worthless pages?', coverage: 'not judged' },
   ],
   hints: [
-    'Two workers can hold URLs of the same host at once. Where is it decided whose turn it is?',
-    'If a server crashes just after it marks a URL as seen, what still leads to the fetch?',
-    "Claim the host's next turn with one conditional write, and use `return retry` to try again in a second.",
+    {
+      tests: ['Races'],
+      text: 'Two workers can hold URLs of the same host at once. Where is it decided whose turn it is?',
+    },
+    {
+      tests: ['Races'],
+      text: 'If a server crashes just after it marks a URL as seen, what still leads to the fetch?',
+    },
+    {
+      tests: ['Races'],
+      text: "Claim the host's next turn with one conditional write, and use `return retry` to try again in a second.",
+    },
   ],
 } satisfies Specification;
 
@@ -269,7 +278,12 @@ export default {
           rules: [obeysCrawlDelay, allThreeFetched],
         },
       ],
-      hints: ['A TTL is the same for every row. What could you store for each host instead?'],
+      hints: [
+        {
+          tests: ['Races'],
+          text: 'A TTL is the same for every row. What could you store for each host instead?',
+        },
+      ],
     },
   ],
 } satisfies Specification;

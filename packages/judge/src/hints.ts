@@ -1,5 +1,5 @@
-/** Hints for the way in which a design failed. They come before the problem's own, which are about the whole problem. */
-import type { CauseKind, DesignMistake, Verdict } from './verdict.ts';
+/** Hints for the way in which a design failed. They come before the problem's own hints for the failed test. */
+import type { CauseKind, DesignMistake, TestName, Verdict } from './verdict.ts';
 
 /** Each list goes from a nudge to the usual remedies. */
 const HINTS: Readonly<
@@ -107,3 +107,17 @@ export const findHintTopic = ({ verdict, causeKind, mistake }: Verdict): string 
 /** Returns the hints for a topic as Markdown. An unknown topic has none. */
 export const listRejectionHints = (topic: string | undefined): readonly string[] =>
   Object.entries(HINTS).find(([name]) => name === topic)?.[1] ?? [];
+
+/** One of a problem's own hints, as Markdown. Unless it names the tests that it helps with, it is for all of them. */
+export type Hint = string | { readonly tests: readonly TestName[]; readonly text: string };
+
+/** Returns the test whose hints to offer, if a design was rejected. */
+export const findFailedTest = ({ verdict, test }: Verdict): TestName | undefined =>
+  verdict === 'rejected' && test ? test : undefined;
+
+/** Returns the hints for a failed test, or all of them without one. A design that fails Paths is unfinished, so any can help. */
+export const listProblemHints = (hints: readonly Hint[], test: TestName = 'Paths'): string[] =>
+  hints.flatMap((hint) => {
+    if (typeof hint === 'string') return hint;
+    return test === 'Paths' || hint.tests.includes(test) ? hint.text : [];
+  });

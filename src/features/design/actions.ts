@@ -1,3 +1,4 @@
+import { TEST_NAMES } from '@quorum/judge/verdict';
 import { z } from 'zod';
 import { defineActions, integerArg, noArgs, uniquenessTagArg } from '../../bot/action-id.ts';
 import { crossFeatureActions, judgedProblemArgs } from '../../bot/links.ts';
@@ -31,8 +32,14 @@ export const judgeActions = {
     }),
     /** Submits a design that the learner `authorId` pasted into a message. */
     pasted: z.object({ designId: z.string(), problemId: z.string(), authorId: integerArg }),
-    /** The hints for a rejection's `topic` come before the problem's own. */
-    hint: judgedProblemArgs.extend({ index: integerArg, topic: z.string().optional() }),
+    /** The hints for a rejection's `topic` come before the problem's own for the failed `test`. */
+    hint: judgedProblemArgs.extend({
+      index: integerArg,
+      topic: z.string().optional(),
+      test: z.enum(TEST_NAMES).optional(),
+    }),
+    /** Shows the whole brief. */
+    requirements: judgedProblemArgs,
     /** Runs Deep check. */
     deep: z.object({ submissionId: integerArg }),
     history: judgedProblemArgs,

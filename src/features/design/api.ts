@@ -6,7 +6,7 @@ import type { ProblemMessage } from '@quorum/judge/problem-text';
 import type { AttackView } from '@quorum/judge/puzzle-play';
 import type { ReadbackSection } from '@quorum/judge/readback';
 import type { StressResult, StressSettings } from '@quorum/judge/stress-report';
-import type { DeepCheck, ProblemAudit, Verdict } from '@quorum/judge/verdict';
+import type { DeepCheck, ProblemAudit, TestName, Verdict } from '@quorum/judge/verdict';
 
 export type DesignApi = SavedDesignsApi & JudgeApi & OwnProblemsApi & AttackApi & TranslationApi;
 
@@ -90,8 +90,8 @@ export type JudgeApi = {
   };
   /** Opens one of the user's own submissions. */
   'design/submission': { input: { id: number }; output: SubmissionDetails };
-  /** Returns one hint as Markdown. `index` is below the problem's `hintCount`. Hints don't count as help. */
-  'design/hint': { input: JudgeTarget & { index: number }; output: { hint: string } };
+  /** Returns one hint as Markdown. `index` is below the problem's `hintCount`, or its count for `test`. Hints don't count as help. */
+  'design/hint': { input: JudgeTarget & { index: number; test?: TestName }; output: { hint: string } };
   /** Returns the listed right designs. This counts as help, so warn a user whose status isn't `solved`. */
   'design/answer': { input: JudgeTarget; output: { designs: readonly { title: string; text: string }[] } };
   /** Judges a design that the model answer shows, such as `rejected/1-no-cache`. This counts as help too. */
@@ -211,6 +211,8 @@ export interface JudgedProblemDetails extends JudgeTarget {
   /** Which deep dives are judged. A tutorial or a follow-up has no such list. */
   readonly deepDives?: BriefSection;
   readonly hintCount: number;
+  /** How many of the hints are offered after a rejection by each test. */
+  readonly hintCountsByTest: Partial<Record<TestName, number>>;
   /** Says where a description in words is sent. It is absent if the server has no language model. */
   readonly translationNotice?: string;
   /** Whether to offer `design/deep-check` for an accepted submission. */

@@ -29,6 +29,7 @@ export { normalizeDesign } from './judge/rules.ts';
 export { assertNotInterviewedOn, requireUnlockedTarget, submitDesign } from './judge/submissions.ts';
 export {
   buildBriefBlocks,
+  buildBriefSummaryBlocks,
   buildJudgeText,
   buildVerdictBlocks,
   judgeInWorker,

@@ -48,7 +48,7 @@ const ownActions = defineActions('mock', {
   /** `adopt` submits a translation that was read back, and `correct` withdraws it. */
   adopt: interviewArgs.extend({ readbackId: z.string() }),
   correct: interviewArgs.extend({ readbackId: z.string() }),
-  brief: interviewArgs,
+  brief: interviewArgs.extend({ view: z.literal('details').optional() }),
   hint: interviewArgs,
   next: nextStageArgs,
   reveal: interviewArgs,

@@ -30,7 +30,7 @@ import {
 import { getRemainingReplyDelayMs } from './conversation/debounce.ts';
 import { saveEnteredDesign } from './design/draft.ts';
 import {
-  buildDesignTaskBlocks,
+  buildTaskSummaryBlocks,
   checkCandidateDesign,
   type DesignEntry,
   findDesignInMessage,
@@ -208,7 +208,7 @@ async function showExhibit(
   switch (effect.type) {
     case 'show-design-brief': {
       const task = await findRevealedTask(record.state, problem);
-      return { record, blocks: task ? buildDesignTaskBlocks(task) : [] };
+      return { record, blocks: task ? buildTaskSummaryBlocks(task, record.id, context) : [] };
     }
     case 'show-notation-help':
       return { record, blocks: buildNotationReply().blocks };

@@ -220,7 +220,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['design', 'proof', 'burst-wait'],
     ['design', 'problems notation format review', ''],
     ['design', 'template', '=payments'],
-    ['design', 'brief recall answer history describe', 'payments'],
+    ['design', 'brief requirements recall answer history describe', 'payments'],
     ['design', 'answer', 'payments::confirmed'],
     ['design', 'hint', 'payments::0'],
     ['design', 'write', 'payments::1:draft'],

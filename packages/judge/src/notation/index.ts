@@ -4,11 +4,13 @@ export { isCopyOf, outlineDesign } from '../outline.ts';
 export {
   type Brief,
   type BriefSection,
+  countBriefWords,
   createBrief,
   createFollowUpStarter,
   createStarter,
   describeDeepDives,
   listBriefSections,
+  summarizeBrief,
 } from '../problem/brief.ts';
 export { addErrorColumns } from './columns.ts';
 export { listCompletions } from './complete.ts';

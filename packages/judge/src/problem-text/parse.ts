@@ -359,8 +359,11 @@ const DECLARATIONS: Record<string, (reader: ProblemReader) => Parsed> = {
     return createSetting(note, { simplifications: [note] });
   },
   hint(reader) {
-    const hint = reader.readSentence();
-    return createSetting(hint, { hints: [hint] });
+    const text = reader.readSentence();
+    if (!reader.accept('for')) return createSetting(text, { hints: [text] });
+    const names = { races: 'Races', capacity: 'Capacity', load: 'Load', faults: 'Faults' } as const;
+    const tests = reader.readList(() => reader.acceptKey(names) ?? reader.failUnexpected());
+    return createSetting(text, { hints: [{ tests, text }] });
   },
   'not judged': (reader) =>
     createSetting('not judged', { notJudged: reader.readList(() => reader.readSentence()) }),

@@ -11,7 +11,7 @@ import {
   joinWithAnd,
   joinWithOr,
 } from '@quorum/util';
-import { mapValues, omit, uniqBy } from 'es-toolkit';
+import { intersection, mapValues, omit, sumBy, uniq, uniqBy } from 'es-toolkit';
 import {
   type CallSpecification,
   type DataSpecification,
@@ -178,13 +178,15 @@ export const DEDUPLICATION = {
   never: 'Every call takes effect.',
 };
 
-function describeOperation([name, operation]: [string, OperationSpecification]): string {
+function describeOperation([name, operation]: [string, OperationSpecification], isShort = false): string {
   const { fields, description, refusals = [], p99Ms } = operation;
   const quoted = refusals.map((one) => `\`${one}\``);
   const replies = quoted.every((one) => description.includes(one))
     ? ''
-    : ` It can refuse with ${joinWithOr(quoted)}.`;
-  return `\`${name}(${formatNames(fields)})\`: ${description}${replies}${p99Ms ? ` The p99 target is ${formatDesignDuration(p99Ms)}.` : ''}`;
+    : ` ${isShort ? 'Refusal:' : 'It can refuse with'} ${joinWithOr(quoted)}.`;
+  const p99 = p99Ms && formatDesignDuration(p99Ms);
+  const target = isShort ? ` (p99 ${p99})` : ` The p99 target is ${p99}.`;
+  return `\`${name}(${formatNames(fields)})\`: ${description}${replies}${p99 ? target : ''}`;
 }
 
 function describeCall([name, call]: [string, Brief['calls'][string]]): string {
@@ -196,6 +198,21 @@ function describeCall([name, call]: [string, Brief['calls'][string]]): string {
   ].join(' ');
 }
 
+const IDEMPOTENCE = { always: 'idempotent', 'by key': 'idempotent by key', never: 'not idempotent' };
+
+/** The starter says which names a call needs. With `isCut`, the description ends after its first sentence. */
+function summarizeCall([name, call]: [string, Brief['calls'][string]], isCut: boolean): string {
+  const facts = [
+    call.party && `\`${call.party}\``,
+    call.returns && `gives \`${formatNames(call.returns)}\``,
+    IDEMPOTENCE[call.deduplicates],
+    `p99 ${formatDesignDuration(call.p99Ms)}`,
+    call.limitPerSecond && `up to ${formatRequestRate(call.limitPerSecond)}`,
+  ];
+  const description = isCut ? call.description.split(/(?<=\.) (?=[A-Z])/, 1)[0] : call.description;
+  return `\`call ${name}\`: ${description} (${facts.filter(Boolean).join(', ')})`;
+}
+
 /** A titled list. Each item is Markdown. */
 export interface BriefSection {
   readonly title: string;
@@ -205,49 +222,139 @@ export interface BriefSection {
 /** An item's subject is what comes before its fields, its description or its first number. */
 const findSubject = (item: string) => item.split(/\(|: |\d/, 1)[0];
 
-/** In a follow-up, each item that differs from the original problem starts with "New" or "Changed." */
-export function listBriefSections(brief: Brief): BriefSection[] {
-  const sections = listUnmarkedSections(brief);
-  if (!brief.original) return sections;
-  const originals = listUnmarkedSections(brief.original);
-  return sections.map(({ title, items }) => {
-    const before = originals.find((one) => one.title === title)?.items ?? [];
-    const replaced = before.filter((item) => !items.includes(item)).map(findSubject);
-    const mark = (item: string) => {
-      const isChanged = title === NOT_JUDGED_TITLE || replaced.includes(findSubject(item));
-      return `**${isChanged ? 'Changed' : 'New'}:** ${item}`;
-    };
-    return { title, items: items.map((item) => (before.includes(item) ? item : mark(item))) };
+const listWords = (item: string) => uniq(item.match(/\w+/g) ?? []);
+
+const isRewordingOf = (item: string, replaced: string): boolean =>
+  findSubject(item) === findSubject(replaced) ||
+  intersection(listWords(item), listWords(replaced)).length > 0.7 * listWords(replaced).length;
+
+const SECTION_TITLES = {
+  assumptions: 'What is judged',
+  operations: 'Operations',
+  fields: 'Fields',
+  data: 'Existing data, which a table loads with `starts with`',
+  calls: 'Calls',
+  always: 'Always, even after a crash, a duplicate or a pause',
+  withoutFaults: 'Even after a pause, if nothing fails',
+  normally: 'When nothing fails',
+  timing: 'Time',
+  load: 'Load, failures and budget',
+  notJudged: 'Not judged',
+};
+type SectionId = keyof typeof SECTION_TITLES;
+type SectionItems = Record<SectionId, readonly string[]>;
+const SECTION_IDS = Object.keys(SECTION_TITLES) as SectionId[];
+
+const describeSections = (brief: Brief): SectionItems => ({
+  assumptions: brief.simplifications,
+  operations: Object.entries(brief.operations).map((entry) => describeOperation(entry)),
+  fields: Object.entries(brief.fieldDescriptions).map(([name, text]) => `\`:${name}\`: ${text}`),
+  data: Object.values(brief.data).map(
+    ({ fields, description }) => `\`${formatNames(fields)}\`: ${description}`,
+  ),
+  calls: Object.entries(brief.calls).map(describeCall),
+  always: brief.always,
+  withoutFaults: brief.withoutFaults,
+  normally: brief.normally,
+  timing: brief.timing,
+  load: brief.load,
+  notJudged: brief.notJudged.length > 0 ? [`${capitalize(joinWithAnd(brief.notJudged))}.`] : [],
+});
+
+/** Returns the prefix of each item, which is empty unless a follow-up adds or changes that item. */
+function findChangeMarks(brief: Brief): SectionItems {
+  const originals = describeSections(brief.original ?? brief);
+  return mapValues(describeSections(brief), (items, id) => {
+    const replaced = originals[id].filter((item) => !items.includes(item));
+    // A new operation or call can read much like another, so only its name counts.
+    const isNamed = id === 'operations' || id === 'calls' || id === 'fields';
+    return items.map((item) => {
+      if (originals[id].includes(item)) return '';
+      const isChanged = replaced.some((old) =>
+        isNamed ? findSubject(item) === findSubject(old) : isRewordingOf(item, old),
+      );
+      return isChanged || id === 'notJudged' ? '**Changed:** ' : '**New:** ';
+    });
   });
 }
 
-const NOT_JUDGED_TITLE = 'Not judged';
+/** A section that isn't among `wholeIds` has only its marked items. */
+const selectSections = (
+  items: SectionItems,
+  marks: SectionItems,
+  wholeIds: readonly SectionId[],
+): BriefSection[] =>
+  SECTION_IDS.map((id) => ({
+    title: SECTION_TITLES[id],
+    items: items[id].flatMap((item, i) =>
+      marks[id][i] || wholeIds.includes(id) ? `${marks[id][i]}${item}` : [],
+    ),
+  })).filter((section) => section.items.length > 0);
 
-function listUnmarkedSections(brief: Brief): BriefSection[] {
-  return [
-    { title: 'What is judged', items: brief.simplifications },
-    { title: 'Operations', items: Object.entries(brief.operations).map(describeOperation) },
-    {
-      title: 'Fields',
-      items: Object.entries(brief.fieldDescriptions).map(([name, text]) => `\`:${name}\`: ${text}`),
-    },
-    {
-      title: 'Existing data, which a table loads with `starts with`',
-      items: Object.values(brief.data).map(
-        ({ fields, description }) => `\`${formatNames(fields)}\`: ${description}`,
-      ),
-    },
-    { title: 'Calls', items: Object.entries(brief.calls).map(describeCall) },
-    { title: 'Always, even after a crash, a duplicate or a pause', items: brief.always },
-    { title: 'Even after a pause, if nothing fails', items: brief.withoutFaults },
-    { title: 'When nothing fails', items: brief.normally },
-    { title: 'Time', items: brief.timing },
-    { title: 'Load, failures and budget', items: brief.load },
-    {
-      title: NOT_JUDGED_TITLE,
-      items: brief.notJudged.length > 0 ? [`${capitalize(joinWithAnd(brief.notJudged))}.`] : [],
-    },
-  ].filter(({ items }) => items.length > 0);
+/** Returns the whole brief. In a follow-up, each item that differs from the original starts with "New" or "Changed." */
+export const listBriefSections = (brief: Brief): BriefSection[] =>
+  selectSections(describeSections(brief), findChangeMarks(brief), SECTION_IDS);
+
+interface BriefSummary {
+  readonly sections: readonly BriefSection[];
+  /** A sentence that says what only the whole brief has. */
+  readonly note: string;
+}
+
+/** Two minutes of reading are 400 words, of which a few are left for the problem's title. */
+const MAX_SUMMARY_WORDS = 392;
+const ESSENTIAL_IDS: readonly SectionId[] = [
+  'operations',
+  'calls',
+  'always',
+  'withoutFaults',
+  'normally',
+  'load',
+];
+/** These are added in this order, each if there is room for all of it. */
+const OPTIONAL_IDS: readonly SectionId[] = ['operations', 'data', 'fields', 'assumptions'];
+
+/** Counts the words of some sections with their titles, and of the texts around them. */
+export const countBriefWords = (sections: readonly BriefSection[], ...texts: string[]): number =>
+  sumBy(
+    [...texts, ...sections.flatMap(({ title, items }) => [title, ...items])],
+    (text) => text.match(/\S+/g)?.length ?? 0,
+  );
+
+/**
+ * Returns what to read first: the operations, calls, rules and load, all of a follow-up's changes, and whatever else fits
+ * in two minutes. A follow-up that is too long for that is reduced to its changes. Any other problem keeps every rule, even if it runs over.
+ *
+ * @param introduction The text that is shown above, such as the problem's statement. It counts toward the two minutes.
+ */
+export function summarizeBrief(brief: Brief, introduction = ''): BriefSummary {
+  const marks = findChangeMarks(brief);
+  const items = {
+    ...describeSections(brief),
+    operations: Object.entries(brief.operations).map((entry) => describeOperation(entry, true)),
+  };
+  const summarize = (ids: readonly SectionId[], cutsCalls: boolean): BriefSummary => {
+    const calls = Object.entries(brief.calls).map((entry, i) =>
+      summarizeCall(entry, cutsCalls && !marks.calls[i]),
+    );
+    const omitted = [
+      ...(cutsCalls && calls.length > 0 ? ['calls'] : []),
+      ...[...OPTIONAL_IDS, 'timing' as const].filter((id) => !ids.includes(id) && marks[id].includes('')),
+    ];
+    return {
+      sections: selectSections({ ...items, calls }, marks, ids),
+      note: ids.includes('always')
+        ? `The details cover ${joinWithAnd([...omitted, 'scope'])}.`
+        : 'The unchanged requirements still apply, and are in the details.',
+    };
+  };
+  const fits = ({ sections, note }: BriefSummary) =>
+    countBriefWords(sections, introduction, note) <= MAX_SUMMARY_WORDS;
+  const cutsCalls = !fits(summarize([...ESSENTIAL_IDS, 'data'], false));
+  const hasOnlyChanges = brief.original && !fits(summarize(ESSENTIAL_IDS, cutsCalls));
+  const ids = hasOnlyChanges ? [] : [...ESSENTIAL_IDS];
+  for (const id of OPTIONAL_IDS) if (fits(summarize([...ids, id], cutsCalls))) ids.push(id);
+  return summarize(ids, cutsCalls);
 }
 
 /**

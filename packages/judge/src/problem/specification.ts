@@ -4,6 +4,7 @@
  */
 import { DAY_MS } from '@quorum/util';
 import { omit } from 'es-toolkit';
+import type { Hint } from '../hints.ts';
 import type { Client, Fields, History, READER, ThirdPartyCall, Value } from './history.ts';
 
 export type { Client, Fields, Value };
@@ -62,7 +63,7 @@ export interface Specification {
   /** Every question under "Deep dives" in the problem's `answer.md`, in order. A tutorial has none. */
   readonly deepDives?: readonly DeepDive[];
   /** Shown one at a time on request, from a nudge to nearly the answer. */
-  readonly hints: readonly string[];
+  readonly hints: readonly Hint[];
   /**
    * Set if the heart of the problem is inside one component, where the judge can't see. Only the sizes are tested,
    * and the design is never accepted.

@@ -1,7 +1,7 @@
 /** The endpoints of the web app's problem page. They share their logic with `/design submit`. */
 
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
-import type { Verdict } from '@quorum/judge/verdict';
+import { TEST_NAMES, type Verdict } from '@quorum/judge/verdict';
 import { z } from 'zod';
 import { allowAll } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
@@ -90,10 +90,10 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     run: async ({ id }, context) => describeSubmission(await requireSubmission(id, context), context),
   },
   'design/hint': {
-    input: targetSchema.extend({ index: z.int().min(0) }),
+    input: targetSchema.extend({ index: z.int().min(0), test: z.enum(TEST_NAMES).optional() }),
     policy: allowAll,
     run: async (request, context) => ({
-      hint: requireHint(await requireUnlockedTarget(request, context), request.index),
+      hint: requireHint(await requireUnlockedTarget(request, context), request.index, request.test),
     }),
   },
   'design/answer': {

@@ -1,8 +1,9 @@
 /** The private replies of `/design submit` and its buttons. */
 
-import { findHintTopic, listRejectionHints } from '@quorum/judge/hints';
+import { findFailedTest, findHintTopic, listProblemHints, listRejectionHints } from '@quorum/judge/hints';
 import { createFollowUpStarter, LOST_LINE_BREAKS_MESSAGE } from '@quorum/judge/notation';
 import { canAbridge, describeDeepCheck, formatVerdictTitle } from '@quorum/judge/report';
+import type { TestName } from '@quorum/judge/verdict';
 import { capitalize, truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import {
@@ -63,12 +64,12 @@ import {
   describeJudgedProblem,
   listJudgedProblems,
   loadProblemStatus,
-  requireHint,
   revealAnswer,
 } from '../judge/submissions.ts';
 import { type ResolvedTarget, requireTarget } from '../judge/targets.ts';
 import {
   buildBriefBlocks,
+  buildBriefSummaryBlocks,
   buildCounterexampleBlocks,
   buildJudgeText,
   buildSectionBlock,
@@ -109,11 +110,22 @@ export const createBriefButton = (target: JudgeTarget, label = 'Problem'): Butto
 const createFollowUpButton = ({ problem }: JudgeTarget, followUp: number) =>
   createBriefButton({ problem, followUp }, capitalize(formatFollowUp(followUp)));
 
-function createHintButtons(target: ResolvedTarget, index = 0, topic?: string): Button[] {
-  const { length } = listRejectionHints(topic);
-  if (index >= length + target.summary.hints.length) return [];
-  const label = index === 0 ? 'Hint' : index === length ? 'Hint for the problem' : 'Next hint';
-  return [{ action: judgeActions.hint.id({ ...toActionArgs(target), index, topic }), label }];
+/** A hint's place among those for a rejection, or among all of the problem's if there is no `topic` or `test`. */
+interface HintRequest {
+  readonly index: number;
+  readonly topic?: string;
+  readonly test?: TestName;
+}
+
+const listHints = ({ summary }: ResolvedTarget, { topic, test }: HintRequest): string[] => [
+  ...listRejectionHints(topic),
+  ...listProblemHints(summary.hints, test),
+];
+
+function createHintButtons(target: ResolvedTarget, request: HintRequest = { index: 0 }): Button[] {
+  if (request.index >= listHints(target, request).length) return [];
+  const label = request.index === 0 ? 'Hint' : 'Next hint';
+  return [{ action: judgeActions.hint.id({ ...toActionArgs(target), ...request }), label }];
 }
 
 /** An assistant translates for itself, so nothing that comes over MCP is sent to the operator's model. */
@@ -270,21 +282,38 @@ async function buildShownVerdictBlocks(
   ];
 }
 
+const buildWholeBriefBlocks = ({ summary: { brief, deepDives } }: ResolvedTarget): MessageBlock[] => [
+  ...buildBriefBlocks(brief),
+  ...(deepDives ? [buildSectionBlock(deepDives)] : []),
+];
+
+/** A person gets the summary first. An assistant gets everything, because it has to know all that is judged. */
+const buildProblemBlocks = (target: ResolvedTarget, { channelRef }: DesignContext): MessageBlock[] => [
+  ...splitCodeBlocks(target.statement),
+  ...(channelRef.platform === 'mcp'
+    ? buildWholeBriefBlocks(target)
+    : buildBriefSummaryBlocks(target.summary.brief, target.statement)),
+];
+
+const createDetailsButtons = (target: JudgeTarget, { channelRef }: DesignContext): Button[] =>
+  channelRef.platform === 'mcp'
+    ? []
+    : [{ action: judgeActions.requirements.id(toActionArgs(target)), label: 'Details' }];
+
+/** It has no button for the design, because that would show an earlier one to someone who is solving from memory. */
+export const buildDetailsReply = (target: ResolvedTarget): Reply =>
+  privateReply(heading(`${formatTargetTitle(target)}: details`), ...buildWholeBriefBlocks(target));
+
 export async function buildBriefReply(target: ResolvedTarget, context: DesignContext): Promise<Reply> {
   await recheckSolutions(context, target);
-  const { statement, brief, deepDives, status, followUps, submissions, own } = await describeJudgedProblem(
-    target,
-    context,
-  );
+  const { status, followUps, submissions, own } = await describeJudgedProblem(target, context);
   const solution = findSolution(submissions);
   const latestSubmission = await findLatestSubmission(target, context);
   const writeButton = await createDraftButton(target, latestSubmission, context);
   const args = toActionArgs(target);
   return privateReply(
     heading(formatTargetTitle(target)),
-    ...splitCodeBlocks(statement),
-    ...buildBriefBlocks(brief),
-    ...(deepDives ? [buildSectionBlock(deepDives)] : []),
+    ...buildProblemBlocks(target, context),
     ...buildSizingOnlyBlocks(target),
     ...(solution && isNoLongerPassing(solution) ? await buildShownVerdictBlocks(solution, context) : []),
     footnote(
@@ -294,6 +323,7 @@ export async function buildBriefReply(target: ResolvedTarget, context: DesignCon
     ),
     buttons(
       writeButton,
+      ...createDetailsButtons(target, context),
       ...createDescribeButtons(target, context),
       ...(latestSubmission || hasDraft(target, context)
         ? [{ action: createWriteButton(target, undefined, context).action, label: 'Start over' }]
@@ -346,11 +376,11 @@ export async function buildImportReply(
 export async function buildRecallReply(target: ResolvedTarget, context: DesignContext): Promise<Reply> {
   return privateReply(
     heading(`${formatTargetTitle(target)}: from memory`),
-    ...splitCodeBlocks(target.statement),
-    ...buildBriefBlocks(target.summary.brief),
+    ...buildProblemBlocks(target, context),
     footnote(FROM_MEMORY_EXPLANATION),
     buttons(
       createWriteButton(target, undefined, context),
+      ...createDetailsButtons(target, context),
       ...createBrowserButtons(
         `${getTargetPath(target)}${target.followUp > 0 ? '' : '?from-memory'}`,
         context,
@@ -449,7 +479,13 @@ export async function buildSubmissionReply(
     : [
         ...(isTranslated ? createDescribeButtons(target, context, 'change') : []),
         editButton,
-        ...(hasMistakes ? [] : createHintButtons(target, 0, findHintTopic(verdict))),
+        ...(hasMistakes
+          ? []
+          : createHintButtons(target, {
+              index: 0,
+              topic: findHintTopic(verdict),
+              test: findFailedTest(verdict),
+            })),
         NOTATION_BUTTON,
         createBriefButton(target),
       ];
@@ -555,20 +591,18 @@ export async function buildHistoryReply(
 
 export async function buildHintReply(
   target: ResolvedTarget,
-  { index, topic }: { readonly index: number; readonly topic?: string },
+  { index, topic, test }: HintRequest,
   context: DesignContext,
 ): Promise<Reply> {
-  const hints = listRejectionHints(topic);
-  const problemIndex = index - hints.length;
+  const hints = listHints(target, { index, topic, test });
+  if (hints[index] === undefined) throw new UserError('This problem has no more hints.');
   return privateReply(
     buildJudgeText(
-      hints[index]
-        ? `**Hint ${index + 1} of ${hints.length} for this rejection:** ${hints[index]}`
-        : `**Hint ${problemIndex + 1} of ${target.summary.hints.length}:** ${requireHint(target, problemIndex)}`,
+      `**Hint ${index + 1} of ${hints.length}${topic ? ' for this rejection' : ''}:** ${hints[index]}`,
     ),
     buttons(
       await createDraftButton(target, await findLatestSubmission(target, context), context),
-      ...createHintButtons(target, index + 1, topic),
+      ...createHintButtons(target, { index: index + 1, topic, test }),
     ),
   );
 }

@@ -46,6 +46,7 @@ import {
   buildAnswerReply,
   buildBriefReply,
   buildDeepCheckReply,
+  buildDetailsReply,
   buildHintReply,
   buildHistoryReply,
   buildImportReply,
@@ -291,6 +292,11 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     async run({ args, selectedValues: [problemId = args.problemId] }, context) {
       return buildBriefReply(await resolveTarget({ ...args, problemId }, context), context);
     },
+  },
+  requirements: {
+    policy: allowAll,
+    ackMode: 'private',
+    run: async ({ args }, context) => buildDetailsReply(await resolveTarget(args, context)),
   },
   recall: {
     policy: allowAll,

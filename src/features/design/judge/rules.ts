@@ -1,9 +1,10 @@
 /** The rules for submissions and statuses. They use no I/O, so the static demo applies them in the browser. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { type Hint, listProblemHints } from '@quorum/judge/hints';
 import { COMPONENT_TYPES, createBrief, createStarter, describeDeepDives } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
-import { JUDGE_VERSION, type Verdict } from '@quorum/judge/verdict';
+import { JUDGE_VERSION, TEST_NAMES, type Verdict } from '@quorum/judge/verdict';
 import { DAY_MS } from '@quorum/util';
 import type {
   DesignSubmission,
@@ -77,7 +78,7 @@ export const getShownVerdict = (submission: DesignSubmission): Verdict =>
 /** What is shown of a specification. It is plain data, so it can leave a worker and be stored. */
 export interface SpecificationSummary
   extends Pick<JudgedProblemDetails, 'brief' | 'starter' | 'deepDives' | 'hasDeepCheck' | 'sizingOnly'> {
-  readonly hints: readonly string[];
+  readonly hints: readonly Hint[];
 }
 
 export function summarizeSpecification(specification: Specification): SpecificationSummary {
@@ -116,6 +117,9 @@ export function buildProblemDetails(
     ...summary,
     status,
     hintCount: hints.length,
+    hintCountsByTest: Object.fromEntries(
+      TEST_NAMES.map((test) => [test, listProblemHints(hints, test).length]),
+    ),
     followUps: followUpNames.map((name, i) => ({
       followUp: i + 1,
       name,

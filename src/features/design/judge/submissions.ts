@@ -1,6 +1,7 @@
 /** What a learner can do with a judged problem. Chat and the web app's endpoints both call these functions. */
 
-import type { Verdict } from '@quorum/judge/verdict';
+import { listProblemHints } from '@quorum/judge/hints';
+import type { TestName, Verdict } from '@quorum/judge/verdict';
 import { UserError } from '../../../bot/command.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { listJudgedTitles } from '../../../content/problems/judged-targets.ts';
@@ -190,8 +191,8 @@ export async function revealSharedDesign(
 }
 
 /** @throws UserError if the problem has fewer hints. */
-export function requireHint({ summary }: ResolvedTarget, index: number): string {
-  const hint = summary.hints[index];
+export function requireHint({ summary }: ResolvedTarget, index: number, test?: TestName): string {
+  const hint = listProblemHints(summary.hints, test)[index];
   if (hint === undefined) throw new UserError('This problem has no more hints.');
   return hint;
 }

@@ -1,6 +1,6 @@
 /** Gets verdicts from the worker pool, and presents briefs and verdicts in chat. */
 
-import { type Brief, type BriefSection, listBriefSections } from '@quorum/judge/notation';
+import { type Brief, type BriefSection, listBriefSections, summarizeBrief } from '@quorum/judge/notation';
 import { formatReadback, type ReadbackSection } from '@quorum/judge/readback';
 import { describeVerdict, type VerdictTextOptions } from '@quorum/judge/report';
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
@@ -72,6 +72,12 @@ export const buildSectionBlock = ({ title, items }: BriefSection): MessageBlock 
 
 export const buildBriefBlocks = (brief: Brief): MessageBlock[] =>
   listBriefSections(brief).map(buildSectionBlock);
+
+/** Presents what can be read in two minutes, together with the `introduction` above it. The caller adds a Details button. */
+export function buildBriefSummaryBlocks(brief: Brief, introduction?: string): MessageBlock[] {
+  const { sections, note } = summarizeBrief(brief, introduction);
+  return [...sections.map(buildSectionBlock), footnote(note)];
+}
 
 /** Presents a verdict in chat, with its sequence diagram if it has one. The caller adds the buttons. */
 export async function buildVerdictBlocks(

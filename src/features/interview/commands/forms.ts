@@ -1,4 +1,4 @@
-import { extractDesign, MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
+import { createFollowUpStarter, extractDesign, MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { getFormDraft, refreshFormDraft } from '../../../bot/form-drafts.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
@@ -13,9 +13,11 @@ import { formatOpenQuestion } from '../conversation/questions.ts';
 import { loadDesignDraft, saveEnteredDesign } from '../design/draft.ts';
 import {
   buildDesignTaskBlocks,
+  buildTaskSummaryBlocks,
   type DesignTask,
   findRevealedTask,
-  getLoadedStarter,
+  getLoadedTask,
+  getTaskId,
 } from '../design/task.ts';
 import type { InterviewContext } from '../services.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
@@ -49,18 +51,20 @@ export function buildInterviewAnswerForm({
 
 /**
  * Builds the design form, prefilled with the user's draft from the room, the cached design or the problem's starter.
- * Returns undefined if none of them is in memory.
+ * A follow-up adds an empty flow for each new operation. Returns undefined if what it needs is not in memory.
  */
 export function buildInterviewDesignForm(
   {
-    args: { interviewId, designId = '', problemId = '' },
+    args: { interviewId, designId = '-', problemId = '' },
   }: ActionInteraction<MockInterviewActionArgs<'draw'>>,
   _services: unknown,
   user: ChatUser,
 ): Form | undefined {
   const draft = getFormDraft(user, getInterviewDraftName(interviewId));
-  const value = draft?.text ?? getCachedDesign(designId)?.text ?? getLoadedStarter(problemId);
-  if (value === undefined) return undefined;
+  const task = getLoadedTask(problemId);
+  const designText = draft?.text ?? (designId === '-' ? task?.starter : getCachedDesign(designId)?.text);
+  if (designText === undefined || (problemId && !task)) return undefined;
+  const value = task ? createFollowUpStarter(task.brief, designText) : designText;
   return {
     action: mockInterviewActions.drawn.id({
       interviewId,
@@ -133,10 +137,13 @@ export async function showAndCacheInterviewDesign(
   const fallback = record.state.design ?? (await requireRevealedTask(record)).starter;
   const { text: designText } = await loadDesignDraft(record, fallback, context);
   await refreshFormDraft(record.learner, getInterviewDraftName(record.id), context);
+  const problem = requireInterviewProblem(record);
+  const task = await findRevealedTask(record.state, problem);
   const editAction = mockInterviewActions.draw.id({
     interviewId: record.id,
     unused: '-',
     designId: await saveDesign(createDesignRunConfig(designText), context),
+    problemId: task?.brief.original && getTaskId(record.state, problem),
   });
   return privateReply(
     code(designText),
@@ -145,12 +152,13 @@ export async function showAndCacheInterviewDesign(
 }
 
 export async function showDesignBrief(
-  { args }: ActionInteraction<InterviewIdArgs>,
+  { args }: ActionInteraction<MockInterviewActionArgs<'brief'>>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(args.interviewId, context);
+  const task = await requireRevealedTask(record);
   return privateReply(
-    ...buildDesignTaskBlocks(await requireRevealedTask(record)),
+    ...(args.view ? buildDesignTaskBlocks(task) : buildTaskSummaryBlocks(task, record.id, context)),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
   );
 }

@@ -9,6 +9,7 @@ import {
   MAX_DESIGN_LENGTH,
 } from '@quorum/judge/notation';
 import type { Probe } from '@quorum/judge/probes';
+import { getFollowUp, type Specification } from '@quorum/judge/problem';
 import { formatNotationErrors, formatVerdictTitle } from '@quorum/judge/report';
 import type { Verdict } from '@quorum/judge/verdict';
 import { formatThousands, joinWithAnd } from '@quorum/util';
@@ -28,6 +29,7 @@ import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import {
   buildBriefBlocks,
+  buildBriefSummaryBlocks,
   buildJudgeText,
   buildVerdictBlocks,
   createDesignRunConfig,
@@ -37,6 +39,7 @@ import {
   saveDesign,
   submitDesign,
 } from '../../design/index.ts';
+import { mockInterviewActions } from '../actions.ts';
 import type { SubmissionResult } from '../api.ts';
 import type { InterviewState } from '../interview.ts';
 import { requiresNewDesign } from '../retakes.ts';
@@ -80,11 +83,13 @@ export const NOTATION_BUTTON: Button = {
 /** A form must open at once, with no time to load a specification. */
 const loadedTasks = new Map<string, DesignTask>();
 
+const getFollowUpTaskId = (problemId: string) => `${problemId}-f`;
+
 /** Identifies the design task in a button. */
 export const getTaskId = (interview: InterviewState, { id }: Problem): string =>
-  isOnFollowUp(interview) ? `${id}-f` : id;
+  isOnFollowUp(interview) ? getFollowUpTaskId(id) : id;
 
-export const getLoadedStarter = (taskId: string): string | undefined => loadedTasks.get(taskId)?.starter;
+export const getLoadedTask = (taskId: string): DesignTask | undefined => loadedTasks.get(taskId);
 
 /** @throws InvalidInputError if the judge doesn't have the problem. */
 export async function loadDesignTask(interview: InterviewState, problem: Problem): Promise<DesignTask> {
@@ -92,6 +97,13 @@ export async function loadDesignTask(interview: InterviewState, problem: Problem
   const loaded = loadedTasks.get(taskId);
   if (loaded) return loaded;
   const { specification } = await requireJudgedTarget(problem.id, getFollowUpNumber(interview));
+  // The form can be the first to need the follow-up.
+  const followUp = getFollowUp(specification);
+  if (followUp) cacheTask(getFollowUpTaskId(problem.id), followUp);
+  return cacheTask(taskId, specification);
+}
+
+function cacheTask(taskId: string, specification: Specification): DesignTask {
   const brief = createBrief(specification);
   const task = {
     brief,
@@ -113,17 +125,34 @@ export async function findRevealedTask(
   return isRevealed && hasDesignTask(problem) ? loadDesignTask(interview, problem) : undefined;
 }
 
-export function buildDesignTaskBlocks({ brief, starter, isSizingOnly }: DesignTask): MessageBlock[] {
+const buildSizingOnlyBlocks = ({ isSizingOnly }: DesignTask): MessageBlock[] =>
+  isSizingOnly
+    ? [
+        text(
+          'The judge tests only the sizes in this problem, so your design passes if it passes the Capacity test.',
+        ),
+      ]
+    : [];
+
+/** Presents the whole brief and the starter. */
+export const buildDesignTaskBlocks = (task: DesignTask): MessageBlock[] => [
+  ...buildBriefBlocks(task.brief),
+  ...buildSizingOnlyBlocks(task),
+  ...[text('**Starter**'), code(task.starter), buttons(NOTATION_BUTTON)].map(markChatOnly),
+];
+
+/** Presents the brief's summary with a button for the rest. An assistant gets everything at once. */
+export function buildTaskSummaryBlocks(
+  task: DesignTask,
+  interviewId: number,
+  { channelRef }: InterviewContext,
+): MessageBlock[] {
+  if (channelRef.platform === 'mcp') return buildDesignTaskBlocks(task);
+  const action = mockInterviewActions.brief.id({ interviewId, view: 'details' });
   return [
-    ...buildBriefBlocks(brief),
-    ...(isSizingOnly
-      ? [
-          text(
-            'The judge tests only the sizes in this problem, so your design passes if it passes the Capacity test.',
-          ),
-        ]
-      : []),
-    ...[text('**Starter**'), code(starter), buttons(NOTATION_BUTTON)].map(markChatOnly),
+    ...buildBriefSummaryBlocks(task.brief),
+    ...buildSizingOnlyBlocks(task),
+    markChatOnly(buttons({ action, label: 'Details' }, NOTATION_BUTTON)),
   ];
 }
 

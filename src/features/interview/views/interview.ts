@@ -26,7 +26,7 @@ import {
 } from '../interview.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { canEnterDesign, findOpenReadback } from '../submissions.ts';
+import { canEnterDesign, findOpenReadback, isOnFollowUp } from '../submissions.ts';
 import { isFaultRunHidden } from '../transitions.ts';
 
 /** Builds the buttons for the open question's options, the time left, and the buttons for every other move. */
@@ -169,7 +169,7 @@ export function buildInterviewButtons({ id, state }: InterviewRecord, problem: P
       interviewId: id,
       unused: '-',
       designId: state.designId ?? '-',
-      problemId: state.design === undefined ? getTaskId(state, problem) : undefined,
+      problemId: state.design === undefined || isOnFollowUp(state) ? getTaskId(state, problem) : undefined,
     }),
     label: state.design === undefined ? 'Enter design' : 'Edit design',
   };

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { listProblemHints } from '@quorum/judge/hints';
 import { DAY_MS } from '@quorum/util';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
@@ -102,8 +103,10 @@ it('quotes a faulty line, and points to the form if the line breaks were lost', 
   expect(await submit(RIGHT_DESIGN.replaceAll('\n', ' '))).toMatch(/line breaks were lost.*into the form/s);
 });
 
-it('says which deep dives are judged', async () => {
-  const reply = await submit('');
+it('keeps the timing and the deep dives one press away', async () => {
+  expect(await submit('')).not.toMatch(/Clocks differ|deep dives/);
+  const reply = await ana.press('Details');
+  expect(reply).toContain('Clocks differ');
   expect(reply).toContain('How do you avoid charging twice? **Judged.**');
   expect(reply).toContain('**Partly judged.** Receipts must match charges');
 });
@@ -157,21 +160,25 @@ it('does not judge a design that runs out of time, and keeps it', async () => {
 it('gives hints one at a time', async () => {
   const { hints } = (await requireJudgedTarget('payments')).specification;
   await ana.runCommand('/design submit payments');
-  for (const [index, hint] of hints.entries()) {
+  for (const [index, hint] of listProblemHints(hints).entries()) {
     expect(ana.replyText).not.toContain(hint);
     expect(await ana.press(index === 0 ? 'Hint' : 'Next hint')).toContain(hint);
   }
   expect(ana.replyText).not.toContain('Next hint');
 });
 
-it('names a scan, and gives its hints before those of the problem', async () => {
+it('names a scan, and gives only the hints for the test that failed', async () => {
   const reply = await submit(readFileSync('tests/fixtures/payments-no-index.design', 'utf8'));
   expect(reply).toContain('The design costs about $3 billion per month.');
   expect(reply).toMatch(/line 13.*`select count.*scans all.*no key or index starts with `reader`/);
   expect(reply).not.toMatch(/\d(,\d{3}){2}/);
   expect(await ana.press('Hint')).toContain('Hint 1 of 2 for this rejection');
   expect(await ana.press('Next hint')).toContain('`index (column)`');
-  expect(await ana.press('Hint for the problem')).toContain('Hint 1 of 3');
+  expect(ana.replyText).not.toContain('Next hint');
+  const action = 'design:hint:payments::2:slow-step:Load';
+  expect(await ana.sendEvent({ kind: 'press', action })).toMatch(
+    /Hint 3 of 3.*The processor can take seconds/,
+  );
 });
 
 it('marks a disputed submission in the history, and shows a submission only to its author', async () => {

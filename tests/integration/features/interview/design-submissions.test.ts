@@ -81,6 +81,8 @@ it('gives the brief and the starter in the data model section, and not before', 
   expect(await skipToStage(ana, 'data')).toContain(brief.always[0]);
   expect(readFormText()).toBe(createStarter(brief));
   expect(await ana.press('Design brief')).toContain(brief.always[0]);
+  expect(ana.replyText).not.toContain('Clocks differ');
+  expect(await ana.press('Details')).toMatch(/Clocks differ.*Starter/s);
 });
 
 it('checks the text for free, counts a rejection, and marks the repaired problem as solved', async () => {
