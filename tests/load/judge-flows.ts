@@ -63,8 +63,8 @@ async function openProblem(episode: Episode, user: LoadTestUser, problem: string
     ...matchButton('the problem', 'Write design', user, /Status: Not started/),
     isFollowUp: true,
   });
-  // Discord needs two messages for it.
-  episode.expect(createMatcher('the start of the problem', /^### .*What is judged/s, user), 0, brief.tries);
+  // Discord can need two messages for it.
+  episode.expect(createMatcher('the start of the problem', /^### .*\*Operations\*/s, user), 0, brief.tries);
   return brief;
 }
 

@@ -2,7 +2,7 @@
 
 import { type Brief, type BriefSection, listBriefSections, summarizeBrief } from '@quorum/judge/notation';
 import { formatReadback, type ReadbackSection } from '@quorum/judge/readback';
-import { describeVerdict, type VerdictTextOptions } from '@quorum/judge/report';
+import { canAbridge, describeVerdict, type VerdictTextOptions } from '@quorum/judge/report';
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
 import { footnote, heading, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
 import { offerPlayable } from '../../../chat/request-context.ts';
@@ -39,16 +39,18 @@ export async function judgeInWorker(
 export async function renderCounterexample(
   verdict: Verdict,
   { workers }: WorkerServices,
+  { isAbridged = false } = {},
 ): Promise<ImageWithAltText | undefined> {
-  const view = buildSequenceView(verdict);
+  const view = buildSequenceView(verdict, { isAbridged });
   return view && { picture: await workers.run(sequenceRenderJob, view), alt: view.alt };
 }
 
 export async function buildCounterexampleBlocks(
   verdict: Verdict,
   services: WorkerServices,
+  { isAbridged = false } = {},
 ): Promise<MessageBlock[]> {
-  const diagram = await renderCounterexample(verdict, services);
+  const diagram = await renderCounterexample(verdict, services, { isAbridged });
   if (!diagram) return [];
   const { bytes, mime } = diagram.picture;
   return [{ kind: 'image', name: 'counterexample.png', bytes, mime, alt: diagram.alt }];
@@ -89,7 +91,9 @@ export async function buildVerdictBlocks(
   const blocks = [
     heading(title),
     ...paragraphs.map(buildJudgeText),
-    ...(await buildCounterexampleBlocks(verdict, services)),
+    ...(await buildCounterexampleBlocks(verdict, services, {
+      isAbridged: options.decisiveSteps === 'only' && canAbridge(verdict),
+    })),
   ];
   return note === undefined ? blocks : [...blocks, footnote(note)];
 }

@@ -9,7 +9,7 @@ export interface SequenceView {
   /** The lifelines from left to right. */
   readonly participants: readonly string[];
   readonly rows: readonly SequenceRow[];
-  /** Some steps are left out for lack of room. */
+  /** Some steps are left out. */
   readonly isPartial: boolean;
   /** Deep check found the counterexample, so the design is not rejected. */
   readonly isDeep?: true;
@@ -28,15 +28,21 @@ const CHARACTERS_PER_LINE = 50;
 
 const removeBackticks = (text: string): string => text.replaceAll('`', '');
 
-/** Returns the diagram of a verdict, or undefined if its counterexample is not a sequence of events. */
-export function buildSequenceView({ headline, counterexample, isDeep }: Verdict): SequenceView | undefined {
+/**
+ * Returns the diagram of a verdict, or undefined if its counterexample is not a sequence of events. With `isAbridged`,
+ * it has only the decisive steps, and the requests and replies around them.
+ */
+export function buildSequenceView(
+  { headline, counterexample, isDeep }: Verdict,
+  { isAbridged = false } = {},
+): SequenceView | undefined {
   const hasSeveralClients = uniq(counterexample.flatMap(({ event }) => event?.client ?? [])).length > 1;
   const allRows = counterexample
     .flatMap(toRow)
     .map((row) => (hasSeveralClients ? { ...row, label: addClientToLabel(row) } : row))
     // A refusal's label says so, and a cross would suggest that the reply was lost.
     .map((row) => (row.kind === 'reply' ? { ...row, hasFailed: false } : row));
-  const rows = selectRows(allRows);
+  const rows = selectRows(isAbridged ? abridgeRows(allRows) : allRows);
   const participants = orderParticipants(rows);
   if (participants.length === 0) return undefined;
   const plainHeadline = removeBackticks(headline);
@@ -63,6 +69,22 @@ function toRow(step: CounterexampleStep, index: number): SequenceRow[] {
   if (!cause) return event ? [{ ...event, number }] : [];
   const shown = event ?? { kind: 'time', label: removeBackticks(text) };
   return [{ ...shown, number, cause: removeBackticks(cause) }];
+}
+
+function abridgeRows(rows: readonly SequenceRow[]): SequenceRow[] {
+  const kept = rows
+    .filter(({ isDecisive, cause }) => isDecisive || cause)
+    .flatMap((row) => {
+      const ofClient = rows.filter(({ client }) => client === row.client);
+      const request = ofClient.findLast(({ kind, number }) => kind === 'request' && number <= row.number);
+      const next =
+        request &&
+        ofClient.find(
+          ({ kind, number }) => (kind === 'request' || kind === 'reply') && number > request.number,
+        );
+      return [row, request, next?.kind === 'reply' && next];
+    });
+  return rows.filter((row) => kept.includes(row));
 }
 
 /** Keeps the step at which things went wrong, the other decisive ones, and as many of the last steps as fit. */

@@ -173,6 +173,7 @@ it('asks for the follow-up after the failure section, and makes it the design ta
   await handIn(ACCEPTED);
   while (!ana.replyText.includes(change))
     await ana.press(findOptionLetter((await loadOwnInterview(ana)).state, true));
+  expect(readFormText()).toBe(`${ACCEPTED.trim()}\n\non return_book:\n  # Knows :purchase_id, :reader.\n`);
   expect(await handIn(ACCEPTED)).toMatch(/Rejected by.*costs nothing/s);
   const lastVerdict = await writeInThread(ana, await getListedDesign(PROBLEM_ID, 'follow-up'));
   expect(lastVerdict).toMatch(/meets the changed.*Wrap-up/s);
