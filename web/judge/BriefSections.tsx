@@ -53,10 +53,21 @@ export function BriefSection({
       <ul>
         {items.map((item) => (
           <li key={item}>
-            <Markdown source={item} isInline />
+            <BriefItem item={item} />
           </li>
         ))}
       </ul>
     </section>
+  );
+}
+
+/** A follow-up's mark becomes a badge, because bold text is easy to miss among the headings. */
+function BriefItem({ item }: { readonly item: string }) {
+  const [prefix = '', mark] = /^\*\*(New|Changed):\*\* /.exec(item) ?? [];
+  return (
+    <>
+      {mark && <span className="badge info">{mark}</span>}{' '}
+      <Markdown source={item.slice(prefix.length)} isInline />
+    </>
   );
 }

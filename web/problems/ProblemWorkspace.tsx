@@ -171,7 +171,7 @@ export function ProblemWorkspace({
         <>
           <NextSteps judged={judged} nextTutorial={nextTutorial} onShowAnswer={() => selectTab('answer')} />
           {latestResult?.submission.id === shown.id && latestResult.reward && (
-            <span className="hint">{latestResult.reward}</span>
+            <strong className="reward">{latestResult.reward}</strong>
           )}
         </>
       )

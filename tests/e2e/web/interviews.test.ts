@@ -147,6 +147,9 @@ it('solves a problem from its starter through two rejections, and keeps the text
   // The follow-up starts from the accepted design.
   await page.getByRole('link', { name: 'Try the follow-up' }).click();
   await waitForText(page, 'What has changed');
+  expect(await page.getByText('Clocks differ').count()).toBe(0);
+  await getButton(page, 'Show details').click();
+  await waitForText(page, 'Clocks differ');
   expect(await auditViewState(page, 'problem-follow-up')).toEqual([]);
   expect(await getEditor(page).innerText()).toContain('on change in payments');
   await getButton(page, 'Submit').click();
