@@ -119,7 +119,7 @@ async function measureDashboardScripts(page: Page): Promise<BenchmarkResult[]> {
   const scripts: Promise<Buffer>[] = [];
   page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.body()));
   await page.goto('/', { waitUntil: 'networkidle' });
-  await page.getByRole('link', { name: /Crash a Raft leader/ }).waitFor();
+  await page.getByRole('link', { name: /Play a puzzle/ }).waitFor();
   page.removeAllListeners('response');
   const value = sumBy(await Promise.all(scripts), (script) => gzipSync(script).length) / 1000;
   return [

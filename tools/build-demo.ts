@@ -3,6 +3,7 @@
  *
  *   npm run build:demo                                                    Write the whole site to dist/demo.
  *   npm run build:demo -- --lesson raft --answer payments --out preview   Write only these lessons and model answers.
+ *   npm run build:demo -- --repository URL                                Link to the full app, as it does by itself in GitHub Actions.
  *
  * The site's data files are the outputs of the app's own endpoints. Only those that are the same for everyone are called.
  * `web/demo/endpoints.ts` reads the files, and answers the other endpoints in the browser.
@@ -13,6 +14,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { setEnvironmentData } from 'node:worker_threads';
+import { escape as escapeHtml } from 'es-toolkit/string';
 import * as esbuild from 'esbuild';
 import { getStaticDataPath, renderPage } from '../adapters/web/pages.ts';
 import { createAppCore } from '../src/app/create-core.ts';
@@ -65,6 +67,7 @@ ${POLICY_TAG}
 const { values: options } = parseArgs({
   options: {
     out: { type: 'string' },
+    repository: { type: 'string' },
     lesson: { type: 'string', multiple: true },
     answer: { type: 'string', multiple: true },
   },
@@ -73,6 +76,23 @@ const isPreview = Boolean(options.lesson ?? options.answer);
 const outdir = options.out
   ? path.resolve(process.env.INIT_CWD ?? '', options.out)
   : path.join(projectRoot, 'dist/demo');
+
+/** Returns the tag that tells the client where visitors get the full app, or nothing if that is unknown. */
+function createRepositoryTag(): string {
+  const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: name } = process.env;
+  const address = options.repository ?? (server && name ? `${server}/${name}` : undefined);
+  if (address === undefined) {
+    console.warn('The demo will have no link to the full app. Add one with --repository URL.');
+    return '';
+  }
+  const url = URL.parse(address);
+  if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password) {
+    console.error('--repository must be an http or https URL without a username or password.');
+    process.exit(2);
+  }
+  return `<meta name="repository" content="${escapeHtml(url.href)}">`;
+}
+const repositoryTag = createRepositoryTag();
 
 function writeSiteFile(name: string, contents: string): void {
   const file = path.join(outdir, name);
@@ -233,7 +253,7 @@ try {
   );
   const template = fs
     .readFileSync(path.join(outdir, 'index.html'), 'utf8')
-    .replace(/<meta charset.*>/, (tag) => `${tag}\n    ${POLICY_TAG}`);
+    .replace(/<meta charset.*>/, (tag) => `${tag}\n    ${POLICY_TAG}${repositoryTag}`);
   const routes = [
     '/',
     '/full-app/',

@@ -13,12 +13,12 @@ _metadata:
   minor_version: 1
 display_information:
   name: Quorum
-  description: Prepare for distributed systems interviews by running real protocols.
+  description: Practice for system design interviews with a judge that shows how your design fails.
   background_color: '#0072b2'
   long_description: >-
     Quorum helps your team prepare for distributed systems and system design interviews. It simulates Raft, sagas,
     network partitions, AWS services, and more, then shows a diagram of each run and which checks passed. It also offers
-    daily questions, spaced repetition, mock interviews, and a leaderboard. Try /quorum simulate raft preset=leader-crash.
+    daily questions, spaced repetition, mock interviews, and a leaderboard. Try /quorum design review.
 features:
   app_home:
     home_tab_enabled: true
@@ -31,7 +31,7 @@ features:
     - command: /quorum
       # HTTP: url: https://quorum.example.org/slack/events
       description: Plan your study, run simulations, and take quizzes
-      usage_hint: plan | simulate raft preset=leader-crash | quiz | review | help
+      usage_hint: design review | design submit | mock start | plan | help
       # Escaping makes #channel and @member references arrive with their IDs.
       should_escape: true
 oauth_config:

@@ -65,13 +65,18 @@ function buildWelcomeBlocks(platform: Platform, { blocks }: Reply): MessageBlock
   const quizAction = crossFeatureActions.quiz.start.id();
   const offersQuiz = actions.some((action) => action.startsWith('quiz:skip') || action === quizAction);
   const offersPlan = actions.some((action) => action.startsWith(SET_UP_PLAN_BUTTON.action));
+  const judgeOffers = [
+    { action: crossFeatureActions.puzzle.review.id(), label: 'Play a puzzle' },
+    { action: crossFeatureActions.judge.brief.id(), label: 'Solve a problem' },
+  ];
   const offers = [
+    ...judgeOffers.filter(({ action }) => !actions.includes(action)),
     ...(offersPlan ? [] : [SET_UP_PLAN_BUTTON]),
     ...(offersQuiz ? [] : [{ action: quizAction, label: 'Try a question' }]),
   ];
   return [
     text(
-      `**Welcome!** I help you prepare for system design interviews with lessons, designs and mock interviews. Set up a study plan, or browse with \`${PLATFORM_TRAITS[platform].formatCommand('/learn')}\`. Only you can see your plan and quizzes.`,
+      `**Welcome!** I help you prepare for system design interviews, with a judge that shows how a design fails. Try a puzzle, a problem or a mock interview: \`${PLATFORM_TRAITS[platform].formatCommand('/mock start')}\`. Only you can see your plan and quizzes.`,
     ),
     ...(offers.length > 0 ? [buttons(...offers)] : []),
   ];

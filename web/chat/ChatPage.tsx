@@ -178,11 +178,11 @@ function useWelcomeState() {
 }
 
 const SUGGESTED_COMMANDS = {
-  '/plan': 'Start here: get a day-by-day study plan for your interview.',
-  '/learn': 'Browse the lessons.',
-  '/simulate raft preset=leader-crash': 'Watch a Raft cluster elect a new leader after a crash.',
+  '/design review': 'Start here: find a design’s bug in a three-minute puzzle.',
+  '/design submit': 'Choose a tutorial or a problem for the judge.',
+  '/mock start': 'Take a 45-minute mock interview.',
+  '/plan': 'Get a day-by-day study plan for your interview.',
   '/quiz': 'Answer a practice question and get an explanation.',
-  '/help': 'See all commands.',
 };
 
 /** Suggests some first commands to a newcomer. */
@@ -200,8 +200,8 @@ function Welcome({ onSend, onDismiss }: { onSend(line: string): void; onDismiss(
         </button>
       </header>
       <p>
-        I'm Quorum. I'll help you prepare for distributed systems and system design interviews. Every diagram
-        you see comes from running the actual protocol in a simulator.
+        I’m Quorum. I help you prepare for system design interviews, with a judge that accepts your design or
+        shows you how it fails.
       </p>
       {suggestions.map(([line, description]) => (
         <button key={line} type="button" className="suggestion" onClick={() => onSend(line)}>

@@ -1,21 +1,22 @@
 import './dashboard.css';
 import { formatCountWithNoun, formatThousands } from '@quorum/util';
-import { Flame, ListChecks, type LucideIcon, Repeat, Trophy } from 'lucide-react';
+import { CircleCheck, Flame, type LucideIcon, Repeat, Trophy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { ProgressOverview } from '../../src/features/practice/api.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
+import { PracticeOffers } from '../components/PracticeOffers.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSession } from '../lib/session.ts';
 import { dashboardApi } from './api.ts';
 import { BugsPanel } from './BugsPanel.tsx';
-import { FirstSteps } from './FirstSteps.tsx';
 import { PlacementOffer } from './PlacementOffer.tsx';
 import { PlanPanel } from './PlanPanel.tsx';
 import { ActivityPanel, RecallPanel, ReviewsPanel } from './ProgressPanels.tsx';
 import { ReadinessPanel } from './ReadinessPanel.tsx';
 import { ResumeLinks } from './ResumeLinks.tsx';
 import { LeaderboardPanel, ScoresPanel } from './ScorePanels.tsx';
+import { SolvedPanel } from './SolvedPanel.tsx';
 
 export default function DashboardPage() {
   const { me } = useSession();
@@ -29,7 +30,7 @@ export default function DashboardPage() {
   if (!placementQuery.data) return <PendingPage query={placementQuery} />;
 
   const progress = progressQuery.data;
-  const { scores, firstLessonPath } = activityQuery.data;
+  const { scores } = activityQuery.data;
   const planPanel = (
     <PlanPanel
       overview={planQuery.data}
@@ -45,22 +46,23 @@ export default function DashboardPage() {
   const readinessPanel = <ReadinessPanel readiness={progress.readiness} />;
   const bugsPanel = progress.bugs.rows.length > 0 && <BugsPanel {...progress.bugs} />;
   const scoresPanel = scores.length > 0 && <ScoresPanel scores={scores} />;
+  const offers = <PracticeOffers nextDesign={progress.solved.nextDesign} />;
+  const hasSolves = progress.solved.solves.length > 0;
 
-  // Every chart would be empty until a question has been answered.
-  if (progress.seen === 0 && progress.days.every(({ count }) => count === 0))
+  // A newcomer's figures would all be zero.
+  if (!hasSolves && progress.seen === 0 && progress.days.every(({ count }) => count === 0))
     return (
       <Page
         title={`Welcome, ${me.name}`}
-        description="Get ready for your system design interview by running real protocols and breaking them."
+        description="Practice for your system design interview with a judge that accepts your design or shows you exactly how it fails."
         className="dashboard"
       >
         <ResumeLinks />
+        {offers}
+        {planPanel}
         {placementOffer}
-        {planQuery.data.plan && planPanel}
         {progress.readiness.areas.some(({ share }) => share > 0) && readinessPanel}
         {bugsPanel}
-        <FirstSteps firstLessonPath={firstLessonPath} />
-        {!planQuery.data.plan && planPanel}
         {scoresPanel}
       </Page>
     );
@@ -68,14 +70,17 @@ export default function DashboardPage() {
   return (
     <Page title={`Welcome back, ${me.name}`} className="dashboard">
       <ResumeLinks />
-      {placementOffer}
+      {offers}
       <Stats progress={progress} />
       <div className="columns">
         <div>
-          {planPanel}
+          {planQuery.data.plan && planPanel}
+          {hasSolves && <SolvedPanel {...progress.solved} />}
+          {!planQuery.data.plan && planPanel}
+          {placementOffer}
           {readinessPanel}
           {bugsPanel}
-          <RecallPanel progress={progress} />
+          {progress.seen > 0 && <RecallPanel progress={progress} />}
           {scoresPanel}
         </div>
         <div>
@@ -89,16 +94,16 @@ export default function DashboardPage() {
 }
 
 function Stats({ progress }: { readonly progress: ProgressOverview }) {
-  const { seen, total, due, streak, points, days } = progress;
+  const { solved, due, streak, points, days } = progress;
   const streakNote = !days.at(-1)?.count
-    ? 'Answer a question today'
+    ? 'Practice today to add a day'
     : streak.freezes > 0
       ? `${formatCountWithNoun(streak.freezes, 'streak freeze')} left`
       : 'Done for today';
   return (
     <dl className="stats">
-      <Stat Icon={ListChecks} label="Questions seen" value={String(seen)}>
-        of {total}
+      <Stat Icon={CircleCheck} label="Solved" value={String(solved.solves.length)}>
+        <Link href="/problems">All problems</Link>
       </Stat>
       <Stat Icon={Repeat} label="Reviews due" value={String(due)}>
         {due > 0 ? (

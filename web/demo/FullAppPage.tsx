@@ -11,16 +11,25 @@ export default function FullAppPage() {
 }
 
 export function FullAppInstructions() {
+  // `tools/build-demo.ts` adds this tag if it knows where the repository is.
+  const repository = document.querySelector<HTMLMetaElement>('meta[name=repository]')?.content;
   return (
     <>
       <p>
         This demo runs entirely in your browser, and keeps your drafts and progress only there. The full app
-        adds quizzes with spaced repetition, a study plan, lesson search, graded coding exercises, mock
-        interviews and an exam. It also works as a Discord or Slack bot.
+        adds mock interviews, a study plan, quizzes, graded coding exercises and an exam. It also works as a
+        Discord or Slack bot.
       </p>
       <p>
-        With Node.js 20 or later, run this in a copy of the Quorum repository, and then open the address it
-        prints:
+        It is free and runs on your own computer.{' '}
+        {repository ? (
+          <>
+            Download or clone it from <a href={repository}>{repository}</a>.
+          </>
+        ) : (
+          'Ask whoever shared this demo for a copy of the Quorum repository.'
+        )}{' '}
+        With Node.js 20.9 or later, run this in its folder, and open the address that it prints:
       </p>
       <pre>npm ci && npm start</pre>
     </>

@@ -1,9 +1,10 @@
 import { Link } from 'wouter';
+import { getWorkspacePath } from '../../src/features/design/browser.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { designApi } from '../design/api.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { OwnProblemBadge } from '../problems/Badges.tsx';
-import { getEditorPath, getWorkspacePath } from './paths.ts';
+import { getEditorPath } from './paths.ts';
 
 export function OwnProblemList() {
   const { data, error, mutate } = designApi.useQuery('design/own-problems', {}, ALWAYS_RELOAD);

@@ -8,7 +8,7 @@ import { ArrowRight, Download, FolderOpen, Trash2 } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useLocation, useSearchParams } from 'wouter';
 import type { OwnProblem } from '../../src/features/design/api.ts';
-import { MAX_SAVED_PROBLEM_LENGTH } from '../../src/features/design/browser.ts';
+import { getWorkspacePath, MAX_SAVED_PROBLEM_LENGTH } from '../../src/features/design/browser.ts';
 import { decodeText } from '../../src/lib/decode-text.ts';
 import { goToLine } from '../components/CodeEditor.tsx';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
@@ -28,7 +28,7 @@ import { useIsWideScreen } from '../lib/media-query.ts';
 import { OwnProblemBadge } from '../problems/Badges.tsx';
 import { BriefPreview, FormatReference, Templates } from './EditorPanels.tsx';
 import { problemLanguage } from './language.ts';
-import { getEditorPath, getWorkspacePath } from './paths.ts';
+import { getEditorPath } from './paths.ts';
 import { useProblemDraft } from './useProblemDraft.ts';
 
 /** Checking a text generates its scenarios, which is too slow to do after every key. */

@@ -2,14 +2,18 @@ import { ArrowLeft, BookOpen, Code, Lock, Mic } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
-import { formatFollowUp, formatTargetTitle, isSolved } from '../../src/features/design/browser.ts';
+import {
+  formatFollowUp,
+  formatTargetTitle,
+  getWorkspacePath,
+  isSolved,
+} from '../../src/features/design/browser.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { FullAppLink } from '../components/FullAppLink.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { BriefSection, BriefSummary } from '../judge/BriefSections.tsx';
 import { useHasServer } from '../lib/session.ts';
 import { OwnProblemNotes } from '../own-problems/OwnProblemNotes.tsx';
-import { getWorkspacePath } from '../own-problems/paths.ts';
 import { EarlierDraftNotice } from '../saved-designs/links.tsx';
 import { ProblemDifficulty, StatusBadge } from './Badges.tsx';
 

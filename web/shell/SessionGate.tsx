@@ -38,7 +38,7 @@ export function SessionGate({ children }: { readonly children: ReactNode }) {
     <div className="entry-card">
       <main>
         <h1>Quorum</h1>
-        <p>Prepare for distributed systems interviews by running real protocols.</p>
+        <p>Practice for system design interviews with a judge that shows how your design fails.</p>
         {data ? (
           <TextForm
             label="What should we call you?"

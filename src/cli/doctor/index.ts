@@ -73,7 +73,9 @@ export async function runDiagnostics(
     platforms.flatMap(({ name, url }) => (url ? [[name, createHttpTimeSource(url)] as const] : [])),
   );
   const opened: { database?: Database; store?: Store } = {};
-  await runSection('modules', diagnoseNativeModules);
+  // A check that needs one of these is skipped, because it would report the same problem with worse advice.
+  const failedModules = new Set<string>();
+  await runSection('modules', () => diagnoseNativeModules(failedModules));
   await runSection('database', async function* () {
     const path = getSqliteFile();
     if (path === ':memory:')
@@ -82,6 +84,7 @@ export async function runDiagnostics(
       );
     if (path && !existsSync(path))
       return yield createHealthOkResult(`${path} does not exist yet. It will be created on the first start.`);
+    if (path && failedModules.has('better-sqlite3')) return;
     if (path) yield* diagnoseSqliteLock(path, config);
     else if (yield* reportInstallationProblem(createPoolerCheck(url))) return;
     const database = await openDatabaseForReading(url);
@@ -98,7 +101,7 @@ export async function runDiagnostics(
       yield* reportInstallationProblem(createCertificateKeyCheck(issuer, opened.store.certificates));
   });
   await runSection('clock', () => diagnoseClock(timeSources, now));
-  await runSection('fonts', diagnoseImageRendering);
+  if (!failedModules.has('sharp')) await runSection('fonts', diagnoseImageRendering);
   await runSection('model', () => diagnoseEmbeddingModel(getEmbeddingModelFolder(config)));
   await runSection('model', () => diagnoseSpeechModel(getEmbeddingModelFolder(config)));
   await runSection('model', () => diagnoseLanguageModel(config, now));

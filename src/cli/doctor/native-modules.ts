@@ -86,7 +86,11 @@ function findLoadFailure({
   });
 }
 
-export async function* diagnoseNativeModules(modules = NATIVE_MODULES): HealthCheck {
+/** @param failedNames Receives the name of each module that doesn't load. */
+export async function* diagnoseNativeModules(
+  failedNames: Set<string>,
+  modules = NATIVE_MODULES,
+): HealthCheck {
   const loaded: string[] = [];
   for (const module of modules) {
     if (module.platform && module.platform !== process.platform) continue;
@@ -95,6 +99,7 @@ export async function* diagnoseNativeModules(modules = NATIVE_MODULES): HealthCh
       loaded.push(module.name);
       continue;
     }
+    failedNames.add(module.name);
     const requirement =
       describeMissingRequirement(failure) ??
       `It needs a build for ${process.platform}-${process.arch} and Node ${process.versions.node}. ${REINSTALL} on this machine, with optional dependencies. The error was: ${failure.split('\n')[0]}`;

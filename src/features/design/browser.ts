@@ -12,6 +12,7 @@ export {
   getRecheckState,
   getShownVerdict,
   getTargetPath,
+  getWorkspacePath,
   hashDesign,
   isAssisted,
   isNoLongerPassing,

@@ -82,7 +82,7 @@ export type PlanApi = {
   'plan/all': { input: object; output: WholePlan };
   'plan/save': { input: StudyGoalInput; output: PlanOverview };
   /** Returns the latest results, newest first, and the path of the lesson that the course starts with. */
-  'plan/activity': { input: object; output: { scores: readonly RecentScore[]; firstLessonPath: string } };
+  'plan/activity': { input: object; output: { scores: readonly RecentScore[] } };
   /** Starts a quiz on a lesson, and returns its first question for the `quiz/…` endpoints. */
   'plan/quiz': { input: { lesson: string }; output: { sessionId: number; position: number } };
 };

@@ -15,7 +15,7 @@ import { DEFAULT_GOAL, HOURS_PER_WEEK } from './goal.ts';
 import { loadStudyPlan } from './plan.ts';
 import type { StudyTask } from './schedule.ts';
 import type { PlanContext, PlanSources } from './services.ts';
-import { describeChanges, describeGoal, describeTimeBudget, formatDay } from './views.ts';
+import { describeChanges, describeGoal, describeTimeBudget, formatDay, warnsOfShortfalls } from './views.ts';
 
 const SUGGESTED_PLAN_DAYS = 28;
 const MAX_SCORES = 7;
@@ -70,7 +70,9 @@ export async function loadWholePlan(
       open: (isToday ? openToday : tasks).map(describeTask),
     };
   });
-  return { weeks: chunk(days, 7), footnote: stripMarkdown(describeTimeBudget(plan)) };
+  // The same page shows the overview's note, which must not be repeated.
+  const budget = describeTimeBudget(plan, { omitReadiness: warnsOfShortfalls(plan) });
+  return { weeks: chunk(days, 7), footnote: stripMarkdown(budget) };
 }
 
 const describeTask = ({ kind, title, durationMinutes, path, note, bookedAt }: StudyTask): PlanTask => ({

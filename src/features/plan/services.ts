@@ -2,7 +2,7 @@ import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { CourseServices } from '../course/index.ts';
 import type { DailyServices } from '../daily/index.ts';
-import type { DesignSubmissionRepository } from '../design/index.ts';
+import type { DesignSubmissionRepository, OwnProblemRepository } from '../design/index.ts';
 import type { ExamServices } from '../exam/index.ts';
 import type { InterviewServices } from '../interview/index.ts';
 import type { LearningService } from '../practice/index.ts';
@@ -13,6 +13,7 @@ export interface PlanSources {
   readonly store: CourseServices['store'] &
     Pick<InterviewServices['store'], 'interviews' | 'behavioralRounds' | 'meetings'> & {
       readonly designSubmissions: DesignSubmissionRepository;
+      readonly ownProblems: OwnProblemRepository;
       readonly puzzlePlays: PuzzlePlayRepository;
     };
   readonly scenarios: ScenarioRegistry;

@@ -140,6 +140,10 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
   ];
 }
 
+/** Returns whether `describeChanges` says what the plan has no room for. */
+export const warnsOfShortfalls = ({ today, goal, shortfalls }: StudyPlan): boolean =>
+  today <= goal.startedOn && shortfalls.length > 0;
+
 /** Explains what a new plan has no room for, and how missed days and recent designs have changed it. */
 export function describeChanges(plan: StudyPlan): string[] {
   const remedies = plan.days
@@ -152,8 +156,7 @@ export function describeChanges(plan: StudyPlan): string[] {
   const postponed = plan.postponedToday.map(
     ({ title, note }) => `*${title}* has moved to a later day. ${note}`,
   );
-  const warnings =
-    plan.today <= plan.goal.startedOn && plan.shortfalls.length > 0 ? [describeReadiness(plan)] : [];
+  const warnings = warnsOfShortfalls(plan) ? [describeReadiness(plan)] : [];
   return [...warnings, ...describeAbsence(plan), ...postponed, ...remedies];
 }
 
@@ -178,7 +181,7 @@ function describeFreeDay({ completedToday }: StudyPlan, upcoming: ScheduledDay |
 }
 
 /** Says how the plan fits the learner's hours, and what it doesn't cover. */
-export function describeTimeBudget(plan: StudyPlan): string {
+export function describeTimeBudget(plan: StudyPlan, { omitReadiness = false } = {}): string {
   const { goal, days, omittedTasks } = plan;
   const plannedPerWeek = (7 * sumMinutes(days.flatMap(({ tasks }) => tasks))) / days.length;
   const usedShare = plannedPerWeek / getWeeklyTaskMinutes(goal.hoursPerWeek);
@@ -188,7 +191,7 @@ export function describeTimeBudget(plan: StudyPlan): string {
   const hasSpareHours = omitted.length === 0 && !isCramPlan(days.length) && usedShare < MIN_USED_SHARE;
   return [
     `Times are estimates${isCramPlan(days.length) ? '' : ', and leave about a fifth of your hours for reviewing questions'}.`,
-    describeReadiness(plan),
+    ...(omitReadiness ? [] : [describeReadiness(plan)]),
     ...(omitted.length > 0
       ? [`With more hours, the next lessons would be ${formatTitles(omitted, 3)}.`]
       : []),

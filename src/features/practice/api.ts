@@ -186,6 +186,30 @@ export interface BugProfile {
   readonly basis: string;
 }
 
+export interface Solve {
+  /** A custom problem is one that the learner or a member of their group wrote. */
+  readonly kind: 'tutorial' | 'problem' | 'follow-up' | 'puzzle' | 'custom problem';
+  /** Plain text, which a user may have written. */
+  readonly title: string;
+  /** Its page in the web app. */
+  readonly path: string;
+  /** When it was solved, in epoch milliseconds. */
+  readonly at: number;
+  /** What it lacks to be a full solution, such as "with help". */
+  readonly note?: string;
+}
+
+export interface SolveHistory {
+  /** Newest first. */
+  readonly solves: readonly Solve[];
+  /** A phrase such as "5 tutorials and 1 puzzle". */
+  readonly summary: string;
+  /** It is absent once every problem is solved. */
+  readonly nextDesign?:
+    | { readonly id: string; readonly title: string; readonly isTutorial: boolean }
+    | undefined;
+}
+
 export interface ProgressOverview {
   /** `share` is the recall from 0 to 1, in which unseen questions count as zero. It is absent until one is learned. */
   readonly topics: readonly {
@@ -198,6 +222,7 @@ export interface ProgressOverview {
   }[];
   readonly readiness: Readiness;
   readonly bugs: BugProfile;
+  readonly solved: SolveHistory;
   readonly seen: number;
   readonly total: number;
   /** The number of questions that a review would ask today. */

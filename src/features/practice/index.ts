@@ -15,7 +15,7 @@
 
 export { recordAchievement } from './achievements.ts';
 export { formatAnkiExport } from './anki.ts';
-export type { BugProfile, ReadinessArea } from './api.ts';
+export type { BugProfile, ReadinessArea, Solve, SolveHistory } from './api.ts';
 export { findDuePuzzle, isBugCardId, scheduleBugCard, toBugCardId } from './bug-cards.ts';
 export { dropFormerMembers, MAX_FORMER_MEMBERS, takeCurrentMembers } from './current-members.ts';
 export { buildDraftAnswerBlocks } from './draft.ts';

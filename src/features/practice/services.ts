@@ -6,7 +6,7 @@ import type { Learner, RatingRepository } from '../../infra/db/index.ts';
 import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
-import type { BugProfile, Readiness } from './api.ts';
+import type { BugProfile, Readiness, SolveHistory } from './api.ts';
 import type { BugCardRepositories } from './bug-cards.ts';
 import type { LearningService } from './learning.ts';
 import type { LearningStore } from './learning-store.ts';
@@ -23,6 +23,7 @@ export interface ReadinessSource {
   /** @param recallByQuestion See `LearnerProgress`. */
   measure(learner: Learner, recallByQuestion: ReadonlyMap<string, number>): Promise<Readiness>;
   profileBugs(learner: Learner): Promise<BugProfile>;
+  loadSolves(learner: Learner): Promise<SolveHistory>;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

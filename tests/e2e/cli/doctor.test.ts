@@ -96,7 +96,7 @@ it('names the requirement of a native module that fails to load or crashes', asy
   const consequence = 'it is off';
   const failOnOldLinux = `{ throw new Error('No binding', { cause: new Error('version GLIBC_2.33 not found') }) }`;
   await expectProblems(
-    diagnoseNativeModules([
+    diagnoseNativeModules(new Set(), [
       { name: 'old', consequence, load: failOnOldLinux },
       { name: 'crashing', consequence, load: `process.kill(process.pid, 'SIGKILL')` },
       { name: 'not-installed', consequence, isOptional: true },
@@ -105,6 +105,19 @@ it('names the requirement of a native module that fails to load or crashes', asy
     /^problem: crashing .* The test process ended/,
     /^warning: not-installed .* needs a build for .*npm ci/,
   );
+});
+
+it('reports a module that doesn’t load only once', async () => {
+  const file = `${root}/no-addons.db`;
+  writeFileSync(file, '');
+  const { stdout } = await runCliAsync('doctor', [], {
+    DATABASE_URL: `file:${file}`,
+    NODE_OPTIONS: '--no-addons',
+  });
+  expect(stdout.match(/^PROBLEM +(modules|fonts|database) +\S+/gm)).toEqual([
+    expect.stringMatching(/modules +better-sqlite3/),
+    expect.stringMatching(/modules +sharp/),
+  ]);
 });
 
 it('checks the Discord token, intent, scope, permissions and shards', async () => {

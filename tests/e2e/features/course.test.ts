@@ -33,7 +33,7 @@ it.each(['Discord', 'Slack'])(
     };
     await ana.command('/help');
     await ana.press(
-      await waitForText('practice questions and simulations'),
+      await waitForText('Start with a puzzle'),
       platform === 'Slack' ? '/quorum learn' : '/learn',
     );
     await ana.choose(await waitForText('Your course'), ['consensus']);

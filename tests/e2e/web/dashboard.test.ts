@@ -11,6 +11,7 @@ import { sampleSweep } from '../../support/sweep.ts';
 import {
   auditView,
   auditViewState,
+  listOffersInView,
   startWorkspace,
   VIEWPORTS,
   type Workspace,
@@ -60,7 +61,9 @@ async function seedAnswers(learner: Awaited<ReturnType<typeof findLearner>>, day
 describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
   it('welcomes a new user, and creates a plan', async () => {
     const page = await workspace.openPage('Ana', '/');
-    await page.getByRole('link', { name: 'Crash a Raft leader' }).waitFor();
+    expect((await listOffersInView(page)).join(' ')).toMatch(
+      /^\/puzzles\/\S+ \/problems\/tutorial-1\S+ \/interviews$/,
+    );
     expect(await page.locator('.chart').count()).toBe(0);
     expect(await auditViewState(page, 'dashboard-new')).toEqual([]);
     await page.getByRole('button', { name: 'Create my plan' }).click();
@@ -68,6 +71,23 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
     expect(await page.getByRole('link', { name: /Start$/ }).getAttribute('href')).toMatch(
       /^\/(learn|problems)\/[\w-]+$/,
     );
+
+    const verdict = { verdict: 'accepted' } as never;
+    const solution = {
+      problem: 'payments',
+      followUp: 0,
+      at: Date.now(),
+      text: '',
+      verdict,
+      isAssisted: false,
+    };
+    await store.designSubmissions.save((await findLearner(page)).id, 'solution', solution);
+    await page.reload();
+    await page
+      .getByRole('region', { name: 'Solved' })
+      .getByRole('link', { name: /Payment/ })
+      .waitFor();
+    expect(await auditViewState(page, 'dashboard-solved')).toEqual([]);
     await page.close();
   });
 

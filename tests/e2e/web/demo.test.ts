@@ -18,7 +18,7 @@ import { interceptRequests, launchBrowser } from '../../support/browser.ts';
 import { reviseProblem, writeAndProveProblem } from '../../support/own-problem-journey.ts';
 import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { createVersion1Solution } from '../../support/version-1-solutions.ts';
-import { auditView, auditViewState, VIEWPORTS } from '../../support/workspace.ts';
+import { auditView, auditViewState, listOffersInView, VIEWPORTS } from '../../support/workspace.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-site-'));
 const site = path.join(folder, 'team/quorum');
@@ -43,6 +43,8 @@ beforeAll(async () => {
       ...(IS_FULL_SWEEP ? ['--lesson', 'llm-serving'] : []),
       '--answer',
       'payments',
+      '--repository',
+      'https://example.com/team/quorum',
       '--out',
       site,
     ]),
@@ -115,7 +117,10 @@ describe('the static demo', () => {
   it('runs the course and the simulator below a path, without a failed request', async () => {
     const { page, problems } = await openBrowserPage();
     await page.goto('./');
-    await page.getByRole('slider').first().waitFor();
+    expect((await listOffersInView(page)).join(' ')).toMatch(
+      /\/puzzles\/.*\/problems\/tutorial-1.*\/full-app$/,
+    );
+    await page.getByRole('link', { name: 'https://example.com/team/quorum' }).waitFor();
     expect.soft(await auditView(page, 'demo')).toEqual([]);
     await page.getByRole('link', { name: 'Start the course' }).click();
     await page.getByRole('link', { name: 'Raft', exact: true }).waitFor();

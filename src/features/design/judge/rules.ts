@@ -13,6 +13,7 @@ import type {
   ProblemStatus,
   RecheckState,
 } from '../api.ts';
+import { isOwnProblemId } from '../own-problems/rules.ts';
 
 /** For each problem, a learner keeps this many of their latest submissions, and of their latest disputed ones. */
 export const MAX_KEPT_SUBMISSIONS = 20;
@@ -40,6 +41,12 @@ export const formatTargetTitle = ({ title, followUp }: Pick<ProblemContent, 'tit
 /** Returns the web app's path for a problem or follow-up, without the leading slash. */
 export const getTargetPath = ({ problem, followUp }: JudgeTarget): string =>
   `problems/${problem}${followUp > 0 ? '?follow-up' : ''}${followUp > 1 ? `=${followUp}` : ''}`;
+
+/** Returns the web app's address at which any problem or follow-up is solved. */
+export const getWorkspacePath = ({ problem, followUp }: JudgeTarget): string =>
+  isOwnProblemId(problem)
+    ? `/problems/own?id=${problem}${followUp > 0 ? `&follow-up=${followUp}` : ''}`
+    : `/${getTargetPath({ problem, followUp })}`;
 
 export const isSolved = (status: ProblemStatus): boolean =>
   status === 'solved' || status === 'solved-with-help';

@@ -16,9 +16,9 @@ const helpCommand: Command<HelpServices> = defineCommand({
   input: z.object({
     command: z.string().optional().describe('The command to explain').meta({ hasAutocomplete: true }),
   }),
-  examples: ['/help simulate'],
+  examples: ['/help design'],
   run({ command: name }, context): Reply {
-    const { commands, scenarios } = context;
+    const { commands } = context;
     const requested =
       name === undefined ? undefined : commands.find((c) => c.name === name.replace(/^\//, '').toLowerCase());
     if (name !== undefined && requested === undefined) {
@@ -35,7 +35,7 @@ const helpCommand: Command<HelpServices> = defineCommand({
       blocks: [
         heading('Quorum'),
         text(
-          'I help you prepare for distributed systems interviews with lessons, practice questions and simulations. Start with `/plan`, `/learn` or `/simulate raft`, or mention me with a question.',
+          'I help you prepare for system design interviews, with a judge that accepts your design or shows how it fails. Start with a puzzle (`/design review`), a problem (`/design submit`) or a mock interview (`/mock start`).',
         ),
         text(
           [...commands]
@@ -44,10 +44,10 @@ const helpCommand: Command<HelpServices> = defineCommand({
             .join('\n'),
         ),
         text(
-          `Use \`/simulate\` to browse all ${scenarios.ids.length} scenarios.${canOpenInBrowser(context) ? ' Use `/settings browser` to open the web app.' : ''}`,
+          `You can also mention me with a question.${canOpenInBrowser(context) ? ' Use `/settings browser` to open the web app.' : ''}`,
         ),
         footnote(
-          'For details about a command, add its name, as in `/help simulate`. If slash commands aren’t available, mention me instead. In a thread that I started, you can just type your reply. If I don’t respond there, mention me.',
+          'For details about a command, add its name, as in `/help design`. If slash commands aren’t available, mention me instead. In a thread that I started, you can just type your reply. If I don’t respond there, mention me.',
         ),
       ],
     };
@@ -58,7 +58,7 @@ const helpCommand: Command<HelpServices> = defineCommand({
 export default helpCommand;
 
 /** The commands that a new user needs come first. The others follow in alphabetical order. */
-const FEATURED_COMMANDS = ['plan', 'learn', 'ask', 'simulate', 'quiz', 'review', 'progress', 'daily'];
+const FEATURED_COMMANDS = ['design', 'mock', 'plan', 'progress', 'learn', 'ask', 'quiz', 'review'];
 const getDisplayRank = ({ name }: Command<never>): number =>
   FEATURED_COMMANDS.includes(name) ? FEATURED_COMMANDS.indexOf(name) : FEATURED_COMMANDS.length;
 

@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
-import { getCurriculum } from '../../course/index.ts';
 import { toQuizItemArgs } from '../../practice/index.ts';
 import type { PlanApi } from '../api.ts';
 import { listRecentScores, loadPlanOverview, loadWholePlan } from '../dashboard.ts';
@@ -34,10 +33,7 @@ export const planEndpoints = defineEndpoints<PlanApi, PlanServices>({
   'plan/activity': {
     input: z.object({}),
     policy: allowAll,
-    run: async (_input, context) => ({
-      scores: await listRecentScores(context),
-      firstLessonPath: `/learn/${getCurriculum(context).lessons[0]?.id ?? ''}`,
-    }),
+    run: async (_input, context) => ({ scores: await listRecentScores(context) }),
   },
   'plan/quiz': {
     input: z.object({ lesson: z.string().max(100) }),

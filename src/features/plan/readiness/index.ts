@@ -10,12 +10,15 @@ import type { PlanSources } from '../services.ts';
 import { profileBugs } from './bugs.ts';
 import { chooseNextDesign, measureDesign, measureInterviewing, measureStories } from './interview-skills.ts';
 import { measureKnowledge } from './knowledge.ts';
+import { loadSolveHistory } from './solves.ts';
 
 /** The most rows that are read from each history. */
 const HISTORY_LENGTHS = { answers: 5000, interviews: 200 };
 
 export const createReadinessSource = (sources: PlanSources): ReadinessSource => ({
   profileBugs: ({ id }) => profileBugs(id, sources),
+  loadSolves: ({ id, preferences }) =>
+    loadSolveHistory(id, preferences?.goal?.level ?? DEFAULT_GOAL.level, sources),
   async measure({ id, preferences }, recallByQuestion) {
     const { store } = sources;
     const level = preferences?.goal?.level ?? DEFAULT_GOAL.level;

@@ -126,7 +126,7 @@ it('never changes a verdict in Deep check, and is undecided if the worker has to
   expect((await call(ana, 'design/submission', accepted)).submission).toEqual(accepted);
 });
 
-it('never counts toward Solved, readiness, a plan, points or a certificate', async () => {
+it('is listed apart in progress, and never counts toward Solved, readiness, a plan, points or a certificate', async () => {
   await group.perform(ana, '/settings interview=2027-02-01');
   async function readProgress() {
     const replies = [];
@@ -144,7 +144,12 @@ it('never counts toward Solved, readiness, a plan, points or a certificate', asy
   await readProgress();
   const before = await readProgress();
   await submit(await createProvenProblem(), WRONG_LOCKER_DESIGN);
-  expect(await readProgress()).toEqual(before);
+  const after = await readProgress();
+  const customCount = /^\W*Solved:\W*(\d+) custom problems?\s*/;
+  const readCount = (replies: string[]) => Number(customCount.exec(replies[1]!)?.[1] ?? 0);
+  expect(readCount(after)).toBe(readCount(before) + 1);
+  const omitCount = (reply: string) => reply.replace(customCount, '');
+  expect(after.map(omitCount)).toEqual(before.map(omitCount));
   const { designSubmissions } = group.site.store;
   const learner = await group.getLearnerId(ana);
   for (const query of ['listProgress', 'listAccepted', 'listSolutions', 'listUnaccepted'] as const)

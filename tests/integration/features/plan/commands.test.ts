@@ -135,7 +135,10 @@ describe('setting up a plan', () => {
     const shortfall = /Not everything that readiness asks for fits.* 0 of the 3 exercises/;
     expect(await user.press('Skip to my plan')).toMatch(shortfall);
     expect((await user.callEndpoint<PlanOverview>('plan/today', {})).plan!.note).toMatch(shortfall);
+    const readWholePlan = async () => JSON.stringify(await user.callEndpoint('plan/all', {}));
+    expect(await readWholePlan()).not.toMatch(shortfall);
     now += DAY_MS;
+    expect(await readWholePlan()).toMatch(shortfall);
     expect(await user.runCommand('/plan')).not.toMatch(shortfall);
     expect(await user.runCommand('/plan all')).toMatch(shortfall);
   });
@@ -444,8 +447,10 @@ describe('design review puzzles', () => {
     expect(await spotter.runCommand('/progress bugs')).toContain('nothing to show');
     await act(spotter, puzzle, { kind: 'fix', index: puzzle.answer.fix });
     expect(await spotter.runCommand('/progress bugs')).toContain('**Race conditions:** Spotted 1 of 1.\n');
+    expect(await spotter.runCommand('/progress')).toContain('**Solved:** 1 puzzle');
 
     await giveUp(writer, puzzle);
+    expect(await writer.runCommand('/progress')).not.toContain('Solved:');
     for (let i = 0; i < 2; i++) await writer.runCommand(`/design submit payments\n${LOST_CHARGE_DESIGN}`);
     expect(await writer.runCommand('/progress bugs')).toContain(
       `Spotted 0 of 1. Missed: ${puzzle.kind.name}.\n- **Partial failures:** Written in 1 problem.`,

@@ -119,6 +119,31 @@ it('shows three designs and an exercise, each in its own area, with a step that 
   expect(encodeDiscordReply(user.reply!.blocks, { extras: 'last' }).parts).toHaveLength(1);
 });
 
+it('lists every solve once, and suggests the tutorials before a problem', async () => {
+  const user = await createUser('3', 'discord');
+  const load = async () => readiness.loadSolves(await user.learner());
+  for (const id of listTutorialIds()) {
+    expect((await load()).nextDesign).toMatchObject({ id, isTutorial: true });
+    await saveAcceptedDesign(user, id);
+  }
+  const { id } = (await load()).nextDesign!;
+  for (const followUp of [0, 0, 1]) {
+    now++;
+    await saveAcceptedDesign(user, id, followUp);
+  }
+  const { solves, nextDesign } = await load();
+  expect(solves.slice(0, 2).map(({ path }) => path)).toEqual([
+    `/problems/${id}?follow-up`,
+    `/problems/${id}`,
+  ]);
+  expect(nextDesign!.id).not.toBe(id);
+  await answer(user, cachingIds, 'right');
+  expect(await user.runCommand('/progress')).toMatch(
+    /Solved:\*\* \d+ tutorials, 1 problem,? and 1 follow-up/,
+  );
+  expect(encodeDiscordReply(user.reply!.blocks, { extras: 'last' }).parts).toHaveLength(1);
+});
+
 it('asks more of a higher level', async () => {
   const [junior, principal] = [await createUser('3'), await createUser('5')];
   for (const user of [junior, principal]) {

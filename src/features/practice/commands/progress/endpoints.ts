@@ -31,6 +31,7 @@ export const progressEndpoints = defineEndpoints<Pick<ProgressApi, 'progress/ove
           total: questionCount,
         })),
         readiness: await readiness.measure(learner, progress.recallByQuestion),
+        solved: await readiness.loadSolves(learner),
         bugs: await readiness.profileBugs(learner),
         seen: progress.seenCount,
         total: progress.questionCount,

@@ -106,6 +106,8 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
     await context.readiness.measure(learner, progress.recallByQuestion),
     context.channelRef,
   );
+  const { solves, summary } = await context.readiness.loadSolves(learner);
+  if (solves.length > 0) readinessBlocks.unshift(text(`**Solved:** ${summary}`));
   readinessBlocks.push(footnote('`/progress bugs` shows the bugs that you spot and write.'));
   if (progress.seenCount === 0)
     return privateReply(
