@@ -25,7 +25,7 @@ export const crossFeatureActions = {
     proof: z.object({ questionId: z.string() }),
   }),
   judge: defineActions('design', {
-    /** Shows a problem that can be submitted to the judge. A select supplies the problem as its value instead. */
+    /** Shows a problem that can be submitted to the judge, or without one the list. A select supplies the problem as its value instead. */
     brief: judgedProblemArgs.partial(),
     /** Shows a problem to solve again from the starter, without the learner's earlier design. */
     recall: judgedProblemArgs,
@@ -99,6 +99,13 @@ export const createStartInterviewButton = (
   label: string,
   { isDirect }: Pick<ChannelRef, 'isDirect'>,
 ): Button => ({ action, label: isDirect ? label : `${label} in a public thread`, style: 'primary' });
+
+/** Builds the three ways to meet the judge, with which `/help` and the welcome both lead. */
+export const createFirstStepButtons = (channelRef: ChannelRef): Button[] => [
+  { action: crossFeatureActions.puzzle.review.id(), label: 'Play a puzzle', style: 'primary' },
+  { action: crossFeatureActions.judge.brief.id(), label: 'Solve a problem', style: 'primary' },
+  createStartInterviewButton(crossFeatureActions.mock.solo.id(), 'Take a mock interview', channelRef),
+];
 
 type BrowserContext = Pick<RequestContext, 'guestSessions' | 'user'>;
 

@@ -4,9 +4,9 @@
  */
 import { LRUCache } from 'lru-cache';
 import type { Bot } from '../chat/adapter.ts';
-import { buttons, type MessageBlock, type Platform, type Reply, text, toPlainText } from '../chat/index.ts';
+import { buttons, type ChannelRef, type MessageBlock, type Reply, text, toPlainText } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
-import { crossFeatureActions, SET_UP_PLAN_BUTTON } from './links.ts';
+import { createFirstStepButtons, crossFeatureActions, SET_UP_PLAN_BUTTON } from './links.ts';
 import { COMMAND_BUTTON_PREFIX } from './route.ts';
 import type { BotStore } from './services.ts';
 
@@ -36,7 +36,7 @@ export function withWelcomeMessage(bot: Bot, { learners }: BotStore): Bot {
       // Discord cannot answer a message privately in a channel, so the welcome waits for the user's next request.
       if (!canAppend && kind === 'message' && channelRef.platform === 'discord') return reply;
       needsWelcome.set(key, false);
-      const welcome = buildWelcomeBlocks(channelRef.platform, reply);
+      const welcome = buildWelcomeBlocks(channelRef, reply);
       return canAppend
         ? { ...reply, blocks: [...reply.blocks, ...welcome] }
         : { ...reply, privateFollowUp: welcome };
@@ -58,25 +58,21 @@ function hasRoomForWelcome({ blocks }: Reply): boolean {
   return rows.length <= MAX_REPLY_SIZE.rows && replyText.length <= MAX_REPLY_SIZE.characters;
 }
 
-function buildWelcomeBlocks(platform: Platform, { blocks }: Reply): MessageBlock[] {
+function buildWelcomeBlocks(channelRef: ChannelRef, { blocks }: Reply): MessageBlock[] {
   const actions = blocks.flatMap((block) =>
     block.kind === 'buttons' ? block.buttons.map(({ action }) => action) : [],
   );
   const quizAction = crossFeatureActions.quiz.start.id();
   const offersQuiz = actions.some((action) => action.startsWith('quiz:skip') || action === quizAction);
   const offersPlan = actions.some((action) => action.startsWith(SET_UP_PLAN_BUTTON.action));
-  const judgeOffers = [
-    { action: crossFeatureActions.puzzle.review.id(), label: 'Play a puzzle' },
-    { action: crossFeatureActions.judge.brief.id(), label: 'Solve a problem' },
-  ];
   const offers = [
-    ...judgeOffers.filter(({ action }) => !actions.includes(action)),
+    ...createFirstStepButtons(channelRef).filter(({ action }) => !actions.includes(action)),
     ...(offersPlan ? [] : [SET_UP_PLAN_BUTTON]),
     ...(offersQuiz ? [] : [{ action: quizAction, label: 'Try a question' }]),
   ];
   return [
     text(
-      `**Welcome!** I help you prepare for system design interviews, with a judge that shows how a design fails. Try a puzzle, a problem or a mock interview: \`${PLATFORM_TRAITS[platform].formatCommand('/mock start')}\`. Only you can see your plan and quizzes.`,
+      '**Welcome!** I help you prepare for system design interviews, with a judge that shows how a design fails. Start with a three-minute puzzle. Only you can see your puzzles, plan and quizzes.',
     ),
     ...(offers.length > 0 ? [buttons(...offers)] : []),
   ];

@@ -32,7 +32,7 @@ export async function describeWeeklyProblem(
     };
   return {
     title: copy.title,
-    statement: 'An organizer wrote this problem, so it doesn’t count toward Solved.',
+    statement: 'An organizer wrote this problem, so it doesn’t count toward readiness.',
     hasLoad: copy.reading.problem?.summaries[0]?.brief.load.length !== 0,
   };
 }

@@ -509,7 +509,7 @@ export async function buildSubmissionReply(
         ]),
     footnote(
       own
-        ? `${escapeDisplayName(formatTargetTitle(target))} · It doesn’t count toward Solved.`
+        ? `${escapeDisplayName(formatTargetTitle(target))} · It doesn’t count toward readiness.`
         : `${formatTargetTitle(target)} · ${PROBLEM_STATUS_LABELS[status]}${submission.isDisputed ? ' · You disputed this verdict.' : ''}`,
     ),
     buttons(

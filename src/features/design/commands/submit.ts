@@ -290,6 +290,7 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     policy: allowAll,
     ackMode: 'private',
     async run({ args, selectedValues: [problemId = args.problemId] }, context) {
+      if (problemId === undefined) return buildProblemListReply(context);
       return buildBriefReply(await resolveTarget({ ...args, problemId }, context), context);
     },
   },

@@ -2,8 +2,9 @@ import { findClosestMatch, joinWithOr } from '@quorum/util';
 import { z } from 'zod';
 import { formatCommandUsage, getCommandOptionSpecs } from '../../../bot/argument-parser.ts';
 import { allowAll, type Command, defineCommand, type Subcommand, UserError } from '../../../bot/command.ts';
-import { canOpenInBrowser } from '../../../bot/links.ts';
-import { footnote, heading, type Reply, text } from '../../../chat/index.ts';
+import { canOpenInBrowser, createFirstStepButtons } from '../../../bot/links.ts';
+import { buildCommandButtons } from '../../../bot/route.ts';
+import { buttons, footnote, heading, type Reply, text } from '../../../chat/index.ts';
 import type { HelpServices } from '../services.ts';
 
 /** The `/help` command, whose text is generated from the command definitions. */
@@ -18,7 +19,7 @@ const helpCommand: Command<HelpServices> = defineCommand({
   }),
   examples: ['/help design'],
   run({ command: name }, context): Reply {
-    const { commands } = context;
+    const { commands, scenarios, channelRef } = context;
     const requested =
       name === undefined ? undefined : commands.find((c) => c.name === name.replace(/^\//, '').toLowerCase());
     if (name !== undefined && requested === undefined) {
@@ -31,24 +32,25 @@ const helpCommand: Command<HelpServices> = defineCommand({
       );
     }
     if (requested) return { blocks: [heading(`/${requested.name}`), text(formatCommandHelp(requested))] };
+    const commandList = commands
+      .toSorted((a, b) => getDisplayRank(a) - getDisplayRank(b))
+      .map((c) => `\`/${c.name}\` ${c.summary}`)
+      .join('\n');
     return {
       blocks: [
         heading('Quorum'),
         text(
           'I help you prepare for system design interviews, with a judge that accepts your design or shows how it fails. Start with a puzzle (`/design review`), a problem (`/design submit`) or a mock interview (`/mock start`).',
         ),
+        buttons(...createFirstStepButtons(channelRef)),
+        text(commandList),
         text(
-          [...commands]
-            .sort((a, b) => getDisplayRank(a) - getDisplayRank(b))
-            .map((c) => `\`/${c.name}\` ${c.summary}`)
-            .join('\n'),
-        ),
-        text(
-          `You can also mention me with a question.${canOpenInBrowser(context) ? ' Use `/settings browser` to open the web app.' : ''}`,
+          `Mention me with a question, or use \`/simulate\` to browse ${scenarios.ids.length} scenarios.${canOpenInBrowser(context) ? ' Use `/settings browser` to open the web app.' : ''}`,
         ),
         footnote(
           'For details about a command, add its name, as in `/help design`. If slash commands aren’t available, mention me instead. In a thread that I started, you can just type your reply. If I don’t respond there, mention me.',
         ),
+        ...buildCommandButtons(commandList, commands, channelRef.platform),
       ],
     };
   },

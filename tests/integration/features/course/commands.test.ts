@@ -268,6 +268,25 @@ describe('free-text questions', () => {
   });
 });
 
+it.each(['/help', '/learn'])(
+  'offers a puzzle, a problem and a mock interview after a first %s',
+  async (line) => {
+    const user = createUser(`First ${line}`, 'discord');
+    await user.runCommand(line);
+    const blocks = [...user.reply!.blocks, ...(user.reply!.privateFollowUp ?? [])];
+    const offers = blocks
+      .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
+      .filter(({ action }) => /^(design|mock):/.test(action));
+    expect(offers.map(({ label }) => label).join()).toMatch(
+      /^Play a puzzle,Solve a problem,Take a mock interview[^,]*$/,
+    );
+    for (const { action } of offers) {
+      await user.sendEvent({ kind: 'press', action });
+      expect(user.reply!.isRejection, user.replyText).toBeUndefined();
+    }
+  },
+);
+
 it('starts the estimation lesson’s quiz with a generated drill', async () => {
   const user = createUser('estimator');
   await user.runCommand('/learn estimation');

@@ -126,7 +126,7 @@ it('never changes a verdict in Deep check, and is undecided if the worker has to
   expect((await call(ana, 'design/submission', accepted)).submission).toEqual(accepted);
 });
 
-it('is listed apart in progress, and never counts toward Solved, readiness, a plan, points or a certificate', async () => {
+it('is listed apart in progress, and never counts toward readiness, a plan, points or a certificate', async () => {
   await group.perform(ana, '/settings interview=2027-02-01');
   async function readProgress() {
     const replies = [];
