@@ -64,9 +64,9 @@ function Offer({ Icon, title, text, href, action }: OfferProps) {
           <Icon /> {title}
         </h2>
         <p>{text}</p>
-        <strong>
+        <span className="button primary">
           {action} <ArrowRight />
-        </strong>
+        </span>
       </Link>
     </li>
   );

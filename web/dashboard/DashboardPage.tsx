@@ -20,7 +20,7 @@ import { SolvedPanel } from './SolvedPanel.tsx';
 
 export default function DashboardPage() {
   const { me } = useSession();
-  const progressQuery = dashboardApi.useQuery('progress/overview', {});
+  const progressQuery = dashboardApi.useQuery('progress/overview', {}, ALWAYS_RELOAD);
   const planQuery = dashboardApi.useQuery('plan/today', {});
   const activityQuery = dashboardApi.useQuery('plan/activity', {});
   const placementQuery = dashboardApi.useQuery('learn/placement', {}, ALWAYS_RELOAD);
@@ -96,7 +96,7 @@ export default function DashboardPage() {
 function Stats({ progress }: { readonly progress: ProgressOverview }) {
   const { solved, due, streak, points, days } = progress;
   const streakNote = !days.at(-1)?.count
-    ? 'Practice today to add a day'
+    ? 'Practice today'
     : streak.freezes > 0
       ? `${formatCountWithNoun(streak.freezes, 'streak freeze')} left`
       : 'Done for today';

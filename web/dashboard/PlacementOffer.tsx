@@ -23,7 +23,7 @@ export function PlacementOffer({ questionCount }: { readonly questionCount: numb
           Answer {formatCountWithNoun(questionCount, 'question')}, one per topic. Your study plan will give
           more time to the topics that you miss.
         </p>
-        <button type="button" className="primary" onClick={start}>
+        <button type="button" onClick={start}>
           Take the placement quiz <ArrowRight />
         </button>
       </footer>
