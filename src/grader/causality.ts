@@ -79,7 +79,7 @@ export function createServedRequestMonitor(
     all: readonly RequestWithVectorClock[],
     world: LiveSimulationState,
   ) => ClientCallViolation,
-  observer: Pick<ClientCallObserver, 'onFault'> = {},
+  observer: Pick<ClientCallObserver, 'onFault' | 'wasChecked'> = {},
 ): PropertyMonitor {
   const tracker = new CausalityTracker();
   const callMonitor = createClientCallMonitor({

@@ -6,6 +6,7 @@
 import type { MessageEffect, PlannedFault } from '@quorum/sim';
 import { createRandomStream, pickRandom } from '@quorum/sim';
 import { getOrThrow, requireDefined } from '@quorum/util';
+import type { FaultModel } from './fault-model.ts';
 import { planCrashAndRestart } from './scenario-helpers.ts';
 
 /** An inclusive range of milliseconds. */
@@ -112,27 +113,24 @@ export const createMessageChurn = (
   ],
 });
 
+/** The most that an exercise's brief lets the network do to a message. */
+type NetworkLimits = Required<Pick<FaultModel, 'delay' | 'loss' | 'duplicate'>>;
+
 /** Lists partitions, one-way cuts, loss and duplication, plus long delays if `maxDelayMs` is given. */
 export const listNetworkChurn = (
   choice: NodeChoice,
+  limits: NetworkLimits,
   durationMs: RangeMs,
   maxDelayMs?: number,
 ): ChurnFault[] => [
   createPartitionChurn(choice, durationMs),
   createOneWayCutChurn(choice, durationMs),
-  createMessageChurn({ fault: 'loss', maxRate: 0.3 }, durationMs),
-  createMessageChurn({ fault: 'duplicate', maxRate: 0.6 }, durationMs),
+  createMessageChurn({ fault: 'loss', maxRate: limits.loss.rate }, durationMs),
+  createMessageChurn({ fault: 'duplicate', maxRate: limits.duplicate.rate }, durationMs),
   ...(maxDelayMs === undefined
     ? []
     : [createMessageChurn({ fault: 'reorder', maxRate: 0.5, byMs: maxDelayMs }, durationMs)]),
 ];
-
-/** The most that an exercise's brief lets the network do to a message. */
-interface NetworkLimits {
-  readonly loss: number;
-  readonly duplicate: number;
-  readonly latencyMs: number;
-}
 
 /**
  * Loses, duplicates or delays the messages of one type, on the links from one node, to one node or among all of
@@ -159,8 +157,8 @@ export const createMessageTypeChurn = (
           { from: nodes, to: nodes },
         ]),
         effect,
-        rate: effect === 'delay' ? pick([0.5, 1]) : limits[effect],
-        byMs: Math.round(limits.latencyMs * pick([0.1, 0.3, 0.6, 1])),
+        rate: effect === 'delay' ? pick([0.5, 1]) : limits[effect].rate,
+        byMs: Math.round(limits.delay.maxMs * pick([0.1, 0.3, 0.6, 1])),
         durationMs: duration,
       },
     ];

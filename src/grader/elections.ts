@@ -10,6 +10,7 @@ import {
   createPartitionChurn,
   createTriggeredCrashChurn,
 } from './churn.ts';
+import type { FaultModel } from './fault-model.ts';
 import { type NetworkAndDiskParams, planCrashAndRestart, planNetworkPartition } from './scenario-helpers.ts';
 import { getTerm, type SubmissionStates } from './submission-adapter.ts';
 
@@ -43,6 +44,15 @@ export const electionFaultTargets = {
           .filter(({ state }) => state.state !== 'leader')
           .map(({ id }) => id),
 };
+
+/** The briefs set no limit on a delay, so a run that combines several causes can exceed this one. */
+export const ELECTION_FAULT_MODEL = {
+  roles: ['server'],
+  delay: { maxMs: 2200 },
+  loss: { rate: 0.3, burstMs: 1500 },
+  duplicate: { rate: 0.5 },
+  crash: { downMs: [1, 1000] },
+} as const satisfies Omit<FaultModel, 'presets'>;
 
 /** One message in five takes longer than a typical election timeout, as in the MIT 6.5840 tests. */
 export const LONG_TAIL_LATENCY = 'mix:0.8*uniform:5:15+0.2*uniform:200:2200';
@@ -89,11 +99,7 @@ export const createLeaderOutageChurn = (
 });
 
 /** Treats one type of message badly, within the limits that the briefs state. */
-export const MESSAGE_TYPE_CHURN = createMessageTypeChurn(
-  SERVERS,
-  { loss: 0.3, duplicate: 0.5, latencyMs: 2200 },
-  [500, 3000],
-);
+export const MESSAGE_TYPE_CHURN = createMessageTypeChurn(SERVERS, ELECTION_FAULT_MODEL, [500, 3000]);
 
 /** The random faults for elections among five nodes. The last one ends after 9 s. */
 export const ELECTION_CHURN: ChurnModel = {
@@ -109,9 +115,12 @@ export const ELECTION_CHURN: ChurnModel = {
     createPartitionChurn(['@leader'], [300, 1500]),
     createPartitionChurn({ from: SERVERS, atMost: 2 }, [300, 1500]),
     createOneWayCutChurn({ from: SERVERS, atMost: 2 }, [300, 1500]),
-    createMessageChurn({ fault: 'loss', maxRate: 0.3 }, [300, 2000]),
-    createMessageChurn({ fault: 'duplicate', maxRate: 0.5 }, [300, 2000]),
-    createMessageChurn({ fault: 'reorder', maxRate: 0.5, byMs: 2200 }, [300, 2000]),
+    createMessageChurn({ fault: 'loss', maxRate: ELECTION_FAULT_MODEL.loss.rate }, [300, 2000]),
+    createMessageChurn({ fault: 'duplicate', maxRate: ELECTION_FAULT_MODEL.duplicate.rate }, [300, 2000]),
+    createMessageChurn(
+      { fault: 'reorder', maxRate: 0.5, byMs: ELECTION_FAULT_MODEL.delay.maxMs },
+      [300, 2000],
+    ),
     MESSAGE_TYPE_CHURN,
     createTriggeredCrashChurn(['@sender'], [1, 10]),
   ],

@@ -1,7 +1,15 @@
-import type { AnyParamDefinitions, AnyProtocol, ProtocolsByRole, Scenario, StatesByRole } from '@quorum/sim';
+import type {
+  AnyParamDefinitions,
+  AnyProtocol,
+  ProtocolMessage,
+  ProtocolsByRole,
+  Scenario,
+  StatesByRole,
+} from '@quorum/sim';
 import { createRunConfig, validateAndResolveRunConfig } from '@quorum/sim';
 import type { ChurnModel } from './churn.ts';
 import type { FailureDiagnoser } from './diagnosis.ts';
+import type { FaultModel } from './fault-model.ts';
 import type { NodeReportDefinition } from './node-reports.ts';
 import type { SubmissionStates } from './submission-adapter.ts';
 
@@ -22,6 +30,8 @@ export interface ExerciseGraderDefinition {
    * dropped, as a duplicate is. The network must not duplicate messages if this is set.
    */
   readonly deliversOvertakenRequests?: boolean;
+  /** Returns whether a service's message is for a connection that a crash closed, given when its receiver last started. */
+  readonly isForClosedConnection?: (message: ProtocolMessage, startedAtUs: number) => boolean;
   /**
    * Names the number that accompanies a state. With `term`, `become('leader', 3)` is shown as `leader, term
    * 3`.
@@ -32,6 +42,8 @@ export interface ExerciseGraderDefinition {
    * the run.
    */
   readonly getLookBackMs?: (property: string) => number;
+  /** The faults that the brief promises. */
+  readonly faultModel: FaultModel;
   /** The random faults that runs of some presets get, by preset name. Each seed has a different schedule. */
   readonly churn?: Readonly<Record<string, ChurnModel>>;
   /** Names the stage at fault for a failure, in an exercise where it can differ from the stage that failed. */
@@ -46,7 +58,7 @@ export interface ExerciseGraderDefinition {
 
 export interface SkippedCheck {
   readonly property: string;
-  /** Tells the learner how to enable the check. */
+  /** Tells the learner why the check did not run, or how to enable it. */
   readonly reason: string;
 }
 

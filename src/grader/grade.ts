@@ -38,7 +38,7 @@ export interface SubmissionGrade {
   readonly failure?: GradingPropertyViolation;
   /** How many runs failed each check. A run counts against only the first check that it fails. */
   readonly failedRunsByCheck?: Readonly<Record<string, number>>;
-  /** The checks that the submission did not enable in any of the runs that passed. */
+  /** The checks that the submission did not enable, or that no run put to the test. */
   readonly skippedChecks?: readonly SkippedCheck[];
 }
 

@@ -7,8 +7,8 @@
  * 2. `program.ts` is the grader's view of a submission in any language.
  * 3. `submission-adapter.ts` turns such a program into a simulator protocol.
  * 4. `exercise.ts` defines a grader, and `library.ts` loads an exercise's folder.
- * 5. `scenario-helpers.ts`, `churn.ts`, `script.ts`, `properties.ts`, `causality.ts` and `write-history.ts` are a
- *   grader's building blocks.
+ * 5. `scenario-helpers.ts`, `fault-model.ts`, `churn.ts`, `script.ts`, `properties.ts`, `causality.ts` and
+ *   `write-history.ts` are a grader's building blocks.
  * 6. `self-test.ts` checks that a grader rejects the mutants and accepts the correct solutions.
  * 7. `patterns/` grades a node between callers and services, and `service.ts` validates what it sends them.
  * 8. `submission-runner.ts` runs one seed of one stage.

@@ -61,9 +61,10 @@ function excludeCrashedMinority(world: LiveSimulationState): readonly Actor[] {
 
 /**
  * Creates a monitor for a property that requires a stable network. Whenever a fault or the end of the run
- * ends a stable period, `check` learns how long a majority has been up and connected.
+ * ends a stable period of at least `minStableMs`, `check` learns how long a majority has been up and connected.
  */
 const createStablePeriodMonitor = (
+  minStableMs: number,
   check: (
     stableMs: number,
     stableSinceUs: number,
@@ -72,11 +73,12 @@ const createStablePeriodMonitor = (
   baseMonitor: PropertyMonitor<SubmissionStates> = {},
 ): PropertyMonitor<SubmissionStates> => {
   const stablePeriod = new FaultFreePeriodTracker();
+  let wasChecked = false;
   const checkPeriod = (world: LiveSimulationState<SubmissionStates>) => {
     const stableSinceUs = stablePeriod.getStableSinceUs(world, excludeCrashedMinority(world));
-    return stableSinceUs === undefined
-      ? undefined
-      : check((world.now - stableSinceUs) / 1000, stableSinceUs, world);
+    if (stableSinceUs === undefined || world.now - stableSinceUs < minStableMs * 1000) return undefined;
+    wasChecked = true;
+    return check((world.now - stableSinceUs) / 1000, stableSinceUs, world);
   };
   return {
     ...baseMonitor,
@@ -88,6 +90,7 @@ const createStablePeriodMonitor = (
       return violation;
     },
     end: checkPeriod,
+    wasChecked: () => wasChecked,
   };
 };
 
@@ -111,10 +114,9 @@ export const leaderElectedProperty: CorrectnessProperty<
     let lastLedAtUs = Number.NEGATIVE_INFINITY;
     let hasEverLed = false;
     return createStablePeriodMonitor(
+      timeoutMs,
       (stableMs, stableSinceUs, world) =>
-        stableMs < timeoutMs ||
-        listLeaders(world).length > 0 ||
-        (loss > 0 && world.now - lastLedAtUs < timeoutMs * 1000)
+        listLeaders(world).length > 0 || (loss > 0 && world.now - lastLedAtUs < timeoutMs * 1000)
           ? undefined
           : `There was no leader ${formatStablePeriod(stableMs, stableSinceUs)}${!hasEverLed ? ", and no node ever called node.become('leader', term)" : ''}`,
       {
@@ -139,8 +141,9 @@ export const oldLeadersStepDownProperty: CorrectnessProperty<LivenessParams, Sub
     let newestTerm = 0;
     let electedAtUs = 0;
     return createStablePeriodMonitor(
+      timeoutMs,
       (stableMs, stableSinceUs, world) => {
-        if (stableMs < timeoutMs || world.now - electedAtUs < STEP_DOWN_GRACE_US) return undefined;
+        if (world.now - electedAtUs < STEP_DOWN_GRACE_US) return undefined;
         const leaders = listLeaders(world);
         const claim = `${leaders.map(({ id }) => id).join(' and ')} still claimed to be leader ${formatStablePeriod(stableMs, stableSinceUs)}`;
         if (leaders.length > 1) return claim;
@@ -166,8 +169,9 @@ export const stableLeaderProperty: CorrectnessProperty<LivenessParams, Submissio
   monitor({ livenessTimeout: timeoutMs }) {
     let last: { readonly node: string; readonly term: number; readonly at: number } | undefined;
     return createStablePeriodMonitor(
-      (stableMs, stableSinceUs) =>
-        stableMs >= 2 * timeoutMs && last !== undefined && last.at > stableSinceUs + timeoutMs * 1000
+      2 * timeoutMs,
+      (_stableMs, stableSinceUs) =>
+        last !== undefined && last.at > stableSinceUs + timeoutMs * 1000
           ? `${last.node} became leader in term ${last.term} at ${Math.round(last.at / 1000)} ms, even though there had been no faults for ${Math.round((last.at - stableSinceUs) / 1000)} ms`
           : undefined,
       {
@@ -193,8 +197,8 @@ export const answersAfterFaultsProperty: CorrectnessProperty<LivenessParams, Sub
   description: 'Client requests succeed again after the faults end.',
   monitor({ livenessTimeout: timeoutMs }) {
     let lastSuccessAtUs = 0;
-    const stableMonitor = createStablePeriodMonitor((stableMs, _since, world) =>
-      stableMs < timeoutMs || lastSuccessAtUs > world.now - timeoutMs * 1000
+    const stableMonitor = createStablePeriodMonitor(timeoutMs, (stableMs, _since, world) =>
+      lastSuccessAtUs > world.now - timeoutMs * 1000
         ? undefined
         : `No request succeeded after ${Math.round(lastSuccessAtUs / 1000)} ms, even though there were no faults in the last ${Math.round(stableMs)} ms`,
     );
@@ -221,16 +225,20 @@ export const createMajorityAvailableProperty = (
   isChecked: isNetworkReliableAndFast,
   monitor() {
     const stablePeriod = new FaultFreePeriodTracker();
+    let wasChecked = false;
     return createClientCallMonitor({
+      wasChecked: () => wasChecked,
       onFault: (fault) => stablePeriod.observe(fault),
       onComplete(call, world) {
-        if (call.answer !== undefined || (getServer && !world.isUp(getServer(call.process))))
+        if ((wasChecked && call.answer !== undefined) || (getServer && !world.isUp(getServer(call.process))))
           return undefined;
         if (
           call.at <
           (stablePeriod.getStableSinceUs(world, excludeCrashedMinority(world)) ?? Number.POSITIVE_INFINITY)
         )
           return undefined;
+        wasChecked = true;
+        if (call.answer !== undefined) return undefined;
         const servers = world.actors.filter(({ role }) => role === 'server');
         const up = servers.filter(({ id }) => world.isUp(id));
         return `${call.process} timed out with ${up.length} of ${servers.length} nodes up: ${formatOperationCall(call)} got no response for ${Math.round((call.endUs - call.at) / 1000)} ms, even though there were no faults during that time`;

@@ -45,7 +45,7 @@ export function buildGradeReport(
       failedRunCount: grade.failedRunsByCheck?.[name] ?? 0,
       ...(skipReasons.has(name) && { skipReason: skipReasons.get(name) }),
     })),
-    warnings: skippedChecks.map(({ property, reason }) => `The check “${property}” was skipped. ${reason}`),
+    warnings: skippedChecks.map(({ property, reason }) => `Not checked: “${property}”. ${reason}`),
     ...(grade.verdict !== 'pass' && {
       problem: {
         ...(grade.failure

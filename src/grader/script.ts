@@ -129,6 +129,8 @@ export interface ClientCallObserver {
   onInvoke?(call: TraceEventOfKind<'invoke'>): void;
   onComplete(call: CompletedClientCall, world: LiveSimulationState): ClientCallViolation;
   onFault?(fault: TraceEventOfKind<'fault'>): void;
+  /** Returns whether any operation has put the property to the test. The default is true. */
+  readonly wasChecked?: () => boolean;
 }
 
 /** Creates a monitor that passes each operation to the observer together with its response. */
@@ -155,6 +157,7 @@ export function createClientCallMonitor(observer: ClientCallObserver): PropertyM
       blamedOps = [...others.flatMap((other) => other?.op ?? []), event.op];
       return text;
     },
+    wasChecked: observer.wasChecked,
     getCounterexample: () => blamedOps,
   };
 }

@@ -20,6 +20,8 @@ const EARLY_RUN_COUNT = 20;
 /** The largest number of runs offered to a thread at once. */
 const MAX_BATCH_SIZE = 25;
 
+const UNTESTED_REASON = 'No run had the conditions that it needs, such as enough time without faults.';
+
 interface ScheduledTrial extends GradingStageSeed {
   /** Rounds 0 and 1 are the early runs, and round 2 is all the others. */
   readonly priority: number;
@@ -192,7 +194,18 @@ export class GradingTrialScheduler {
       );
       return enabledByRun.length === 0 || enabledByRun.includes(true) ? [] : [{ property, reason }];
     });
+    for (const property of this.#listUntestedProperties())
+      skippedChecks.push({ property, reason: UNTESTED_REASON });
     return skippedChecks.length > 0 ? { skippedChecks } : {};
+  }
+
+  /** Lists the properties that no run put to the test. That is known only once every run has passed. */
+  #listUntestedProperties(): string[] {
+    const runs = this.#entries.flatMap(({ result }) =>
+      result?.verdict === 'pass' ? [result.wasChecked] : [],
+    );
+    if (runs.length < this.#entries.length) return [];
+    return Object.keys(runs.at(-1) ?? {}).filter((property) => !runs.some((run) => run[property]));
   }
 
   /** Compares the failure with the other runs of its stage that failed the same check. */

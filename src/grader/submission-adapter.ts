@@ -121,6 +121,8 @@ export interface SubmissionAdapterOptions {
   /** Names the number that accompanies a state. With `term`, the label reads `leader, term 3`. */
   readonly stateDetailLabel?: string | undefined;
   readonly nodeReport?: NodeReportDefinition | undefined;
+  /** Selects the messages from services that are dropped. */
+  readonly isForClosedConnection?: ((message: ProtocolMessage, startedAtUs: number) => boolean) | undefined;
   /** Whether a request is delivered even after a later one from the same client. */
   readonly deliversOvertakenRequests?: boolean | undefined;
 }
@@ -143,6 +145,7 @@ class SubmissionAdapter implements SubmissionProtocol {
   readonly onTimer: SubmissionProtocol['onTimer'] = Object.create(null) as SubmissionProtocol['onTimer'];
   readonly #program: SubmissionProgram;
   readonly #options: SubmissionAdapterOptions;
+  readonly #startedAtUs = new Map<string, number>();
   /** The context of the first node in the current run, which is used to detect a new run. */
   #firstNodeContext: NodeContext | undefined;
 
@@ -162,6 +165,7 @@ class SubmissionAdapter implements SubmissionProtocol {
         ...runOptions,
       });
     }
+    this.#startedAtUs.set(ctx.nodeId, ctx.uptimeUs);
     const saved = disk as DiskImage | undefined;
     const event = saved ? { kind: 'restart' as const, saved: saved.image } : { kind: 'start' as const };
     // Even if the submission never persists anything, an empty disk is saved so that the next start counts as
@@ -182,6 +186,8 @@ class SubmissionAdapter implements SubmissionProtocol {
   ): AdapterResult {
     if (ctx.peers.includes(from) || from === ctx.nodeId)
       return this.#dispatch(state, ctx, { kind: 'message', from, body: (message as PeerMessage).body });
+    if (this.#options.isForClosedConnection?.(message, this.#startedAtUs.get(ctx.nodeId) ?? 0))
+      return [state, addTraceNote(`misses the ${message.type}, because the crash closed its connection`)];
     if (message.type !== 'Request')
       return this.#dispatch(state, ctx, { kind: 'message', from, body: message });
     const request = message as Extract<ClientMessage, { type: 'Request' }>;

@@ -18,6 +18,7 @@ import { getElementOrThrow, InvalidInputError, requireDefined } from '@quorum/ut
 import { generateChurn, planAudit } from './churn.ts';
 import type { FailureDiagnosis } from './diagnosis.ts';
 import { type ActionCounts, addSubmissionToScenario, type ExerciseGraderDefinition } from './exercise.ts';
+import { deriveFaults } from './fault-model.ts';
 import { describeRepeatedActivity, RecentActivity } from './livelock.ts';
 import {
   createRunLimitError,
@@ -35,6 +36,8 @@ export type SeedGradingResult = { readonly seed: number } & (
       readonly verdict: 'pass';
       /** The number of events that the simulator processed. */
       readonly steps: number;
+      /** Whether the run put each required property to the test. */
+      readonly wasChecked: Readonly<Record<string, boolean>>;
       /** Whether the submission enabled each of the stage's optional checks, by property. Absent if it has none. */
       readonly isCheckEnabled?: Readonly<Record<string, boolean>>;
     }
@@ -122,16 +125,41 @@ export class SubmissionRunner {
    * remove unnecessary ones.
    */
   createRunConfig(stage: string, seed: number): RunConfig {
-    const { scenario, role, stages, churn } = this.grader;
+    const { scenario, role, stages, churn, faultModel } = this.grader;
     const { presets, auditMs } = requireDefined(stages[stage], 'the stage');
     const preset = getElementOrThrow(presets, (seed - 1) % presets.length);
-    const { settings, faults: randomFaults = [] } = churn?.[preset] ? generateChurn(churn[preset], seed) : {};
+    const { settings, faults: churnFaults = [] } = churn?.[preset] ? generateChurn(churn[preset], seed) : {};
     const { faults: plannedFaults = [] } = requireDefined(scenario.presets[preset], 'the preset');
+    const isOddPass = Math.floor((seed - 1) / presets.length) % 2 === 1;
+    const hasDerivedFaults =
+      faultModel.presets.includes(preset) &&
+      (faultModel.isInEveryRun || isOddPass || faultModel.focusByPreset?.[preset]);
     const config = createRunConfig(scenario, preset, {
       seed,
-      settings: { ...settings, ...(auditMs && { audit: String(auditMs) }), faults: 'none' },
+      settings: {
+        ...settings,
+        ...(hasDerivedFaults && faultModel.settings),
+        ...(auditMs && { audit: String(auditMs) }),
+        faults: 'none',
+      },
     });
-    const faults = [...plannedFaults, ...randomFaults];
+    const faults = [...plannedFaults];
+    if (hasDerivedFaults) {
+      const { actors } = validateAndResolveRunConfig(scenario, config);
+      const [, churnEndMs] = requireDefined(churn?.[preset], 'the churn model').windowMs;
+      faults.push(
+        ...deriveFaults(faultModel, {
+          stage,
+          preset,
+          seed,
+          protocols: scenario.roles,
+          actors,
+          role,
+          churnFaults,
+          churnEndMs,
+        }),
+      );
+    } else faults.push(...churnFaults);
     if (auditMs) {
       const { actors, endUs } = validateAndResolveRunConfig(scenario, config);
       const nodes = actors.filter((actor) => actor.role === role).map(({ id }) => id);
@@ -143,6 +171,13 @@ export class SubmissionRunner {
         ({ at, ...fault }): InjectedFault => ({ atUs: Math.round(at * 1000), ...fault }),
       ),
     };
+  }
+
+  /** Returns whether a saved run has a setting that the grader no longer has, so that it cannot be repeated. */
+  isOutdated({ settings }: RunConfig): boolean {
+    return Object.keys(settings).some(
+      (name) => name !== 'faults' && !Object.hasOwn(this.grader.scenario.params, name),
+    );
   }
 
   runSeed(stage: string, seed: number): SeedGradingResult {
@@ -181,6 +216,9 @@ export class SubmissionRunner {
           seed,
           verdict: 'pass',
           steps: run.steps,
+          wasChecked: Object.fromEntries(
+            [...required].map((name) => [name, run.verdicts.some(({ property }) => property === name)]),
+          ),
           ...(optionalChecks.length > 0 && { isCheckEnabled }),
         };
       const { property, detail } = violation;
@@ -294,6 +332,7 @@ export class SubmissionRunner {
       ),
       runOptions: { isRecorded },
       deliversOvertakenRequests: this.grader.deliversOvertakenRequests,
+      isForClosedConnection: this.grader.isForClosedConnection,
       onCall: (node, event) => {
         activity.recordCall(node, event);
         recorder?.recordCall(node, event);

@@ -104,6 +104,8 @@ async function performTask(
       ),
     };
   }
+  const savedRun = 'run' in task ? task.run : task;
+  if ('runConfig' in savedRun && runner.isOutdated(savedRun.runConfig)) return {};
   if (task.kind === 'trace' || task.kind === 'playback') {
     const { run } = task;
     const { runConfig, property } =

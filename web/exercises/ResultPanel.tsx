@@ -295,7 +295,7 @@ function CheckRow({
         <CircleX key="icon" className="failed" />,
         `Failed in ${formatCountWithNoun(failedRunCount, 'run')}`,
       ];
-    if (skipReason) return [<TriangleAlert key="icon" />, 'Skipped'];
+    if (skipReason) return [<TriangleAlert key="icon" />, 'Not checked'];
     return isSolved
       ? [<CircleCheck key="icon" className="passed" />, 'Passed']
       : [<CircleMinus key="icon" />, 'No failures seen'];

@@ -1,5 +1,6 @@
 import { pickRandomElement } from '@quorum/sim';
 import lessonScenario from '../../../scenarios/bulkhead/scenario.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import { createOpenLoopCallers, defineCallerParams } from '../../../src/grader/patterns/callers.ts';
 import {
@@ -10,6 +11,12 @@ import {
 } from '../../../src/grader/patterns/dependency.ts';
 import { createFixedLatencyNetwork } from '../../../src/grader/patterns/request-tracker.ts';
 import { BULKHEAD_DEPENDENCY_NAMES, BULKHEAD_EXERCISE_RULES, BulkheadRuleMonitor } from './audit.ts';
+
+const faultModel = {
+  roles: ['dependency'],
+  service: { maxCallMs: 900, silenceRate: 1, duplicateRate: 0.3 },
+  presets: [],
+} as const satisfies FaultModel;
 
 /** Every call finishes within 300 ms, because timeouts are not required until the last stage. */
 const CHURN_PARAMS = {
@@ -61,13 +68,14 @@ export default defineRuleMonitorGrader({
       description: 'Both services degrade at random, and their results are lost, late, or duplicated.',
     },
   },
+  faultModel,
   churn: {
     churn: createDependencyChurn(CHURN_PARAMS),
     'lossy-churn': createDependencyChurn({
       ...CHURN_PARAMS,
-      slowService: ['uniform:250:350', 'uniform:100:900'],
-      hangs: [0, 0.3, 1],
-      duplicates: [0, 0.3],
+      slowService: ['uniform:250:350', `uniform:100:${faultModel.service.maxCallMs}`],
+      hangs: [0, 0.3, faultModel.service.silenceRate],
+      duplicates: [0, faultModel.service.duplicateRate],
     }),
   },
   roles: {

@@ -51,14 +51,14 @@ export class CacheAsideRuleMonitor implements ExerciseRuleMonitor {
   readonly #report: Reporter;
   readonly #keys = new Map([...INITIAL_PRICES].map(([key, price]) => [key, new KeyHistory(price)]));
   readonly #requests = new Map<number, OpenRequest>();
-  #lastFaultAtUs = -1;
+  #lastCrashOrRestartAtUs = -1;
 
   constructor(report: Reporter) {
     this.#report = report;
   }
 
   onEvent(event: TraceEvent, world: LiveSimulationState<SubmissionStates>): void {
-    if (event.kind === 'fault') this.#lastFaultAtUs = event.at;
+    if (event.kind === 'fault' && event.fault !== 'message-policy') this.#lastCrashOrRestartAtUs = event.at;
     else if (event.kind === 'invoke') {
       const history = getOrThrow(this.#keys, event.key);
       history.hasPut ||= event.f === 'put';
@@ -76,7 +76,8 @@ export class CacheAsideRuleMonitor implements ExerciseRuleMonitor {
     const isHeldByLiveServer = world
       .listStates('server')
       .some(({ state }) => [...state.pendingRequests.values()].some(({ client }) => client === process));
-    const mayHaveCrashed = this.#lastFaultAtUs >= at || world.actors.some(({ id }) => !world.isUp(id));
+    const mayHaveCrashed =
+      this.#lastCrashOrRestartAtUs >= at || world.actors.some(({ id }) => !world.isUp(id));
     if (isHeldByLiveServer || !mayHaveCrashed)
       this.#report(
         'every request gets a response',

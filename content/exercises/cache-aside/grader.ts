@@ -1,8 +1,7 @@
 import {
   CLIENT_MESSAGE_STYLES,
-  distributionParam,
+  fractionParam,
   intParam,
-  numberParam,
   type ParamValues,
   parseDistribution,
   pickRandomElement,
@@ -10,11 +9,25 @@ import {
 } from '@quorum/sim';
 import lessonScenario from '../../../scenarios/cache/scenario.ts';
 import { type ChurnModel, createCrashChurn } from '../../../src/grader/churn.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import { createNumberedActors } from '../../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
 import { CACHE_ASIDE_RULES, CacheAsideRuleMonitor, QUIET_PERIOD_START_MS } from './audit.ts';
 import { cacheProtocol, databaseProtocol, INITIAL_PRICES } from './services.ts';
+
+const RUN_DURATION_MS = 16_000;
+const faultModel = {
+  roles: ['cache', 'db'],
+  // A fill takes four messages, so even the slowest one arrives before its lease expires.
+  delay: { maxMs: 200, untilMs: RUN_DURATION_MS, stages: ['stale-sets', 'herd', 'failures'] },
+  // A call and its response can each be lost, which leaves half of the calls unanswered.
+  loss: { rate: 0.29, burstMs: 2000, roles: ['cache'], stages: ['failures'] },
+  crash: { downMs: [1, 300], stages: ['failures'] },
+  presets: ['races', 'herd', 'losses', 'crashes'],
+  focusByPreset: { losses: 'loss', crashes: 'crash' },
+  isInEveryRun: true,
+} as const satisfies FaultModel;
 
 /** Gets outlast puts, so that a stale value is noticed soon after it is cached. */
 const PUTS_END_MS = 1500;
@@ -24,29 +37,29 @@ const CLIENT_TIMEOUT_MS = 5010;
 const KEYS = [...INITIAL_PRICES.keys()];
 const SERVERS = ['s1', 's2', 's3'];
 
-const FAST = 'uniform:1:10';
-const DELAYED_TYPES = ['Get', 'Hit', 'Miss', 'Set', 'Delete', 'Read', 'Row', 'Write', 'Written'] as const;
-const mapDelayedTypes = <T>(getValue: (type: (typeof DELAYED_TYPES)[number]) => T) =>
-  Object.fromEntries(DELAYED_TYPES.map((type) => [`latency${type}`, getValue(type)])) as Record<
-    `latency${(typeof DELAYED_TYPES)[number]}`,
-    T
-  >;
-const defineShareParam = (description: string, share: number) =>
-  numberParam({ description, default: share, min: 0, max: 1, unit: 'share' });
-
 const params = {
-  clients: intParam({ description: 'number of clients', default: 4, min: 1, max: 8, unit: 'clients' }),
+  clients: intParam({ description: 'number of clients', default: 4, min: 1, max: 16, unit: 'clients' }),
   keys: intParam({ description: 'number of busy keys', default: 1, min: 1, max: KEYS.length, unit: 'keys' }),
-  puts: defineShareParam('fraction of requests that are puts', 0.3),
-  lostGets: defineShareParam('fraction of Get calls with no response', 0),
-  lostSets: defineShareParam('fraction of Set calls with no response', 0),
-  lostDeletes: defineShareParam('fraction of Delete calls with no response', 0),
-  ...mapDelayedTypes((type) => distributionParam({ description: `latency of ${type}`, default: FAST })),
+  skew: fractionParam('fraction of requests that go to s1 instead of a random server'),
+  ramp: intParam({
+    description: 'time over which clients start',
+    default: 0,
+    min: 0,
+    max: PUTS_END_MS,
+    unit: 'ms',
+  }),
+  puts: fractionParam('fraction of requests that are puts', 0.3),
 };
 
 const client = createScriptedClient<ParamValues<typeof params>>(function* (ctx) {
   const call = (f: string, key: string, value: number | null = null) =>
-    callAndWait(ctx, pickRandomElement(ctx, SERVERS), { f, key, value }, CLIENT_TIMEOUT_MS);
+    callAndWait(
+      ctx,
+      ctx.random() < ctx.params.skew ? 's1' : pickRandomElement(ctx, SERVERS),
+      { f, key, value },
+      CLIENT_TIMEOUT_MS,
+    );
+  yield* sleep(ctx.randomInt(0, ctx.params.ramp));
   while (ctx.uptimeUs < GETS_END_MS * US_PER_MS) {
     const key = pickRandomElement(ctx, KEYS.slice(0, ctx.params.keys));
     const isPut = ctx.uptimeUs < PUTS_END_MS * US_PER_MS && ctx.random() < ctx.params.puts;
@@ -63,15 +76,11 @@ const client = createScriptedClient<ParamValues<typeof params>>(function* (ctx) 
 });
 
 const createChurn = (churnParams: ChurnModel['params'], faults: ChurnModel['faults'] = []): ChurnModel => ({
-  params: { keys: [1, 1, 2, 3], puts: [0.1, 0.3, 0.6], ...churnParams },
-  windowMs: [0, 1500],
+  params: { keys: [1, 1, 2, 3], puts: [0.1, 0.3, 0.6], skew: [0, 0.8], ...churnParams },
+  windowMs: [0, 2000],
   intervalMs: [200, 700],
   faults,
 });
-/** A fill takes four messages, so even the slowest one arrives before its lease expires. */
-const LATENCIES = mapDelayedTypes(() => [FAST, FAST, `mix:0.7*${FAST}+0.3*uniform:10:200`, 'uniform:1:200']);
-const LOSS_RATES = [0, 0.2, 0.5];
-const LOSSES = { lostGets: LOSS_RATES, lostSets: LOSS_RATES, lostDeletes: LOSS_RATES };
 
 export default defineRuleMonitorGrader({
   id: 'cache-aside',
@@ -93,13 +102,15 @@ export default defineRuleMonitorGrader({
     losses: { title: 'Lost calls', description: 'Some calls to the cache get no response.' },
     crashes: { title: 'Crashes and lost calls', description: 'Servers crash in the middle of requests.' },
   },
+  faultModel,
   churn: {
     sequential: createChurn({}),
-    races: createChurn({ ...LATENCIES, clients: [2, 3, 4] }),
-    herd: createChurn(LATENCIES),
-    losses: createChurn({ ...LATENCIES, ...LOSSES }),
-    crashes: createChurn({ ...LATENCIES, ...LOSSES }, [
-      createCrashChurn({ from: SERVERS, atMost: 1 }, [5, 300]),
+    races: createChurn({ clients: [2, 3, 4, 6] }),
+    herd: createChurn({}),
+    losses: createChurn({ clients: [2, 4, 8], keys: [1, 2, 3], puts: [0.2, 0.4] }),
+    // A client waits 5 s after its server crashes, so new ones must keep arriving.
+    crashes: createChurn({ clients: [8, 16], ramp: [200, 500, 1500], keys: [1, 2, 3, 3] }, [
+      createCrashChurn({ from: SERVERS, atMost: 1 }, faultModel.crash.downMs),
     ]),
   },
   roles: { client, cache: cacheProtocol, db: databaseProtocol },
@@ -110,11 +121,10 @@ export default defineRuleMonitorGrader({
     { id: 'db', role: 'db' },
     ...createNumberedActors('c', p.clients, 'client'),
   ],
-  durationMs: () => 16_000,
-  network: (p) => ({
-    latency: parseDistribution(FAST),
+  durationMs: () => RUN_DURATION_MS,
+  network: () => ({
+    latency: parseDistribution('uniform:1:10'),
     latencyByRole: { client: parseDistribution('fixed:1') },
-    latencyByMessageType: Object.fromEntries(DELAYED_TYPES.map((type) => [type, p[`latency${type}`]])),
   }),
   rules: CACHE_ASIDE_RULES,
   createAudit: (report) => new CacheAsideRuleMonitor(report),

@@ -26,7 +26,6 @@ export const INITIAL_PRICES: ReadonlyMap<string, number | null> = new Map([
   ['jam', null],
 ]);
 const LEASE_US = 1000 * US_PER_MS;
-const LOSSES_END_US = 2000 * US_PER_MS;
 
 const callSchema = z.object({ id: z.union([z.number(), z.string()]), key: z.string().max(100) });
 type Call<Type extends string, Fields = unknown> = { type: Type } & z.infer<typeof callSchema> & Fields;
@@ -70,10 +69,9 @@ interface CacheState {
   readonly values: Map<string, unknown>;
   readonly leases: Map<string, { readonly token: number; readonly holder: string; readonly endUs: number }>;
 }
-type CacheContext = NodeContext<Readonly<Record<`lost${CacheCall['type']}s`, number>>>;
 
 /** Performs a call, and returns its response followed by its other effects. */
-function performCacheCall({ values, leases }: CacheState, call: CacheCall, by: string, ctx: CacheContext) {
+function performCacheCall({ values, leases }: CacheState, call: CacheCall, by: string, ctx: NodeContext) {
   const { key } = call;
   const lastLease = leases.get(key);
   const lease = lastLease && lastLease.endUs > ctx.uptimeUs ? lastLease : undefined;
@@ -119,17 +117,10 @@ function handleCacheCall(
   state: CacheState,
   call: CacheCall,
   by: string,
-  ctx: CacheContext,
+  ctx: NodeContext,
 ): HandlerResult<CacheState, ProtocolMessage> {
-  const isLost = ctx.uptimeUs < LOSSES_END_US && ctx.random() < ctx.params[`lost${call.type}s`];
-  const subject = `the ${call.type} of ${call.key} from ${by}`;
-  if (isLost && ctx.random() < 0.5) return [state, addTraceNote(`loses ${subject}`)];
   const [response, ...effects] = performCacheCall(state, call, by, ctx);
-  return [
-    state,
-    ...effects,
-    isLost ? addTraceNote(`loses its response to ${subject}`) : send(by, { ...response, id: call.id }),
-  ];
+  return [state, ...effects, send(by, { ...response, id: call.id })];
 }
 
 export const cacheProtocol = withMessageValidation(

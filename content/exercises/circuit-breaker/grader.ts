@@ -1,4 +1,5 @@
 import lessonScenario from '../../../scenarios/circuit-breaker/scenario.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import { createOpenLoopCallers, defineCallerParams } from '../../../src/grader/patterns/callers.ts';
 import {
@@ -10,16 +11,22 @@ import {
 import { createFixedLatencyNetwork } from '../../../src/grader/patterns/request-tracker.ts';
 import { CIRCUIT_BREAKER_EXERCISE_RULES, CircuitBreakerRuleMonitor } from './audit.ts';
 
+const faultModel = {
+  roles: ['dependency'],
+  service: { maxCallMs: 1600, silenceRate: 1, duplicateRate: 0.3 },
+  presets: [],
+} as const satisfies FaultModel;
+
 const CHURN_PARAMS = {
   gap: ['uniform:20:100', 'exp:50', 'mix:0.8*uniform:0.1:5+0.2*uniform:100:400'],
   service: ['uniform:1:10', 'uniform:20:60', 'uniform:1:195'],
   // Some slow results just miss the timeout, and others arrive after the breaker has become half-open.
-  slowService: ['uniform:150:260', 'uniform:200:1600'],
+  slowService: ['uniform:150:260', `uniform:200:${faultModel.service.maxCallMs}`],
   errors: [0.2, 0.5, 1],
-  hangs: [0, 0.2, 0.6],
+  hangs: [0, 0, 0.2, 0.2, 0.6, faultModel.service.silenceRate],
   slow: [0, 0.3, 1],
   invalid: [0, 0.2, 0.6],
-  duplicates: [0, 0.3],
+  duplicates: [0, faultModel.service.duplicateRate],
 };
 
 export default defineRuleMonitorGrader({
@@ -62,7 +69,12 @@ export default defineRuleMonitorGrader({
       title: 'Slow calls pile up',
       description:
         'Many calls are still in flight when the breaker opens, and their results arrive much later.',
-      settings: { requests: 140, gap: 'uniform:8:16', slow: 1, slowService: 'uniform:200:1600' },
+      settings: {
+        requests: 140,
+        gap: 'uniform:8:16',
+        slow: 1,
+        slowService: `uniform:200:${faultModel.service.maxCallMs}`,
+      },
     },
     'short-churn': {
       title: 'Random faults in a few calls',
@@ -74,6 +86,7 @@ export default defineRuleMonitorGrader({
       description: 'The service fails and recovers at random, and results are lost, late, or duplicated.',
     },
   },
+  faultModel,
   churn: {
     'short-churn': createDependencyChurn(CHURN_PARAMS),
     churn: createDependencyChurn({ ...CHURN_PARAMS, flapping: [0, 300, 800, 1500] }),

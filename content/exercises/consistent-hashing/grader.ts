@@ -10,9 +10,16 @@ import {
   shuffleList,
 } from '@quorum/sim';
 import { defineGrader } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { createNumberedActors, createViolationHeadlineGetter } from '../../../src/grader/scenario-helpers.ts';
 import { type ClientScript, callAndWait, createScriptedClient } from '../../../src/grader/script.ts';
 import { formatKeyRange, listKeysInRange, properties, type WeightedServer } from './properties.ts';
+
+/** Routers don't crash, and no messages are lost. */
+const faultModel = {
+  roles: ['client'],
+  presets: [],
+} as const satisfies FaultModel;
 
 const REQUEST_TIMEOUT_MS = 30;
 /** Some names are prefixes of others, which exposes virtual node names that have no separator. */
@@ -119,6 +126,7 @@ export default defineGrader({
       headline: createViolationHeadlineGetter('The routers agree and move only the keys that must move'),
     },
   }),
+  faultModel,
   stages: {
     ring: {
       presets: ['equal'],

@@ -19,6 +19,7 @@ import {
   listNetworkChurn,
 } from '../../../src/grader/churn.ts';
 import { defineGrader } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import {
   createFixedClientLatencyNetwork,
   createNumberedActors,
@@ -30,6 +31,16 @@ import {
 } from '../../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient, sleep } from '../../../src/grader/script.ts';
 import { noAddLostProperty, removedItemsStayRemovedProperty, replicasAgreeProperty } from './properties.ts';
+
+const faultModel = {
+  roles: ['server'],
+  delay: { maxMs: 150 },
+  loss: { rate: 0.3, burstMs: 3000 },
+  duplicate: { rate: 0.6 },
+  outage: { maxMs: 3000 },
+  crash: { downMs: [1, 500], stages: ['restarts'] },
+  presets: ['adds-churn', 'churn', 'restart-churn', 'slow-disk-churn'],
+} as const satisfies FaultModel;
 
 const params = {
   ...defineNetworkAndDiskParams(5300, 'fixed:0'),
@@ -102,8 +113,8 @@ const lossFaults: PlannedFault[] = [
 ];
 
 const networkFaults = [
-  ...listNetworkChurn({ from: NODES, atMost: 1 }, [100, 1200]),
-  createMessageTypeChurn(NODES, { loss: 0.3, duplicate: 0.6, latencyMs: 150 }, [100, 1200]),
+  ...listNetworkChurn({ from: NODES, atMost: 1 }, faultModel, [100, 1200]),
+  createMessageTypeChurn(NODES, faultModel, [100, 1200]),
 ];
 const crashFaults = [
   createTriggeredCrashChurn(['@sender'], [1, 10]),
@@ -227,6 +238,7 @@ export default defineGrader({
       headline: createViolationHeadlineGetter('All replicas converge to the same cart'),
     },
   }),
+  faultModel,
   churn: {
     'adds-churn': createChurn(networkFaults),
     burst: { ...createChurn([]), params: { items: [1, 4, 20, 20] } },

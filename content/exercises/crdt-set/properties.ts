@@ -32,6 +32,7 @@ const CONVERGENCE_US = 1_000_000;
 const defineReadProperty = (
   description: string,
   createChecker: () => (read: CartRead) => ClientCallViolation,
+  { needsStablePeriod = false } = {},
 ): CorrectnessProperty<NetworkAndDiskParams> => ({
   kind: 'always',
   description,
@@ -82,7 +83,10 @@ const defineReadProperty = (
         recordEvidence(cartRead);
         return violation;
       },
-      { onFault: (fault) => stablePeriod.observe(fault) },
+      {
+        onFault: (fault) => stablePeriod.observe(fault),
+        wasChecked: () => !needsStablePeriod || horizonUs > 0,
+      },
     );
   },
 });
@@ -169,4 +173,5 @@ export const replicasAgreeProperty = defineReadProperty(
       );
     };
   },
+  { needsStablePeriod: true },
 );

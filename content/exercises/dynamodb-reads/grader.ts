@@ -13,6 +13,7 @@ import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
 import { requireDefined } from '@quorum/util';
 import type { ChurnModel } from '../../../src/grader/churn.ts';
 import { defineGrader } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import {
   createExerciseNetwork,
   createNumberedActors,
@@ -27,6 +28,14 @@ import {
   pricesAreFreshProperty,
 } from './properties.ts';
 import { priceTableProtocol } from './table.ts';
+
+const RUSH_DURATION_MS = 1200;
+const faultModel = {
+  roles: ['table'],
+  delay: { maxMs: 15, untilMs: RUSH_DURATION_MS },
+  service: { maxCallMs: 0, silenceRate: 0.4 },
+  presets: ['rush', 'basket-rush', 'silent-rush'],
+} as const satisfies FaultModel;
 
 /** Clients send requests for this long. The timeout below includes the client's own round trip. */
 const LOAD_DURATION_MS = 4500;
@@ -70,6 +79,10 @@ const params = {
     description: 'whether all clients use the same items in quick succession',
     default: false,
   }),
+  fullBasket: booleanParam({
+    description: 'whether one basket has the largest number of items',
+    default: false,
+  }),
   baskets: booleanParam({
     description: 'whether shoppers check out with several items at once',
     default: false,
@@ -87,7 +100,7 @@ const ITEMS_BY_CLIENT: Readonly<Record<string, readonly string[]>> = {
 };
 
 const RUSH_ITEMS = ['tea', 'tea', 'milk'];
-const RUSH_DURATION_MS = 1200;
+const MAX_BASKET_SIZE = 100;
 
 /** Each client is both seller and shopper, so that reads closely follow writes. */
 const client = createScriptedClient<ParamValues<typeof params>>(function* (ctx) {
@@ -98,7 +111,13 @@ const client = createScriptedClient<ParamValues<typeof params>>(function* (ctx) 
   // owner gives it away, at most once.
   let price = 10 * ctx.randomInt(1, 5) + Number(ctx.nodeId.slice(1));
   const giveaways = new Set(ownItems);
-  while (ctx.uptimeUs < (rush ? RUSH_DURATION_MS : LOAD_DURATION_MS) * US_PER_MS) {
+  const checkOut = (basket: readonly string[], key = '') =>
+    callAndWait(ctx, 'app', { f: 'basket', key, value: basket }, CLIENT_TIMEOUT_MS, {
+      f: 'basket',
+      key: basket.join(' '),
+      value: null,
+    });
+  while (ctx.uptimeUs < (rush || ctx.params.fullBasket ? RUSH_DURATION_MS : LOAD_DURATION_MS) * US_PER_MS) {
     yield* sleep(rush ? ctx.randomInt(1, 10) : ctx.randomInt(20, 250));
     const key = pickRandomElement(ctx, items);
     price += 10;
@@ -108,12 +127,7 @@ const client = createScriptedClient<ParamValues<typeof params>>(function* (ctx) 
     }
     if (!rush) yield* sleep(ctx.randomInt(5, 30));
     const basket = shuffleList([...new Set(items)], ctx.random).slice(0, ctx.randomInt(1, 6));
-    if (baskets && ctx.random() < 0.6)
-      yield* callAndWait(ctx, 'app', { f: 'basket', key, value: basket }, CLIENT_TIMEOUT_MS, {
-        f: 'basket',
-        key: basket.join(' '),
-        value: null,
-      });
+    if (baskets && ctx.random() < 0.6) yield* checkOut(basket, key);
     else
       yield* callAndWait(
         ctx,
@@ -122,6 +136,9 @@ const client = createScriptedClient<ParamValues<typeof params>>(function* (ctx) 
         CLIENT_TIMEOUT_MS,
       );
   }
+  if (!ctx.params.fullBasket || ctx.nodeId !== 'c1') return;
+  const unpriced = Array.from({ length: MAX_BASKET_SIZE - items.length }, (_, i) => `i${i}`);
+  yield* checkOut(shuffleList([...items, ...unpriced], ctx.random));
 });
 
 /**
@@ -137,7 +154,7 @@ const createChurn = (faultParams: ChurnModel['params']): ChurnModel => ({
 const hotChurn = createChurn({ hotStart: [0, 1, 2, 3, 4], hotSeconds: [1, 2], hotPartition: [0, 1] });
 /** A write and the next request must fit within the time that one slow response takes. */
 const rushChurn = createChurn({ latency: ['mix:0.7*uniform:1:2+0.3*uniform:14:15'] });
-const silentChurn = createChurn({ silent: [0.05, 0.2, 0.4] });
+const silentChurn = createChurn({ silent: [0.05, 0.2, faultModel.service.silenceRate] });
 
 const CHURN_DESCRIPTION = 'Each seed has different random settings.';
 
@@ -182,6 +199,16 @@ export default defineGrader({
         title: 'Baskets share items',
         description: 'Several baskets with the same items are in flight while prices change.',
         settings: { rush: true, baskets: true },
+      },
+      'silent-rush': {
+        title: 'Calls with no response during a rush',
+        description: 'Prices change while several shoppers wait for a retry.',
+        settings: { rush: true, silent: 0.2 },
+      },
+      'large-basket': {
+        title: 'A full basket',
+        description: 'One basket has as many items as a batch can hold.',
+        settings: { baskets: true, hot: true, fullBasket: true },
       },
       'latency-churn': { title: 'Random latency', description: CHURN_DESCRIPTION },
       'hot-churn': { title: 'Random throttling', description: CHURN_DESCRIPTION, settings: { hot: true } },
@@ -228,9 +255,11 @@ export default defineGrader({
       headline: createViolationHeadlineGetter('Every price is fresh enough'),
     },
   }),
+  faultModel,
   churn: {
     'latency-churn': createChurn({}),
     rush: rushChurn,
+    'silent-rush': rushChurn,
     'basket-rush': rushChurn,
     'hot-churn': hotChurn,
     'silent-churn': silentChurn,
@@ -247,11 +276,18 @@ export default defineGrader({
       ],
     },
     throttling: {
-      presets: ['hot', 'silent', 'hot-churn', 'silent-churn'],
+      presets: ['hot', 'silent', 'hot-churn', 'silent-churn', 'silent-rush'],
       requiredProperties: ['retries back off'],
     },
     batches: {
-      presets: ['hot-baskets', 'baskets', 'hot-basket-churn', 'silent-basket-churn', 'basket-rush'],
+      presets: [
+        'hot-baskets',
+        'baskets',
+        'hot-basket-churn',
+        'silent-basket-churn',
+        'basket-rush',
+        'large-basket',
+      ],
       requiredProperties: [],
     },
   },

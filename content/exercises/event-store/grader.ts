@@ -8,6 +8,7 @@ import {
 } from '@quorum/sim';
 import lessonScenario from '../../../scenarios/event-sourcing/scenario.ts';
 import { type ChurnModel, createCrashChurn } from '../../../src/grader/churn.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
@@ -17,6 +18,14 @@ import {
 import { createNumberedActors, planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
 import { EVENT_STORE_EXERCISE_RULES, EventStoreRuleMonitor } from './audit.ts';
 import { ACCOUNT_STREAMS, eventLogProtocol } from './log.ts';
+
+const faultModel = {
+  roles: ['log'],
+  delay: { maxMs: 60, rate: 0.1, stages: ['concurrency', 'snapshot'] },
+  crash: { downMs: [1, 300], stages: ['snapshot'] },
+  presets: ['crash-churn'],
+  settings: { latency: 'uniform:1:8' },
+} as const satisfies FaultModel;
 
 const WEIGHTED_OPERATIONS = ['deposit', 'deposit', 'withdraw', 'withdraw', 'withdraw', 'balance'];
 
@@ -88,6 +97,7 @@ export default defineRuleMonitorGrader({
       faults: finalRestart,
     },
   },
+  faultModel,
   churn: { churn: { ...CHURN, faults: [] }, 'crash-churn': CHURN },
   roles: {
     log: eventLogProtocol,

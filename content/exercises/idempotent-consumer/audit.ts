@@ -87,8 +87,11 @@ export class IdempotentConsumerRuleMonitor implements ExerciseRuleMonitor {
     this.#creditedBy.set(key, by);
   }
 
+  hasRecovered(world: LiveSimulationState<AuditedStates>): boolean {
+    return this.#stablePeriod.getStableSinceUs(world) !== undefined;
+  }
+
   onEnd(world: LiveSimulationState<AuditedStates>): void {
-    if (this.#stablePeriod.getStableSinceUs(world) === undefined) return;
     const { messages, deadLetters } = requireDefined(world.getState('queue'), 'the running queue');
     for (const { body, receiveCount } of [...deadLetters, ...messages]) {
       if (body.key === this.#poisonKey) continue;

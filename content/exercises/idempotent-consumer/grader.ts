@@ -3,16 +3,23 @@ import { requireDefined } from '@quorum/util';
 import { sqsParams } from '../../../scenarios/sqs/params.ts';
 import lessonScenario from '../../../scenarios/sqs/scenario.ts';
 import { type ChurnFault, type ChurnModel, createCrashChurn } from '../../../src/grader/churn.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import { planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
 import { IDEMPOTENT_CONSUMER_RULES, IdempotentConsumerRuleMonitor } from './audit.ts';
 import { paymentQueueProtocol, paymentTableProtocol } from './services.ts';
 
-const baseSettings = { arrivals: 'poisson:0.7', work: 'uniform:1000:3000', maxReceives: 5 };
-const DOWNTIME_MS = 21_000;
+const faultModel = {
+  roles: ['queue', 'table'],
+  delay: { maxMs: 200 },
+  // The shortest downtime is longer than any message takes.
+  crash: { downMs: [500, 21_000] },
+  presets: ['crash-churn', 'churn', 'poison-churn', 'slow-churn'],
+} as const satisfies FaultModel;
 
-/** This is longer than any message takes, so a response to a poll from before a crash never arrives after it. */
-const MIN_DOWNTIME_MS = 500;
+const baseSettings = { arrivals: 'poisson:0.7', work: 'uniform:1000:3000', maxReceives: 5 };
+const [MIN_DOWNTIME_MS, DOWNTIME_MS] = faultModel.crash.downMs;
+
 const crashes = createCrashChurn({ from: ['c1', 'c2'], atMost: 2 }, [MIN_DOWNTIME_MS, 2400]);
 const consumerCrashes: ChurnFault = {
   ...crashes,
@@ -104,9 +111,14 @@ export default defineRuleMonitorGrader({
       settings: { ...baseSettings, messages: 3, work: 'uniform:40000:80000' },
     },
   },
+  faultModel,
+  // Only the table's responses outlast a crash. A long poll's serial is the time at which it reached the queue.
+  isForClosedConnection: (message, startedAtUs) =>
+    'serial' in message && Number(message.serial) < startedAtUs,
   churn: {
     'crash-churn': { ...CHURN, faults: [consumerCrashes] },
     churn: CHURN,
+    slow: { ...CHURN, params: { failure: [0, 0.4] }, faults: [] },
     'poison-churn': { ...CHURN, params: { ...CHURN.params, poison: [1, 2, 6] } },
     'slow-churn': {
       ...CHURN,

@@ -29,7 +29,7 @@ const adaptedQueue: typeof baseQueue = {
     Receive: (state, message, from, ctx) =>
       baseQueue.onMessage.Receive(
         state,
-        { ...message, serial: ctx.nextId(), waitUs: ctx.params.wait * US_PER_MS },
+        { ...message, serial: ctx.uptimeUs, waitUs: ctx.params.wait * US_PER_MS },
         from,
         ctx,
       ),

@@ -75,9 +75,13 @@ export class LambdaBatchRuleMonitor implements ExerciseRuleMonitor<AuditedStates
     }
   }
 
+  hasRecovered(world: World): boolean {
+    return world.isUp('fn');
+  }
+
   onEnd(world: World): void {
     const stuck = getEventSource(world).messages.find(({ orderId }) => orderId !== this.#params.poison);
-    if (stuck && world.isUp('fn'))
+    if (stuck)
       this.#report(
         'the queue is drained',
         `A message was never deleted: ${describeMessage(stuck)} was still in the queue after 180 s`,

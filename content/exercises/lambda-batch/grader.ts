@@ -1,23 +1,32 @@
-import { CLIENT_MESSAGE_STYLES, parseDistribution } from '@quorum/sim';
+import { CLIENT_MESSAGE_STYLES, parseDistribution, US_PER_MS } from '@quorum/sim';
 import lessonScenario from '../../../scenarios/lambda/scenario.ts';
 import { type ChurnModel, createCrashChurn } from '../../../src/grader/churn.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import { LAMBDA_BATCH_RULES, LambdaBatchRuleMonitor } from './audit.ts';
 import { eventSourceProtocol } from './event-source.ts';
-import { params } from './params.ts';
-import { warehouseProtocol } from './warehouse.ts';
+import { FAULTS_END_US, params } from './params.ts';
+import { MAX_SLOW_CALL_MS, warehouseProtocol } from './warehouse.ts';
+
+const faultModel = {
+  roles: ['warehouse'],
+  service: { maxCallMs: MAX_SLOW_CALL_MS, silenceRate: 0.8 },
+  crash: { downMs: [1, 250], untilMs: FAULTS_END_US / US_PER_MS, stages: ['redelivery', 'timeout', 'fifo'] },
+  presets: ['crashes', 'slow-crashes', 'fifo-faults'],
+} as const satisfies FaultModel;
 
 const FAILURES = { batchSize: [1, 4, 10, 10], timeout: [2000, 3000, 5000], failed: [0, 0.1, 0.3, 0.8] };
 const POISON = { poison: [-1, 0, 9] };
 const DUPLICATES = { resent: [0, 0.3], redelivered: [0, 0.3] };
-const DELAYS = { slow: [0, 0.1, 0.4], lostCalls: [0, 0, 0.2], lostResponses: [0, 0, 0.2] };
+const LOSS_RATES = [0, 0, 0, 0, 0, 0, 0.2, 0.2, faultModel.service.silenceRate];
+const DELAYS = { slow: [0, 0.1, 0.4], lostCalls: LOSS_RATES, lostResponses: LOSS_RATES };
 
 /** The window covers the first deliveries, because the function is idle for most of the remaining time. */
 const createChurn = (churnParams: ChurnModel['params'], hasCrashes = false): ChurnModel => ({
   params: { ...FAILURES, ...churnParams },
   windowMs: [0, 1500],
   intervalMs: [260, 500],
-  faults: hasCrashes ? [createCrashChurn(['fn'], [5, 250])] : [],
+  faults: hasCrashes ? [createCrashChurn(['fn'], faultModel.crash.downMs)] : [],
 });
 const FIFO_FAULTS = { ...DUPLICATES, ...DELAYS, groups: [1, 2, 4] };
 
@@ -46,6 +55,7 @@ export default defineRuleMonitorGrader({
       settings: { fifo: true },
     },
   },
+  faultModel,
   churn: {
     failures: createChurn(POISON),
     duplicates: createChurn({ ...POISON, ...DUPLICATES }),

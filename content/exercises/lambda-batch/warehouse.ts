@@ -16,7 +16,7 @@ export const { logEvent, matchEvent } = createScenarioEventHelpers<
   | { eventType: 'success'; orderId: number; isDuplicate: boolean; startedAtUs: number }
 >();
 
-const MAX_SLOW_CALL_MS = 5990;
+export const MAX_SLOW_CALL_MS = 5990;
 
 const shipSchema = z.object({
   id: z.union([z.number(), z.string()]),

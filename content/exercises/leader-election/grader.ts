@@ -1,6 +1,7 @@
 import { intParam, numberParam } from '@quorum/sim';
 import {
   ELECTION_CHURN,
+  ELECTION_FAULT_MODEL,
   electionFaultTargets,
   getElectionHeadline,
   hasLowLatency,
@@ -8,6 +9,7 @@ import {
   SPLIT_ELECTION_PRESET,
 } from '../../../src/grader/elections.ts';
 import { defineGrader, defineScenarioWithSubmission } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import {
   leaderElectedProperty,
   oldLeadersStepDownProperty,
@@ -20,6 +22,12 @@ import {
   planRollingReboots,
 } from '../../../src/grader/scenario-helpers.ts';
 import { voteReport, votesCountOnceProperty } from './votes.ts';
+
+const faultModel = {
+  ...ELECTION_FAULT_MODEL,
+  outage: { maxMs: 4000 },
+  presets: ['churn'],
+} as const satisfies FaultModel;
 
 const params = {
   nodes: intParam({ description: 'number of nodes', default: 5, min: 1, max: 5, unit: 'nodes' }),
@@ -135,6 +143,7 @@ export default defineGrader({
       headline: getElectionHeadline,
     },
   }),
+  faultModel,
   churn: { churn: ELECTION_CHURN },
   nodeReport: voteReport,
   optionalChecks: [

@@ -1,4 +1,10 @@
-import { booleanParam, CLIENT_MESSAGE_STYLES, defineScenario, type PlannedFault } from '@quorum/sim';
+import {
+  booleanParam,
+  CLIENT_MESSAGE_STYLES,
+  defineScenario,
+  type PlannedFault,
+  pickRoundRobin,
+} from '@quorum/sim';
 import {
   type ChurnFault,
   type ChurnModel,
@@ -8,6 +14,7 @@ import {
   createTriggeredCrashChurn,
 } from '../../../src/grader/churn.ts';
 import { defineGrader } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import {
   createExerciseNetwork,
   createNumberedActors,
@@ -24,6 +31,16 @@ import {
   noLostUpdateProperty,
   oneLockHolderProperty,
 } from './properties.ts';
+
+const faultModel = {
+  roles: ['client'],
+  delay: { maxMs: 900 },
+  loss: { rate: 0.2, burstMs: 900 },
+  outage: { maxMs: 900 },
+  crash: { downMs: [1, 900], stages: ['restarts', 'fencing'] },
+  presets: ['lossy-client-churn', 'lossy-lock-churn', 'lossy-store-churn'],
+  settings: { loss: '0.01', latency: 'uniform:5:15' },
+} as const satisfies FaultModel;
 
 const params = {
   ...defineNetworkAndDiskParams(6200),
@@ -48,6 +65,17 @@ const lockFaults = [
   createCrashChurn(['lock'], [1, 100]),
   createTriggeredCrashChurn(['lock'], [1, 30], 'Answer'),
 ];
+/** Pauses a client while a response is on its way, so that it can receive a token that is already stale. */
+const pauseBeforeResponse: ChurnFault = {
+  durationMs: [700, 900],
+  plan(at, durationMs, random) {
+    const nodes = [pickRoundRobin(CLIENTS, Math.floor(random() * CLIENTS.length))];
+    return [
+      { at, fault: 'pause', nodes, after: { messageType: 'Answer', to: nodes, withinMs: durationMs / 4 } },
+      { at: at + durationMs, fault: 'resume', nodes },
+    ];
+  },
+};
 const storeFaults = [
   ...lockFaults,
   createCrashChurn(['store'], [1, 30]),
@@ -65,7 +93,7 @@ const createChurn = (faults: readonly ChurnFault[]): ChurnModel => ({
 const createLossyChurn = (faults: readonly ChurnFault[]): ChurnModel => ({
   ...createChurn([...faults, createPartitionChurn({ from: CLIENTS, atMost: 2 }, [100, 900])]),
   params: {
-    loss: [0.01, 0.05, 0.2],
+    loss: [0.01, 0.05, faultModel.loss.rate],
     latency: [
       'uniform:5:15',
       'uniform:5:90',
@@ -148,6 +176,7 @@ export default defineGrader({
       'lossy-client-churn': describeChurn('Random client and network faults'),
       'lock-churn': describeChurn('Random lock server restarts', lockRestart),
       'lossy-lock-churn': describeChurn('Random lock server restarts and network faults', lockRestart),
+      'pause-churn': describeChurn('Clients pause before a response arrives', fullRestart, true),
       'store-churn': describeChurn('Random restarts of both servers', fullRestart, true),
       'lossy-store-churn': describeChurn('Random restarts and network faults', fullRestart, true),
     },
@@ -182,11 +211,13 @@ export default defineGrader({
       headline: createViolationHeadlineGetter('The clients take turns holding the lock'),
     },
   }),
+  faultModel,
   churn: {
     'client-churn': createChurn(clientFaults),
     'lossy-client-churn': createLossyChurn(clientFaults),
     'lock-churn': createChurn(lockFaults),
     'lossy-lock-churn': createLossyChurn(lockFaults),
+    'pause-churn': createChurn([pauseBeforeResponse]),
     'store-churn': createChurn(storeFaults),
     'lossy-store-churn': createLossyChurn(storeFaults),
   },
@@ -220,6 +251,8 @@ export default defineGrader({
         'lossy-store-churn',
         'store-churn',
         'lossy-store-churn',
+        'pause-churn',
+        'pause-churn',
       ],
       requiredProperties: ['no lost updates'],
     },

@@ -81,6 +81,7 @@ export const freeLockGrantedProperty: CorrectnessProperty<NetworkAndDiskParams> 
     /** The clients that may have been given a lease without knowing it yet. */
     const contenders = new Set<string>();
     return createClientCallMonitor({
+      wasChecked: () => last !== undefined,
       onInvoke({ f, process }) {
         if (f === 'acquire' || f === 'renew') contenders.add(process);
       },
@@ -130,7 +131,9 @@ export const lockHolderServedProperty: CorrectnessProperty<NetworkAndDiskParams>
   monitor() {
     let currentLease: CompletedClientCall | undefined;
     const lastFaultAtUs = new Map<string, number>();
+    let wasChecked = false;
     return createClientCallMonitor({
+      wasChecked: () => wasChecked,
       onFault({ at, nodes }) {
         for (const id of nodes) lastFaultAtUs.set(id, at);
       },
@@ -141,6 +144,7 @@ export const lockHolderServedProperty: CorrectnessProperty<NetworkAndDiskParams>
           return undefined;
         const server = f === 'read' || f === 'write' ? 'store' : 'lock';
         if (!world.isUp(server) || (lastFaultAtUs.get(server) ?? -1) >= currentLease.at) return undefined;
+        wasChecked = true;
         if (
           f === 'read' ? typeof answer === 'number' : f === 'release' ? answer !== undefined : answer === true
         )

@@ -20,6 +20,7 @@ import {
   listNetworkChurn,
 } from '../../../src/grader/churn.ts';
 import { defineGrader } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { createMajorityAvailableProperty } from '../../../src/grader/properties.ts';
 import {
   auditParams,
@@ -35,6 +36,17 @@ import {
 } from '../../../src/grader/scenario-helpers.ts';
 import { type CompletedClientCall, createClientCallMonitor } from '../../../src/grader/script.ts';
 import { ballotReport, uniqueBallotsProperty } from './unique-ballots.ts';
+
+const FAULTY_STAGES = ['rivals', 'restarts'];
+const faultModel = {
+  roles: ['server'],
+  delay: { maxMs: 250, stages: FAULTY_STAGES },
+  loss: { rate: 0.3, burstMs: 1000, stages: FAULTY_STAGES },
+  duplicate: { rate: 0.6, stages: FAULTY_STAGES },
+  outage: { maxMs: 1500, stages: FAULTY_STAGES },
+  crash: { downMs: [1, 300], stages: ['restarts'] },
+  presets: ['churn-3', 'churn-5', 'recovery', 'restart-churn-3', 'restart-churn-5', 'restart-recovery'],
+} as const satisfies FaultModel;
 
 const params = {
   ...defineNetworkAndDiskParams(4000),
@@ -130,13 +142,11 @@ const permanentCrash: ChurnFault = {
   ],
 };
 
-const NETWORK_LIMITS = { loss: 0.3, duplicate: 0.6, latencyMs: 250 };
-
 /** Two types of message can misbehave in one run. */
 const listNetworkFaults = (nodes: readonly string[]) => [
-  ...listNetworkChurn({ from: nodes, atMost: (nodes.length - 1) / 2 }, [30, 400], 100),
-  createMessageTypeChurn(nodes, NETWORK_LIMITS, [100, 1000]),
-  createMessageTypeChurn(nodes, NETWORK_LIMITS, [100, 1000]),
+  ...listNetworkChurn({ from: nodes, atMost: (nodes.length - 1) / 2 }, faultModel, [30, 400], 100),
+  createMessageTypeChurn(nodes, faultModel, [100, 1000]),
+  createMessageTypeChurn(nodes, faultModel, [100, 1000]),
 ];
 
 /** The faults last until the end of the run, so these runs check only safety. */
@@ -162,7 +172,7 @@ const createRestartChurn = (nodes: readonly string[]) =>
     orphanedMessages,
   ]);
 
-const orphanedMessages = createOrphanedMessageChurn(NETWORK_LIMITS.latencyMs);
+const orphanedMessages = createOrphanedMessageChurn(faultModel.delay.maxMs);
 
 /** Restarts n1 before a proposal and again in the middle of it, so that both attempts start from its disk. */
 const forgetfulProposer: ChurnFault = {
@@ -356,6 +366,7 @@ export default defineGrader({
       headline: createViolationHeadlineGetter('One value is chosen for each key'),
     },
   }),
+  faultModel,
   churn: {
     // This interval fits exactly two crashes into the window, which leaves a majority.
     'random-crashes': {

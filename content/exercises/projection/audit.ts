@@ -43,6 +43,7 @@ export const PROJECTION_EXERCISE_RULES = {
 
 export class ProjectionRuleMonitor implements ExerciseRuleMonitor {
   readonly #report: ViolationReporter<ExerciseRuleName<typeof PROJECTION_EXERCISE_RULES>>;
+  readonly uncheckedRules = new Set(['the read model catches up']);
   readonly #queries = new Map<number, TraceEventOfKind<'invoke'>>();
   readonly #hasDiskLatency: boolean;
   #lastPosition = 0;
@@ -61,6 +62,7 @@ export class ProjectionRuleMonitor implements ExerciseRuleMonitor {
   ) {
     this.#report = report;
     this.#hasDiskLatency = hasDiskLatency;
+    if (hasDiskLatency) this.uncheckedRules.add('the log is polled');
   }
 
   onEvent(event: TraceEvent, world: LiveSimulationState<AuditedStates>): void {
@@ -120,6 +122,7 @@ export class ProjectionRuleMonitor implements ExerciseRuleMonitor {
         op,
       );
     const cutoffUs = at - MAX_PROJECTION_LAG_MS * US_PER_MS;
+    if (cutoffUs > this.#lastFaultAtUs) this.uncheckedRules.delete('the read model catches up');
     if (cutoffUs > this.#lastFaultAtUs && position < getLastLogPositionAt(cutoffUs))
       this.#report(
         'the read model catches up',

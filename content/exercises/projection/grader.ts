@@ -18,6 +18,7 @@ import {
   createPartitionChurn,
   createTriggeredCrashChurn,
 } from '../../../src/grader/churn.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
@@ -27,6 +28,17 @@ import {
 import { planCrashAndRestart, planNetworkPartition } from '../../../src/grader/scenario-helpers.ts';
 import { MAX_PROJECTION_LAG_MS, PROJECTION_EXERCISE_RULES, ProjectionRuleMonitor } from './audit.ts';
 import { accountLogProtocol, getLastLogPositionAt, PROJECTION_ACCOUNT_NAMES } from './log.ts';
+
+const FAULTY_STAGES = ['catch-up', 'own-writes', 'checkpoint'];
+const faultModel = {
+  roles: ['log'],
+  delay: { maxMs: 600 },
+  loss: { rate: 0.5, burstMs: 1800, stages: FAULTY_STAGES },
+  duplicate: { rate: 0.5 },
+  outage: { maxMs: 2000, untilMs: 2200, stages: FAULTY_STAGES },
+  crash: { downMs: [1, 300], stages: ['checkpoint'] },
+  presets: ['delays', 'churn', 'writer-churn', 'crash-churn'],
+} as const satisfies FaultModel;
 
 const params = {
   ...defineCallerParams(80, 'uniform:20:140'),
@@ -49,8 +61,8 @@ const CHURN: ChurnModel = {
   faults: [
     createPartitionChurn(['log'], [50, 800]),
     createOneWayCutChurn(['log'], [50, 800]),
-    createMessageChurn({ fault: 'loss', maxRate: 0.5 }, [100, 800]),
-    createMessageTypeChurn(['view', 'log'], { loss: 0.5, duplicate: 0.5, latencyMs: 600 }, [100, 800]),
+    createMessageChurn({ fault: 'loss', maxRate: faultModel.loss.rate }, [100, 800]),
+    createMessageTypeChurn(['view', 'log'], faultModel, [100, 800]),
   ],
 };
 
@@ -119,6 +131,7 @@ export default defineRuleMonitorGrader({
       faults: finalRestart,
     },
   },
+  faultModel,
   churn: {
     delays: { ...CHURN, faults: [] },
     churn: CHURN,

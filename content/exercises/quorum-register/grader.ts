@@ -17,6 +17,7 @@ import {
   listNetworkChurn,
 } from '../../../src/grader/churn.ts';
 import { defineGrader } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import {
   createMajorityAvailableProperty,
   linearizableStoreProperty,
@@ -41,6 +42,16 @@ import {
 } from '../../../src/grader/script.ts';
 import { KeyValuePutHistory } from '../../../src/grader/write-history.ts';
 import { uniqueVersionsProperty, versionReport } from './unique-versions.ts';
+
+const faultModel = {
+  roles: ['server'],
+  delay: { maxMs: 250 },
+  loss: { rate: 0.3, burstMs: 1000 },
+  duplicate: { rate: 0.6 },
+  outage: { maxMs: 1000 },
+  crash: { downMs: [1, 300], stages: ['restarts'] },
+  presets: ['churn', 'writer-churn', 'restart-churn'],
+} as const satisfies FaultModel;
 
 const params = {
   ...defineNetworkAndDiskParams(2500),
@@ -127,8 +138,8 @@ const linearizableRegister: CorrectnessProperty<unknown> = {
 const unevenNetwork = { latency: 'mix:0.6*uniform:1:5+0.4*uniform:50:250', think: 30 };
 
 const networkFaults = [
-  ...listNetworkChurn({ from: NODES, atMost: 2 }, [10, 200], 100),
-  createMessageTypeChurn(NODES, { loss: 0.3, duplicate: 0.6, latencyMs: 250 }, [100, 600]),
+  ...listNetworkChurn({ from: NODES, atMost: 2 }, faultModel, [10, 200], 100),
+  createMessageTypeChurn(NODES, faultModel, [100, 600]),
 ];
 
 /** The faults end early enough for a later request to start and time out. */
@@ -282,6 +293,7 @@ export default defineGrader({
       headline: createViolationHeadlineGetter('Five replicas behave like a single copy'),
     },
   }),
+  faultModel,
   churn: {
     churn: createChurn(networkFaults),
     'writer-churn': createChurn(networkFaults),

@@ -17,6 +17,7 @@ import {
 import {
   createLeaderOutageChurn,
   ELECTION_CHURN,
+  ELECTION_FAULT_MODEL,
   LONG_TAIL_LATENCY,
   MESSAGE_TYPE_CHURN,
   SERVERS,
@@ -41,9 +42,9 @@ const NETWORK_FAULTS = [
   createPartitionChurn(ANY_MINORITY, [300, 1500]),
   createOneWayCutChurn(['@leader'], [300, 1000]),
   createLeaderOutageChurn('pause', [600, 1500]),
-  createMessageChurn({ fault: 'loss', maxRate: 0.3 }, [300, 2000]),
+  createMessageChurn({ fault: 'loss', maxRate: ELECTION_FAULT_MODEL.loss.rate }, [300, 2000]),
   createMessageChurn({ fault: 'duplicate', maxRate: 0.2 }, [300, 2000]),
-  createMessageChurn({ fault: 'reorder', maxRate: 0.3, byMs: 2200 }, [300, 2000]),
+  createMessageChurn({ fault: 'reorder', maxRate: 0.3, byMs: ELECTION_FAULT_MODEL.delay.maxMs }, [300, 2000]),
   MESSAGE_TYPE_CHURN,
 ];
 
@@ -162,7 +163,10 @@ export const churn: Readonly<Record<string, ChurnModel>> = {
       createCrashChurn(SERVERS, [5, 100]),
       createCrashChurn(ANY_MINORITY, [1000, 2500]),
       createPartitionChurn(['@leader', '@follower'], [800, 2500]),
-      createMessageChurn({ fault: 'reorder', maxRate: 0.3, byMs: 2200 }, [300, 2000]),
+      createMessageChurn(
+        { fault: 'reorder', maxRate: 0.3, byMs: ELECTION_FAULT_MODEL.delay.maxMs },
+        [300, 2000],
+      ),
       createTriggeredCrashChurn(['@sender'], [1, 300]),
       MESSAGE_TYPE_CHURN,
     ],

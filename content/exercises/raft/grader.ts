@@ -1,7 +1,13 @@
 import { CLIENT_MESSAGE_STYLES, createRetryingClient } from '@quorum/sim';
 import { stateMachineSafetyProperty } from '../../../src/grader/applied-entries.ts';
-import { electionFaultTargets, getElectionHeadline, hasLowLatency } from '../../../src/grader/elections.ts';
+import {
+  ELECTION_FAULT_MODEL,
+  electionFaultTargets,
+  getElectionHeadline,
+  hasLowLatency,
+} from '../../../src/grader/elections.ts';
 import { defineGrader, defineScenarioWithSubmission } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import {
   answersAfterFaultsProperty,
   createBoundedDiskProperty,
@@ -18,6 +24,13 @@ import { raftDiagnoser } from './diagnosis.ts';
 import { params, type RaftExerciseParams } from './params.ts';
 import { presets } from './presets.ts';
 import { majorityWriteProperty } from './properties.ts';
+
+const faultModel = {
+  ...ELECTION_FAULT_MODEL,
+  // The replication stage has a log but does not persist it yet.
+  crash: { ...ELECTION_FAULT_MODEL.crash, stages: ['election', 'persistence', 'figure-8', 'snapshots'] },
+  presets: ['election-churn', 'network-churn', 'repair-churn', 'crash-churn', 'snapshot-churn'],
+} as const satisfies FaultModel;
 
 const clientProtocol = createRetryingClient<RaftExerciseParams>({
   servers: (ctx) => ctx.nodesWithRole('server'),
@@ -100,6 +113,7 @@ export default defineGrader({
       headline: getElectionHeadline,
     },
   }),
+  faultModel,
   churn,
   faultyStageDiagnoser: raftDiagnoser,
   nodeReport: logReport,

@@ -86,7 +86,7 @@ export class RateLimiterRuleMonitor implements ExerciseRuleMonitor {
   }
 
   onEvent(event: TraceEvent): void {
-    if (event.kind === 'fault')
+    if (event.kind === 'fault' && event.fault !== 'message-policy')
       this.#sharedFromUs = event.fault === 'heal' ? event.at + RECOVERY_US : Infinity;
     else if (event.kind === 'return') this.#checkResponse(event);
     else if (event.kind === 'invoke') {

@@ -8,6 +8,7 @@ import {
 } from '@quorum/sim';
 import lessonScenario from '../../../scenarios/rate-limiter/scenario.ts';
 import { type ChurnModel, createOneWayCutChurn, createPartitionChurn } from '../../../src/grader/churn.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
@@ -22,6 +23,13 @@ import {
   RateLimiterRuleMonitor,
   RESPONSE_DEADLINE_MS,
 } from './audit.ts';
+
+const faultModel = {
+  roles: ['server'],
+  delay: { maxMs: 5, untilMs: 4000, stages: ['shared', 'outage'] },
+  outage: { maxMs: 1000, stages: ['outage'] },
+  presets: ['cluster', 'partition-churn'],
+} as const satisfies FaultModel;
 
 const params = {
   ...defineCallerParams(50, 'exp:25'),
@@ -91,6 +99,7 @@ export default defineRuleMonitorGrader({
       settings: { ...CLUSTER, requests: 80 },
     },
   },
+  faultModel,
   churn: {
     churn: RANDOM_TRAFFIC,
     costs: RANDOM_TRAFFIC,

@@ -1,5 +1,4 @@
 import {
-  addTraceNote,
   createScenarioEventHelpers,
   type NodeContext,
   type Protocol,
@@ -14,7 +13,6 @@ import { z } from 'zod';
 import { withMessageValidation } from '../../../src/grader/service.ts';
 
 export const FAULTS_END_MS = 3000;
-const MAX_DELAY_MS = 800;
 const KEY_PREFIX = 'log/';
 
 const getSchema = z.object({
@@ -34,7 +32,7 @@ type BucketResponse = z.infer<typeof getSchema> & {
   body?: LogEntry;
 };
 type BucketMessage = GetCall | PutCall | BucketResponse;
-type BucketTimer = 'finishUpload' | 'sendResponse';
+type BucketTimer = 'finishUpload';
 type BucketEffect = ProtocolEffect<BucketMessage, BucketTimer>;
 type BucketContext = NodeContext<{ readonly unreliable: boolean }>;
 
@@ -43,8 +41,8 @@ interface Bucket {
   readonly entries: Map<number, LogEntry>;
   readonly initialEntryCount: number;
   readonly uploads: Set<PutCall>;
-  /** This run's probability of each fault for each message type, which is drawn when it is first needed. */
-  readonly faultRates: Record<string, number>;
+  /** This run's probability of a 500 for each type of call, which is drawn when it is first needed. */
+  readonly errorRates: Record<string, number>;
 }
 
 export type WriteEventData = {
@@ -60,46 +58,24 @@ export const formatEntry = ({ token, value }: LogEntry): string => `${token}=${v
 const getPosition = (key: string): number => Number(key.slice(KEY_PREFIX.length));
 
 /** Half of the rates are zero, because one kind of fault can hide a bug that another would expose. */
-function isFaultInjected(
-  { faultRates }: Bucket,
-  ctx: BucketContext,
-  fault: 'loss' | 'delay' | 'error',
-  { type }: BucketMessage,
-): boolean {
+function isErrorInjected({ errorRates }: Bucket, ctx: BucketContext, { type }: GetCall | PutCall): boolean {
   if (!ctx.params.unreliable || ctx.uptimeUs >= FAULTS_END_MS * US_PER_MS) return false;
-  const name = `${fault} of ${type}`;
-  faultRates[name] ??= pickRandomElement(ctx, [0, 0, 0.1, fault === 'delay' ? 0.8 : 0.4]);
-  return ctx.random() < faultRates[name];
+  errorRates[type] ??= pickRandomElement(ctx, [0, 0, 0, 0.1, 0.4, 0.8]);
+  return ctx.random() < errorRates[type];
 }
 
-/** A short delay makes a response stale before the writer times out, and a long one outlasts the timeout. */
-const drawDelayUs = (ctx: BucketContext): number =>
-  ctx.randomInt(30, pickRandomElement(ctx, [150, 150, MAX_DELAY_MS])) * US_PER_MS;
-
-const sendResponse = (to: string, response: BucketResponse): BucketEffect =>
+const respond = (to: string, response: BucketResponse): BucketEffect =>
   send(to, response, response.body ? `${response.key}: ${formatEntry(response.body)}` : response.key);
-
-const loseMessage = ({ type, key }: BucketMessage, direction: string): BucketEffect =>
-  addTraceNote(`loses the ${type} for ${key} ${direction}`);
-
-function respond(bucket: Bucket, ctx: BucketContext, to: string, response: BucketResponse): BucketEffect[] {
-  if (isFaultInjected(bucket, ctx, 'loss', response)) return [loseMessage(response, `on its way to ${to}`)];
-  if (!isFaultInjected(bucket, ctx, 'delay', response)) return [sendResponse(to, response)];
-  return [
-    addTraceNote(`delays the ${response.type} for ${response.key} on its way to ${to}`),
-    scheduleUncancelableTimer('sendResponse', drawDelayUs(ctx), { to, response }),
-  ];
-}
 
 /** The condition is checked when the upload finishes, so the first upload to finish wins. */
 function finishUpload(bucket: Bucket, ctx: BucketContext, by: string, call: PutCall): BucketEffect[] {
   const { id, key, body: entry, ifNoneMatch } = call;
-  const respondWith = (type: BucketResponse['type']) => respond(bucket, ctx, by, { type, id, key });
+  const respondWith = (type: BucketResponse['type']) => [respond(by, { type, id, key })];
   const position = getPosition(key);
   const replaced = bucket.entries.get(position);
   bucket.uploads.delete(call);
   if (ifNoneMatch && replaced) return respondWith('PreconditionFailed');
-  const isError = isFaultInjected(bucket, ctx, 'error', call);
+  const isError = isErrorInjected(bucket, ctx, call);
   if (isError && ctx.random() < 0.5) return respondWith('InternalError');
   bucket.entries.set(position, entry);
   return [
@@ -121,44 +97,33 @@ const protocol: Protocol<Bucket, BucketMessage, BucketTimer, BucketContext['para
     const entries = new Map<number, LogEntry>();
     for (let position = 1; position <= initialEntryCount; position++)
       entries.set(position, { token: `old${position}`, value: ctx.randomInt(0, 2) });
-    return [{ entries, initialEntryCount, uploads: new Set(), faultRates: {} }];
+    return [{ entries, initialEntryCount, uploads: new Set(), errorRates: {} }];
   },
   onMessage: {
     Get(bucket, call, by, ctx) {
-      if (isFaultInjected(bucket, ctx, 'loss', call)) return [bucket, loseMessage(call, `from ${by}`)];
       const { id, key } = call;
-      if (isFaultInjected(bucket, ctx, 'error', call))
-        return [bucket, ...respond(bucket, ctx, by, { type: 'InternalError', id, key })];
+      if (isErrorInjected(bucket, ctx, call))
+        return [bucket, respond(by, { type: 'InternalError', id, key })];
       const body = bucket.entries.get(getPosition(key));
       const response: BucketResponse = body
         ? { type: 'Found', id, key, body }
         : { type: 'NotFound', id, key };
-      return [bucket, ...respond(bucket, ctx, by, response)];
+      return [bucket, respond(by, response)];
     },
     Put(bucket, call, by, ctx) {
-      if (isFaultInjected(bucket, ctx, 'loss', call)) return [bucket, loseMessage(call, `from ${by}`)];
       const { id, key, ifNoneMatch } = call;
       const isOverlapping = [...bucket.uploads].some((upload) => upload.key === key);
       if (ifNoneMatch && isOverlapping && ctx.random() < 0.5)
-        return [bucket, ...respond(bucket, ctx, by, { type: 'Conflict', id, key })];
+        return [bucket, respond(by, { type: 'Conflict', id, key })];
       bucket.uploads.add(call);
-      const isDelayed = isFaultInjected(bucket, ctx, 'delay', call);
-      const uploadUs = isDelayed ? drawDelayUs(ctx) : ctx.randomInt(5, 25) * US_PER_MS;
-      return [
-        bucket,
-        ...(isDelayed ? [addTraceNote(`delays the Put for ${key} from ${by}`)] : []),
-        scheduleUncancelableTimer('finishUpload', uploadUs, { by, call }),
-      ];
+      const uploadUs = ctx.randomInt(5, 25) * US_PER_MS;
+      return [bucket, scheduleUncancelableTimer('finishUpload', uploadUs, { by, call })];
     },
   },
   onTimer: {
     finishUpload(bucket, ctx, data) {
       const { by, call } = data as { by: string; call: PutCall };
       return [bucket, ...finishUpload(bucket, ctx, by, call)];
-    },
-    sendResponse(bucket, _ctx, data) {
-      const { to, response } = data as { to: string; response: BucketResponse };
-      return [bucket, sendResponse(to, response)];
     },
   },
 };

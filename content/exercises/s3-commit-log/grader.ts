@@ -10,6 +10,7 @@ import {
 } from '@quorum/sim';
 import lessonScenario from '../../../scenarios/s3/scenario.ts';
 import { type ChurnModel, createCrashChurn } from '../../../src/grader/churn.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
@@ -19,6 +20,25 @@ import {
 import { createNumberedActors, planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
 import { COMMIT_LOG_RULES, CommitLogRuleMonitor, REPLY_DEADLINE_MS } from './audit.ts';
 import { bucketProtocol, FAULTS_END_MS } from './bucket.ts';
+
+const UNRELIABLE_PERIOD = { untilMs: FAULTS_END_MS, stages: ['unknown', 'retry'] };
+const faultModel = {
+  roles: ['s3'],
+  delay: { maxMs: 800, ...UNRELIABLE_PERIOD },
+  loss: { rate: 1, burstMs: FAULTS_END_MS, ...UNRELIABLE_PERIOD },
+  crash: { downMs: [1, 300], stages: ['retry'] },
+  presets: [
+    'slow',
+    'slow-retries',
+    'small-unreliable',
+    'unreliable',
+    'unreliable-retries',
+    'early-crashes',
+    'crashes',
+  ],
+  focusByPreset: { slow: 'delay', 'slow-retries': 'delay', 'early-crashes': 'crash' },
+  isInEveryRun: true,
+} as const satisfies FaultModel;
 
 const WRITERS = ['w1', 'w2', 'w3'];
 /** Every earlier request is past its deadline by then, so the restart cannot excuse a missing reply. */
@@ -40,7 +60,7 @@ const params = {
   retries: fractionParam('fraction of appends that reuse an earlier token'),
   lateRetries: fractionParam('fraction of retries whose token can be of any age', 0.5),
   unreliable: booleanParam({
-    description: 'whether calls to S3 are lost, delayed or failed',
+    description: 'whether calls to S3 can fail with a 500',
     default: false,
   }),
   latency: latencyParam('uniform:2:10'),
@@ -79,7 +99,7 @@ const CHURN: ChurnModel = {
     gap: ['uniform:1:20', 'uniform:1:60', 'uniform:50:100', 'mix:0.6*uniform:0.1:4+0.4*uniform:60:100'],
     values: [1, 2, 100],
   },
-  windowMs: [0, 2000],
+  windowMs: [0, FAULTS_END_MS],
   intervalMs: [20, 200],
   faults: [],
 };
@@ -128,6 +148,17 @@ export default defineRuleMonitorGrader({
       settings: { unreliable: true },
       faults: FINAL_RESTART,
     },
+    slow: {
+      title: 'Slow calls',
+      description: 'Responses are out of date by the time that they arrive.',
+      faults: FINAL_RESTART,
+    },
+    'slow-retries': {
+      title: 'Retries and slow calls',
+      description: 'A retry overtakes the calls of the original append.',
+      settings: { retries: 1, lateRetries: 0 },
+      faults: FINAL_RESTART,
+    },
     'small-retries': {
       title: 'A client retries',
       description: 'One append is sent several times.',
@@ -149,7 +180,7 @@ export default defineRuleMonitorGrader({
     'early-crashes': {
       title: 'Writers restart early',
       description: 'Writers restart while their first calls to S3 are in flight.',
-      settings: { unreliable: true, retries: 0.2 },
+      settings: { retries: 0.2 },
       faults: FINAL_RESTART,
     },
     crashes: {
@@ -159,9 +190,12 @@ export default defineRuleMonitorGrader({
       faults: FINAL_RESTART,
     },
   },
+  faultModel,
   churn: {
     'small-race': SMALL_CHURN,
     race: CHURN,
+    slow: CHURN,
+    'slow-retries': CHURN,
     'small-unreliable': SMALL_CHURN,
     unreliable: CHURN,
     'small-retries': SMALL_CHURN,
@@ -190,10 +224,17 @@ export default defineRuleMonitorGrader({
   // Each stage begins with small runs, so that a common bug is shown in a diagram that is easy to read.
   stages: {
     append: ['calm', ...repeat('small-race', 9), ...repeat('race', 15)],
-    unknown: [...repeat('small-unreliable', 12), ...repeat('unreliable', 24)],
+    unknown: [...repeat('small-unreliable', 12), ...repeat('unreliable', 18), ...repeat('slow', 18)],
     retry: [
       ...repeat('small-retries', 4),
-      ...['retries', 'unreliable-retries', 'early-crashes', 'crashes'].flatMap((name) => repeat(name, 8)),
+      ...[
+        'retries',
+        'unreliable-retries',
+        'early-crashes',
+        'crashes',
+        'slow-retries',
+        'early-crashes',
+      ].flatMap((name) => repeat(name, 8)),
     ],
   },
   presentation: {

@@ -96,7 +96,8 @@ export class SagaRuleMonitor implements ExerciseRuleMonitor {
       this.#hasOrchestratorCrashed = true;
     if (event.kind === 'fault') this.#couldLoseReplies = true;
     // The last restart must not get the chance to rescue an order that was stuck.
-    if (event.kind === 'fault' && event.at === FINAL_RESTART_AT_MS * US_PER_MS) this.onEnd(world);
+    if (event.kind === 'fault' && event.at === FINAL_RESTART_AT_MS * US_PER_MS && this.hasRecovered(world))
+      this.onEnd(world);
     if (event.kind === 'invoke') this.#orders.set(event.key, event);
     if (event.kind === 'return' && event.outcome !== 'unknown') this.#checkReply(event);
     if (event.kind !== 'note' || !SAGA_SERVICES.some((id) => id === event.node)) return;
@@ -106,9 +107,12 @@ export class SagaRuleMonitor implements ExerciseRuleMonitor {
     for (const entry of ledger.entries.slice(seenEntryCount)) this.#checkLedgerEntry(entry, event.node);
   }
 
-  onEnd(world: LiveSimulationState<AuditedStates>): void {
+  hasRecovered(world: LiveSimulationState<AuditedStates>): boolean {
     const services = world.actors.filter(({ role }) => role === 'service');
-    if (this.#stablePeriod.getStableSinceUs(world, services) === undefined) return;
+    return this.#stablePeriod.getStableSinceUs(world, services) !== undefined;
+  }
+
+  onEnd(world: LiveSimulationState<AuditedStates>): void {
     for (const [saga, { op }] of this.#orders) {
       const stepsInEffect = this.#listStepsInEffect(saga);
       if (stepsInEffect.length > 0 && stepsInEffect.length < SAGA_STEPS.length)

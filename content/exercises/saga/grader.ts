@@ -11,6 +11,7 @@ import {
   createPartitionChurn,
   createTriggeredCrashChurn,
 } from '../../../src/grader/churn.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
@@ -20,6 +21,17 @@ import {
 import { planCrashAndRestart } from '../../../src/grader/scenario-helpers.ts';
 import { FINAL_RESTART_AT_MS, SAGA_EXERCISE_RULES, SagaRuleMonitor } from './audit.ts';
 import { sagaServiceProtocol } from './service.ts';
+
+const FAULTY_STAGES = ['retry', 'recover'];
+const faultModel = {
+  roles: ['service'],
+  delay: { maxMs: 250, stages: FAULTY_STAGES },
+  loss: { rate: 0.4, burstMs: 3000, untilMs: 3500, stages: FAULTY_STAGES },
+  duplicate: { rate: 0.5, stages: FAULTY_STAGES },
+  outage: { maxMs: 3000, untilMs: 3500, stages: FAULTY_STAGES },
+  crash: { downMs: [1, 1000], stages: ['recover'] },
+  presets: ['churn', 'crash-churn'],
+} as const satisfies FaultModel;
 
 const { refuse, items, lock, work, latency, loss, duplicate } = params;
 /**
@@ -48,13 +60,9 @@ const NETWORK_CHURN: ChurnModel = {
     createCrashChurn(ANY_SERVICE, [5, 1500]),
     createPartitionChurn(ANY_SERVICE, [50, 1500]),
     createOneWayCutChurn(ANY_SERVICE, [50, 1500]),
-    createMessageChurn({ fault: 'loss', maxRate: 0.4 }, [100, 1500]),
-    createMessageChurn({ fault: 'duplicate', maxRate: 0.5 }, [100, 1500]),
-    createMessageTypeChurn(
-      ['saga', ...SAGA_SERVICES],
-      { loss: 0.4, duplicate: 0.5, latencyMs: 250 },
-      [200, 1500],
-    ),
+    createMessageChurn({ fault: 'loss', maxRate: faultModel.loss.rate }, [100, 1500]),
+    createMessageChurn({ fault: 'duplicate', maxRate: faultModel.duplicate.rate }, [100, 1500]),
+    createMessageTypeChurn(['saga', ...SAGA_SERVICES], faultModel, [200, 1500]),
   ],
 };
 /** A short downtime lets the responses to commands from before the crash reach the restarted orchestrator. */
@@ -163,6 +171,7 @@ export default defineRuleMonitorGrader({
       faults: finalRestart,
     },
   },
+  faultModel,
   churn: {
     orders: { ...NETWORK_CHURN, params: ORDER_PARAMS, faults: [] },
     churn: NETWORK_CHURN,

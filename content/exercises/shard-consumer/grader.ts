@@ -10,6 +10,7 @@ import {
   createPauseChurn,
 } from '../../../src/grader/churn.ts';
 import { defineGrader } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import {
   createExerciseNetwork,
   createNumberedActors,
@@ -26,6 +27,17 @@ import {
   parentShardsFirstProperty,
 } from './properties.ts';
 import { RESHARDINGS, shardServiceRoles } from './services.ts';
+
+const FAULTY_STAGES = ['failover', 'resharding'];
+const faultModel = {
+  roles: ['leases', 'stream', 'sink'],
+  delay: { maxMs: 15 },
+  loss: { rate: 0.3, burstMs: 1500, stages: FAULTY_STAGES },
+  outage: { maxMs: 2500, roles: ['leases', 'sink'], stages: FAULTY_STAGES },
+  crash: { downMs: [1, 2500], stages: FAULTY_STAGES },
+  presets: ['churn', 'split-churn', 'merge-churn', 'losses', 'split-losses'],
+  focusByPreset: { losses: 'loss', 'split-losses': 'loss' },
+} as const satisfies FaultModel;
 
 const params = {
   ...defineNetworkAndDiskParams(10_500, 'fixed:0'),
@@ -67,7 +79,7 @@ const createChurn = (untilMs: number): ChurnModel => ({
     createPauseChurn({ from: WORKERS, atMost: 2 }, [100, 2500]),
     leaseTablePartition,
     createOneWayCutChurn({ from: WORKERS, atMost: 1 }, [100, 1500]),
-    createMessageChurn({ fault: 'loss', maxRate: 0.3 }, [200, 1500]),
+    createMessageChurn({ fault: 'loss', maxRate: faultModel.loss.rate }, [200, 1500]),
   ],
 });
 
@@ -149,6 +161,12 @@ export default defineGrader({
         description: CHURN_DESCRIPTION,
         settings: { resharding: 'merge' },
       },
+      losses: { title: 'Some types of messages are lost', description: CHURN_DESCRIPTION },
+      'split-losses': {
+        title: 'A shard split while some types of messages are lost',
+        description: CHURN_DESCRIPTION,
+        settings: { resharding: 'split' },
+      },
       churn: { title: 'Random faults', description: CHURN_DESCRIPTION },
       'split-churn': {
         title: 'A shard split with random faults',
@@ -197,7 +215,14 @@ export default defineGrader({
     },
   }),
   // The faults end sooner in a split, because the children cannot start until the parent has caught up.
-  churn: { churn: createChurn(4500), 'split-churn': createChurn(3500), 'merge-churn': createChurn(3500) },
+  faultModel,
+  churn: {
+    losses: createChurn(4500),
+    'split-losses': { ...createChurn(3500), faults: [] },
+    churn: createChurn(4500),
+    'split-churn': createChurn(3500),
+    'merge-churn': createChurn(3500),
+  },
   stages: {
     leases: {
       presets: ['calm'],
@@ -216,6 +241,7 @@ export default defineGrader({
         'owner-freezes',
         'deploy',
         ...Array<string>(10).fill('churn'),
+        ...Array<string>(4).fill('losses'),
       ],
       requiredProperties: ['reprocessing is bounded'],
     },
@@ -227,6 +253,7 @@ export default defineGrader({
         'merge',
         ...Array<string>(5).fill('split-churn'),
         ...Array<string>(3).fill('merge-churn'),
+        ...Array<string>(4).fill('split-losses'),
       ],
       requiredProperties: ['parent shards are processed first'],
     },

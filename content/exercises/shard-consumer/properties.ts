@@ -39,6 +39,7 @@ interface ShardObserver {
   onLeaseWrite?(before: KclLease, after: KclLease, view: StreamGroundTruth): ViolationMessage;
   onFault?(fault: TraceEventOfKind<'fault'>): void;
   onEnd?(view: StreamGroundTruth): ViolationMessage;
+  readonly wasChecked?: () => boolean;
 }
 
 function createShardMonitor(observer: ShardObserver): PropertyMonitor<ShardServiceStates> {
@@ -68,6 +69,7 @@ function createShardMonitor(observer: ShardObserver): PropertyMonitor<ShardServi
       const [oldRow, newRow] = [before.rows[i], after.rows[i]];
       return oldRow && newRow && observer.onLeaseWrite?.(oldRow, newRow, createView(world));
     },
+    wasChecked: observer.wasChecked,
     end: (world) => observer.onEnd?.(createView(world)),
   };
 }
@@ -176,17 +178,21 @@ export const boundedReprocessingProperty = defineSafetyProperty(
   () => {
     const countedRecords: { shard: string; seq: number }[] = [];
     let isLossy = false;
+    let lossyUntilUs = 0;
     let isPartitioned = false;
     return {
       onFault(event) {
         if (event.fault === 'loss') isLossy = event.rate > 0;
+        if (event.fault === 'message-policy' && event.effect === 'loss')
+          lossyUntilUs = Math.max(lossyUntilUs, event.at + event.durationMs * 1000);
         if (['partition', 'cut', 'heal'].includes(event.fault)) isPartitioned = event.fault !== 'heal';
       },
       onProcess(worker, shard, { seq }, view) {
         const row = findLeaseRow(shard, view);
         const processedSeq = view.getProcessedSeq(shard);
         if (seq > processedSeq) {
-          if (!isLossy && !isPartitioned) countedRecords.push({ shard, seq });
+          if (!isLossy && !isPartitioned && view.world.now >= lossyUntilUs)
+            countedRecords.push({ shard, seq });
           return undefined;
         }
         const repeated = countedRecords.filter((record) => record.shard === shard && record.seq >= seq);
@@ -219,7 +225,9 @@ export const allRecordsReachSinkProperty: CorrectnessProperty<unknown, ShardServ
     'As long as one worker is up, the sink has every record within 5 s of the last record and the last fault.',
   monitor() {
     const stablePeriod = new FaultFreePeriodTracker();
+    let wasChecked = false;
     return createShardMonitor({
+      wasChecked: () => wasChecked,
       onFault: (fault) => stablePeriod.observe(fault),
       onEnd(view) {
         const { world, shards, getProcessedSeq } = view;
@@ -231,6 +239,7 @@ export const allRecordsReachSinkProperty: CorrectnessProperty<unknown, ShardServ
           world.now < Math.max(sinceUs, LAST_RECORD_AT_MS * 1000) + CATCH_UP_US
         )
           return undefined;
+        wasChecked = true;
         const [shard, laggingShard] =
           [...shards].find(([id, { records }]) => getProcessedSeq(id) < records.length) ?? [];
         if (!shard || !laggingShard) return undefined;

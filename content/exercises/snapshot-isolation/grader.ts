@@ -9,6 +9,7 @@ import {
 } from '@quorum/sim';
 import { type ChurnModel, createCrashChurn, createTriggeredCrashChurn } from '../../../src/grader/churn.ts';
 import { defineGrader } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import {
   createExerciseNetwork,
   createNumberedActors,
@@ -27,6 +28,12 @@ import {
   type Workload,
 } from './client.ts';
 import { PROPERTIES_BY_STAGE } from './properties.ts';
+
+const faultModel = {
+  roles: ['client'],
+  crash: { downMs: [1, 30], stages: ['durable'] },
+  presets: ['crash-churn'],
+} as const satisfies FaultModel;
 
 /** The clients need about a second if nothing waits, which leaves time to notice a request that is never answered. */
 const RUN_DURATION_MS = 4000;
@@ -210,6 +217,7 @@ export default defineGrader({
     },
   }),
   getLookBackMs: () => 150,
+  faultModel,
   churn: {
     ...Object.fromEntries(LEVELS.map((level) => [getPresetName(level, 'random'), WORKLOAD_CHURN])),
     'crash-churn': CRASH_CHURN,

@@ -1,4 +1,5 @@
 import lessonScenario from '../../../scenarios/timeout-retry/scenario.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import { createOpenLoopCallers, defineCallerParams } from '../../../src/grader/patterns/callers.ts';
 import {
@@ -10,12 +11,18 @@ import {
 import { createFixedLatencyNetwork } from '../../../src/grader/patterns/request-tracker.ts';
 import { RETRY_EXERCISE_RULES, RetryRuleMonitor } from './audit.ts';
 
+const faultModel = {
+  roles: ['dependency'],
+  service: { maxCallMs: 68, silenceRate: 1 },
+  presets: [],
+} as const satisfies FaultModel;
+
 /** A result does not say which attempt it belongs to, so results are never late or duplicated. */
 const CHURN_PARAMS = {
   gap: ['uniform:15:65', 'exp:10', 'exp:40', 'mix:0.9*uniform:0.1:4+0.1*uniform:100:400'],
-  service: ['uniform:1:5', 'uniform:20:60', 'uniform:1:68'],
+  service: ['uniform:1:5', 'uniform:20:60', `uniform:1:${faultModel.service.maxCallMs}`],
   errors: [0.2, 0.5, 1],
-  hangs: [0, 0.3, 1],
+  hangs: [0, 0.3, faultModel.service.silenceRate],
   invalid: [0, 0.2, 0.6],
 };
 
@@ -55,6 +62,7 @@ export default defineRuleMonitorGrader({
       settings: { requests: 100 },
     },
   },
+  faultModel,
   churn: {
     'short-churn': createDependencyChurn({ ...CHURN_PARAMS, flapping: [0, 100, 300] }),
     churn: createDependencyChurn({ ...CHURN_PARAMS, flapping: [100, 400, 1200] }),

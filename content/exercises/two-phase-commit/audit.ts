@@ -77,8 +77,11 @@ export class CommitRuleMonitor implements ExerciseRuleMonitor {
     if (transaction) this.#checkAction(transaction, act.node, act.action, event.at);
   }
 
+  hasRecovered(world: LiveSimulationState<SubmissionStates>): boolean {
+    return this.#stablePeriod.getStableSinceUs(world) !== undefined;
+  }
+
   onEnd(world: LiveSimulationState<SubmissionStates>): void {
-    if (this.#stablePeriod.getStableSinceUs(world) === undefined) return;
     for (const { id, request, inDoubtParticipants } of this.#transactions.values())
       if (inDoubtParticipants.size > 0)
         this.#report(

@@ -10,6 +10,7 @@ import {
   createPartitionChurn,
   createTriggeredCrashChurn,
 } from '../../../src/grader/churn.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import { defineRuleMonitorGrader } from '../../../src/grader/patterns/audit.ts';
 import {
   createLowLatencyCallerNetwork,
@@ -23,6 +24,17 @@ import {
 } from '../../../src/grader/scenario-helpers.ts';
 import { COMMIT_EXERCISE_RULES, CommitRuleMonitor, RESPONSE_DEADLINE_MS } from './audit.ts';
 import { PARTICIPANTS, participantProtocol } from './participant.ts';
+
+const FAULTY_STAGES = ['timeout', 'recover', 'forget'];
+const faultModel = {
+  roles: ['participant'],
+  delay: { maxMs: 250, stages: FAULTY_STAGES },
+  loss: { rate: 0.4, burstMs: 3000, untilMs: 3500, stages: FAULTY_STAGES },
+  duplicate: { rate: 0.5, stages: FAULTY_STAGES },
+  outage: { maxMs: 3000, untilMs: 3500, stages: FAULTY_STAGES },
+  crash: { downMs: [1, 1000], stages: ['recover', 'forget'] },
+  presets: ['churn', 'crash-churn', 'long-churn'],
+} as const satisfies FaultModel;
 
 /**
  * This leaves thirty attempts at the slowest permitted rate after the last crash, so that a streak of bad luck
@@ -53,13 +65,9 @@ const NETWORK_CHURN: ChurnModel = {
     createCrashChurn(ANY_PARTICIPANT, [5, 600]),
     createPartitionChurn(ANY_PARTICIPANT, [20, 600]),
     createOneWayCutChurn(ANY_PARTICIPANT, [20, 600]),
-    createMessageChurn({ fault: 'loss', maxRate: 0.4 }, [100, 1000]),
-    createMessageChurn({ fault: 'duplicate', maxRate: 0.5 }, [100, 1000]),
-    createMessageTypeChurn(
-      [COORDINATOR_NODE_ID, ...PARTICIPANTS],
-      { loss: 0.4, duplicate: 0.5, latencyMs: 250 },
-      [200, 1000],
-    ),
+    createMessageChurn({ fault: 'loss', maxRate: faultModel.loss.rate }, [100, 1000]),
+    createMessageChurn({ fault: 'duplicate', maxRate: faultModel.duplicate.rate }, [100, 1000]),
+    createMessageTypeChurn([COORDINATOR_NODE_ID, ...PARTICIPANTS], faultModel, [200, 1000]),
   ],
 };
 /** A short downtime lets the responses to messages from before the crash reach the restarted coordinator. */
@@ -180,11 +188,15 @@ export default defineRuleMonitorGrader({
       description: 'Twenty transactions run while any node may crash and other faults occur.',
     },
   },
+  faultModel,
   churn: {
     concurrent: { ...NETWORK_CHURN, params: WORKLOAD_PARAMS, faults: [] },
     churn: addLongOutages(NETWORK_CHURN),
     'crash-churn': addLongOutages(CRASH_CHURN),
-    'long-churn': { ...CRASH_CHURN, params: { requests: [20], gap: ['uniform:1:30', 'uniform:10:150'] } },
+    'long-churn': {
+      ...CRASH_CHURN,
+      params: { requests: [20], noRate: [0, 0, 0.1], gap: ['uniform:1:30', 'uniform:10:150'] },
+    },
   },
   roles: {
     participant: participantProtocol,

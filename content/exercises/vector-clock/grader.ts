@@ -22,6 +22,7 @@ import {
   listNetworkChurn,
 } from '../../../src/grader/churn.ts';
 import { defineGrader } from '../../../src/grader/exercise.ts';
+import type { FaultModel } from '../../../src/grader/fault-model.ts';
 import {
   createFixedClientLatencyNetwork,
   createViolationHeadlineGetter,
@@ -33,6 +34,16 @@ import {
   planRollingReboots,
 } from '../../../src/grader/scenario-helpers.ts';
 import { callAndWait, createScriptedClient } from '../../../src/grader/script.ts';
+
+const faultModel = {
+  roles: ['server'],
+  delay: { maxMs: 200 },
+  loss: { rate: 0.3, burstMs: 1500 },
+  duplicate: { rate: 0.6 },
+  outage: { maxMs: 1500 },
+  crash: { downMs: [1, 150], stages: ['restarts'] },
+  presets: ['churn', 'restart-churn', 'slow-disk-churn'],
+} as const satisfies FaultModel;
 
 const NODES = ['a', 'b', 'c'];
 /** This many characters fit three counters in any format, but not a list of all events. */
@@ -137,8 +148,8 @@ const defineComparisonProperty = (
 });
 
 const networkFaults = [
-  ...listNetworkChurn({ from: NODES, atMost: 1 }, [20, 400]),
-  createMessageTypeChurn(NODES, { loss: 0.3, duplicate: 0.6, latencyMs: 200 }, [20, 400]),
+  ...listNetworkChurn({ from: NODES, atMost: 1 }, faultModel, [20, 400]),
+  createMessageTypeChurn(NODES, faultModel, [20, 400]),
 ];
 const crashFaults = [
   createTriggeredCrashChurn(['@sender'], [1, 10]),
@@ -231,6 +242,7 @@ export default defineGrader({
       headline: createViolationHeadlineGetter('The timestamps capture causal order'),
     },
   }),
+  faultModel,
   churn: {
     churn: createChurn(networkFaults),
     'restart-churn': createChurn([...networkFaults, ...crashFaults]),

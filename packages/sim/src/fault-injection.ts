@@ -36,6 +36,14 @@ export function injectFault(pending: QueuedSimEvent<SimulatedNode>, kernel: Faul
       kernel.transport.messageFaults.addWaitingFault(planned, messageType, untilUs);
     return;
   }
+  if (typeof planned.messageType === 'object') {
+    const { messageType, from = [], to = [], effect = 'loss', rate = 0, byMs = 0, durationMs = 0 } = planned;
+    kernel.transport.messageFaults.addPolicy(
+      { messageType, from, to, effect, rate, byMs, durationMs },
+      kernel.now,
+    );
+    return;
+  }
   const fault = resolveFaultTargets({ ...planned, fault: planned.fault }, kernel, kernel.options.scenario);
   if (fault === undefined) {
     // A policy is planned for a period, which it would outlast if it started late.

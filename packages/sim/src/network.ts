@@ -40,7 +40,7 @@ export class MessageTransport {
   ) {
     this.#world = world;
     this.links = links;
-    this.messageFaults = new MessageFaults(world.options.seed);
+    this.messageFaults = new MessageFaults(world.options.seed, (event) => recorder.emit(event));
     this.#queue = queue;
     this.#recorder = recorder;
   }
@@ -55,17 +55,28 @@ export class MessageTransport {
     const message = sender.byzantineBehavior ? sender.byzantineBehavior(original, toId, sender) : original;
     if (message === undefined) return;
     const outcome = this.links.sampleDelivery(sender, to, message.type);
-    const triggered = this.messageFaults.takeTriggeredFault(message.type, this.#world.now);
-    if (triggered) this.#trigger(triggered, sender, message.type);
+    const triggered = this.messageFaults.takeTriggeredFault(
+      sender.nodeId,
+      toId,
+      message.type,
+      this.#world.now,
+    );
+    if (triggered) this.#trigger(triggered, sender, toId, message.type);
     this.messageFaults.applyPolicies(outcome, sender.nodeId, toId, message.type, this.#world.now);
     this.#transmit(sender, to, message, effect, outcome.latencyUs, outcome.lost, undefined);
     if (outcome.duplicateLatencyUs !== undefined)
       this.#transmit(sender, to, message, effect, outcome.duplicateLatencyUs, false, this.#lastMessageId);
   }
 
-  #trigger({ after, ...fault }: PlannedFault, { nodeId, peers }: SimulatedNode, messageType: string): void {
+  #trigger(
+    { after, ...fault }: PlannedFault,
+    { nodeId, peers }: SimulatedNode,
+    receiver: string,
+    messageType: string,
+  ): void {
     const { now } = this.#world;
-    const bind = (nodes: readonly string[]) => nodes.map((node) => (node === '@sender' ? nodeId : node));
+    const bind = (nodes: readonly string[]) =>
+      nodes.map((node) => (node === '@sender' ? nodeId : node === '@receiver' ? receiver : node));
     // The fault is queued, so that the sender's handler finishes first.
     const bound = { ...fault, nodes: fault.nodes && bind(fault.nodes), groups: fault.groups?.map(bind) };
     this.#queue.add('fault', now, undefined, '', bound);
@@ -75,7 +86,7 @@ export class MessageTransport {
       nodes: [],
       messageType,
       from: [nodeId],
-      to: peers,
+      to: after.to ?? peers,
       effect: 'delay',
       rate: 1,
       byMs: after.delayMs,

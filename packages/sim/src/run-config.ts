@@ -210,7 +210,7 @@ export function validateAndResolveRunConfig(
       ...(fault.from ?? []),
       ...(fault.to ?? []),
     ])
-      if (!(fault.after && id === '@sender')) assertNodeExists(id, scenario, actors);
+      if (!(fault.after && (id === '@sender' || id === '@receiver'))) assertNodeExists(id, scenario, actors);
   // Injected faults are allowed, so that stored runs keep working. Their verdicts say that they are not modeled.
   if (faultText !== undefined) for (const fault of planned) assertFaultIsMeaningful(scenario, params, fault);
   return {

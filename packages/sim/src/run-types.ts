@@ -26,7 +26,7 @@ export interface PlannedFault {
   /** How long a message policy lasts, or how long after a crash its nodes restart. */
   readonly durationMs?: number;
   /**
-   * Defers the fault until a message of this type is sent, whose sender it can target as `@sender`. The fault
+   * Defers the fault until a message of this type is sent, whose ends are `@sender` and `@receiver`. The fault
    * is dropped if there is no such message within `withinMs`. With `delayMs`, that message and the rest of its
    * broadcast take up to that long to arrive.
    */
@@ -34,11 +34,23 @@ export interface PlannedFault {
     readonly messageType: MessageTypeChoice;
     readonly withinMs: number;
     readonly delayMs?: number;
+    /** If these are set, only a message from or to one of the nodes counts. */
+    readonly from?: readonly string[];
+    readonly to?: readonly string[];
   };
 }
 
-/** A message type, or a number in [0, 1) that picks one of the types that servers have exchanged so far. */
-export type MessageTypeChoice = string | number;
+/**
+ * Each run gives every message type a random position in [0, 1). This selects the types from `start` to
+ * `start + share`, including those that have not been sent yet.
+ */
+export interface MessageTypeRange {
+  readonly start: number;
+  readonly share: number;
+}
+
+/** A message type, a range of them, or a number in [0, 1) that picks one that servers have exchanged so far. */
+export type MessageTypeChoice = string | number | MessageTypeRange;
 
 export interface PropertyResult {
   readonly property: string;

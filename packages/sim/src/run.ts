@@ -120,6 +120,7 @@ export function* simulateIncrementally(
     const text = watched.violation === undefined ? monitor.end?.(kernel) : undefined;
     const violation =
       text === undefined ? watched.violation : { text, at: monitor.getViolationTimeUs?.() ?? kernel.now };
+    if (!violation && monitor.wasChecked?.(kernel) === false) continue;
     const ops = violation && monitor.getCounterexample?.();
     const exemptionReason = isMutantPreset
       ? MUTANT_PRESET_REASON

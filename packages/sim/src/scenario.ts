@@ -111,6 +111,8 @@ export interface PropertyMonitor<in S = UnknownStates> {
   readonly eventKinds?: readonly TraceEvent['kind'][];
   /** Called once when the run ends. */
   end?(world: LiveSimulationState<S>): ViolationMessage;
+  /** Called after `end`. If it returns false, the run never put the property to the test, so it gets no verdict. */
+  wasChecked?(world: LiveSimulationState<S>): boolean;
   /** After a violation, returns the numbers of the operations that the diagram should highlight. */
   getCounterexample?(): readonly number[] | undefined;
   /** Returns when a violation that `end` reported became certain, in µs. The default is the end of the run. */

@@ -1,6 +1,6 @@
 import { getElementOrThrow } from '@quorum/util';
 import type { ClientMessage } from './client.ts';
-import type { MessageTypeChoice } from './run-types.ts';
+import type { MessageTypeChoice, MessageTypeRange } from './run-types.ts';
 import type { LiveSimulationState, PlannedFault, Scenario } from './scenario.ts';
 import type { FaultName, ResolvedFault } from './trace.ts';
 
@@ -65,7 +65,7 @@ export function resolveFaultTargets(
       return { fault: 'reorder', nodes, rate: planned.rate ?? 0, byMs: planned.byMs ?? 0 };
     case 'message-policy': {
       const messageType = resolveMessageType(planned.messageType ?? 0, world);
-      if (messageType === undefined) return undefined;
+      if (typeof messageType !== 'string') return undefined;
       const { fault, effect = 'loss', rate = 0, byMs = 0, durationMs = 0 } = planned;
       return { fault, nodes: [], messageType, from, to, effect, rate, byMs, durationMs };
     }
@@ -89,8 +89,8 @@ const CLIENT_MESSAGE_TYPES: readonly string[] = [
 export function resolveMessageType(
   choice: MessageTypeChoice,
   world: LiveSimulationState,
-): string | undefined {
-  if (typeof choice === 'string') return choice;
+): string | MessageTypeRange | undefined {
+  if (typeof choice !== 'number') return choice;
   const types = [...world.traffic.sent.keys()].filter((type) => !CLIENT_MESSAGE_TYPES.includes(type));
   return types[Math.floor(choice * types.length)];
 }

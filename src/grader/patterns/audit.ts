@@ -42,7 +42,11 @@ export type ViolationReporter<Rule extends string> = (rule: Rule, detail: string
 /** Checks all rules of an exercise over one run, because the rules share their bookkeeping. */
 export interface ExerciseRuleMonitor<S = SubmissionStates> {
   onEvent(event: TraceEvent, world: LiveSimulationState<S>): void;
+  /** Returns whether the faults have ended. If not, `onEnd` is skipped and the liveness rules are not checked. */
+  hasRecovered?(world: LiveSimulationState<S>): boolean;
   onEnd?(world: LiveSimulationState<S>): void;
+  /** The rules that the run has not put to the test so far. */
+  readonly uncheckedRules?: ReadonlySet<string>;
 }
 
 interface AuditGraderDefinition<
@@ -50,7 +54,7 @@ interface AuditGraderDefinition<
   R extends RulesByStage,
   Roles extends ProtocolsByRole,
 > extends Pick<Scenario<P>, 'id' | 'title' | 'params' | 'presets' | 'actors' | 'durationMs' | 'network'>,
-    Pick<ExerciseGraderDefinition, 'getLookBackMs' | 'churn'> {
+    Pick<ExerciseGraderDefinition, 'getLookBackMs' | 'churn' | 'faultModel' | 'isForClosedConnection'> {
   /** The scenario that teaches the pattern. It supplies the topic and sources. */
   readonly lesson: Scenario;
   readonly roles: Roles;
@@ -89,6 +93,8 @@ export function defineRuleMonitorGrader<
     presentation,
     getLookBackMs,
     churn,
+    faultModel,
+    isForClosedConnection,
     ...scenarioFields
   } = definition;
   const createProperty = (
@@ -97,7 +103,13 @@ export function defineRuleMonitorGrader<
   ): CorrectnessProperty<ParamValues<P>, StatesByRole<Roles> & SubmissionStates> => ({
     kind: eventually.includes(rule as ExerciseRuleName<R>) ? 'eventually' : 'always',
     description,
-    monitor: (params) => createRuleMonitor(rule, (report) => createAudit(report, params), observesMessages),
+    monitor: (params) =>
+      createRuleMonitor(
+        rule,
+        (report) => createAudit(report, params),
+        observesMessages,
+        eventually.includes(rule as ExerciseRuleName<R>),
+      ),
   });
   const allRules = Object.values(rules).flatMap((stageRules) => Object.entries(stageRules));
   return {
@@ -105,6 +117,8 @@ export function defineRuleMonitorGrader<
     serviceRoles,
     getLookBackMs,
     churn,
+    faultModel,
+    isForClosedConnection,
     scenario: defineScenarioWithSubmission<P, Roles>({
       ...scenarioFields,
       summary: lesson.summary,
@@ -134,6 +148,7 @@ function createRuleMonitor<S>(
   rule: string,
   createAudit: (report: ViolationReporter<string>) => ExerciseRuleMonitor<S>,
   observesMessages: boolean,
+  isLiveness: boolean,
 ): PropertyMonitor<S> {
   let violation: { readonly detail: string; readonly op: number | undefined } | undefined;
   const audit = createAudit((name, detail, op) => {
@@ -152,9 +167,11 @@ function createRuleMonitor<S>(
       return violation?.detail;
     },
     end(world) {
-      audit.onEnd?.(world);
+      if (audit.hasRecovered?.(world) !== false) audit.onEnd?.(world);
       return violation?.detail;
     },
+    wasChecked: (world) =>
+      !audit.uncheckedRules?.has(rule) && !(isLiveness && audit.hasRecovered?.(world) === false),
     getCounterexample: () => (violation?.op === undefined ? undefined : [violation.op]),
   };
 }
