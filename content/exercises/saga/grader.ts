@@ -30,7 +30,8 @@ const faultModel = {
   duplicate: { rate: 0.5, stages: FAULTY_STAGES },
   outage: { maxMs: 3000, untilMs: 3500, stages: FAULTY_STAGES },
   crash: { downMs: [1, 1000], stages: ['recover'] },
-  presets: ['churn', 'crash-churn'],
+  presets: ['churn', 'crash-churn', 'losses'],
+  focusByPreset: { losses: 'loss' },
 } as const satisfies FaultModel;
 
 const { refuse, items, lock, work, latency, loss, duplicate } = params;
@@ -161,6 +162,10 @@ export default defineRuleMonitorGrader({
       title: 'Random orders',
       description: 'Concurrent orders compete for stock, and any service may reject the first one.',
     },
+    losses: {
+      title: 'Some types of messages are lost',
+      description: 'A message can be lost every time that it is sent, for seconds.',
+    },
     churn: {
       title: 'Random network faults',
       description: 'Services crash or become unreachable, and messages are lost, delayed, or duplicated.',
@@ -174,6 +179,7 @@ export default defineRuleMonitorGrader({
   faultModel,
   churn: {
     orders: { ...NETWORK_CHURN, params: ORDER_PARAMS, faults: [] },
+    losses: { ...NETWORK_CHURN, faults: [] },
     churn: NETWORK_CHURN,
     'crash-churn': {
       ...NETWORK_CHURN,
@@ -211,6 +217,8 @@ export default defineRuleMonitorGrader({
       'stock-down',
       'late-done',
       ...Array<string>(6).fill('churn'),
+      'losses',
+      'losses',
     ],
     recover: ['crash', 'crashes', ...Array<string>(4).fill('crash-churn')],
   },

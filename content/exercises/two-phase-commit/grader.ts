@@ -33,7 +33,8 @@ const faultModel = {
   duplicate: { rate: 0.5, stages: FAULTY_STAGES },
   outage: { maxMs: 3000, untilMs: 3500, stages: FAULTY_STAGES },
   crash: { downMs: [1, 1000], stages: ['recover', 'forget'] },
-  presets: ['churn', 'crash-churn', 'long-churn'],
+  presets: ['churn', 'crash-churn', 'long-churn', 'losses'],
+  focusByPreset: { losses: 'loss' },
 } as const satisfies FaultModel;
 
 /**
@@ -134,6 +135,10 @@ export default defineRuleMonitorGrader({
       description: 'One participant asks for the decision while the vote of another is still on its way.',
       settings: { requests: 8, latency: 'mix:0.6*uniform:4:10+0.4*uniform:170:250' },
     },
+    losses: {
+      title: 'Some types of messages are lost',
+      description: 'A message can be lost every time that it is sent, for seconds.',
+    },
     churn: {
       title: 'Random network faults',
       description: 'Participants crash or become unreachable, and messages are lost, delayed, or duplicated.',
@@ -191,6 +196,7 @@ export default defineRuleMonitorGrader({
   faultModel,
   churn: {
     concurrent: { ...NETWORK_CHURN, params: WORKLOAD_PARAMS, faults: [] },
+    losses: { ...NETWORK_CHURN, params: { requests: [20], noRate: [0, 0.2] }, faults: [] },
     churn: addLongOutages(NETWORK_CHURN),
     'crash-churn': addLongOutages(CRASH_CHURN),
     'long-churn': {
@@ -221,7 +227,7 @@ export default defineRuleMonitorGrader({
     vote: ['unanimous', 'no-votes', 'concurrent', 'concurrent'],
     timeout: ['participant-down', 'lossy', 'duplicates', 'slow-votes', 'churn', 'churn', 'churn'],
     recover: ['crash', 'crash-during-write', 'crash-churn', 'crash-churn'],
-    forget: ['long-run', 'lost-acks', 'crash-before-acks', 'long-churn', 'long-churn'],
+    forget: ['long-run', 'lost-acks', 'crash-before-acks', 'long-churn', 'long-churn', 'losses'],
   },
   presentation: {
     states: lessonScenario.presentation.states,
