@@ -53,3 +53,12 @@ it.each([
   [2_991_504_680, '3 billion'],
   [2.39e16, '24 quadrillion'],
 ])('says %d as %s', (amount, text) => expect(formatAmount(amount)).toBe(text));
+
+it('counts the write that a pause exposes among the decisive steps', async () => {
+  const { specification, designs } = (await loadJudgedProblem('ticket-sales'))!;
+  const sale = "update seats set status = 'sold' where seat = :seat";
+  const text = designs[0]!.text.replace(`${sale} and order_id = :order_id`, sale);
+  const decisive = judgeDesign(specification, text).counterexample.filter(({ isDecisive }) => isDecisive);
+  expect(decisive.find(({ cause }) => cause)?.text).toContain('pauses');
+  expect(decisive.filter((step) => step.text.includes(sale))).toHaveLength(2);
+});

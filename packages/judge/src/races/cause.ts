@@ -533,6 +533,8 @@ class CauseFinder {
   }
 }
 
+const MAX_DECISIVE_WRITES = 6;
+
 /** Lists the events that explain a cause: those that it cites, the reads behind their writes, and the faults. */
 export function listDecisiveEvents(
   { at, cited }: Cause,
@@ -550,7 +552,14 @@ export function listDecisiveEvents(
     );
   const decisive = uniq([at, ...cited, ...reads, ...disturbances]);
   // One or two steps say too little without what led to them and what came of them.
-  return decisive.length > 2 ? decisive : [...decisive, ...listEarlier(at).slice(-1), ...observed.slice(-1)];
+  const context =
+    decisive.length > 2
+      ? []
+      : [...decisive.flatMap((one) => listEarlier(one).slice(-1)), ...observed.slice(-1)];
+  // A pause or a wrong reply only exposes a mistake, which is then among the writes.
+  const hasEffect = decisive.some((one) => isTableWrite(one) || isNewCall(one));
+  const writes = hasEffect ? [] : events.filter(isTableWrite).slice(-MAX_DECISIVE_WRITES);
+  return [...decisive, ...context, ...writes];
 }
 
 /** Returns undefined if nothing in the trace stands out. */
