@@ -157,9 +157,10 @@ program
   .command('footprint')
   .description('Compares idle memory, and the first reply after a quiet period, with another checkout.')
   .argument('<folder>', 'the other checkout, already built')
-  .action(async (folder) => {
+  .option('--idle', 'compare only idle memory, which takes under a minute')
+  .action(async (folder, { idle }) => {
     const { compareFootprint } = await import('./footprint.ts');
-    reportAndExit(await compareFootprint(folder), program.opts().json);
+    reportAndExit(await compareFootprint(folder, idle), program.opts().json);
   });
 
 program

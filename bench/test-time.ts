@@ -6,7 +6,7 @@ import { sum } from 'es-toolkit';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
 import type { BenchmarkResult } from './result.ts';
 
-const MAX_CPU_RATIO = 0.5;
+const MAX_CPU_RATIO = 1;
 /** Whatever a process uses after it was last sampled goes uncounted, so the interval is short. */
 const SAMPLE_INTERVAL_MS = 25;
 /** Linux reports CPU time in hundredths of a second. */

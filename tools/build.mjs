@@ -44,6 +44,21 @@ const EXTERNAL_PACKAGES = [
   '@modelcontextprotocol/*',
 ];
 
+/**
+ * V8 stores a whole file at two bytes per character if a single character needs that. esbuild escapes strings, but not
+ * regular expressions or the `String.raw` templates from which they are built, where an escape means the same.
+ */
+const asciiSources = {
+  name: 'ascii-sources',
+  setup(build) {
+    const escapeCharacter = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+    build.onLoad({ filter: /\.ts$/ }, (file) => ({
+      contents: fs.readFileSync(file.path, 'utf8').replace(/[\u0080-\uffff]/g, escapeCharacter),
+      loader: 'ts',
+    }));
+  },
+};
+
 async function bundleServer(esbuild, outdir) {
   const { outputFiles } = await esbuild.build({
     absWorkingDir: PROJECT_ROOT,
@@ -63,7 +78,7 @@ async function bundleServer(esbuild, outdir) {
     // Every thread keeps the text of its code in memory. Names are kept, so that any stack trace is readable.
     minifyWhitespace: true,
     external: EXTERNAL_PACKAGES,
-    plugins: [precompiledCharts],
+    plugins: [precompiledCharts, asciiSources],
     // Bundled CommonJS packages still call `require` for Node's built-in modules.
     banner: {
       js: "import { createRequire as nodeRequire } from 'node:module';\nconst require = nodeRequire(import.meta.url);",

@@ -212,7 +212,11 @@ export function createSlidingWindowLimiter(
   limit: { readonly count: number; readonly windowMs: number },
   now: () => number,
 ) {
-  const timestamps = new LRUCache<string, number[]>({ max: MAX_RATE_LIMIT_KEYS });
+  // With `max`, every limiter would allocate room for all its keys at once.
+  const timestamps = new LRUCache<string, number[]>({
+    maxSize: MAX_RATE_LIMIT_KEYS,
+    sizeCalculation: () => 1,
+  });
   return (key: string, shouldConsume = true): number => {
     const at = now();
     const recent = (timestamps.get(key) ?? []).filter((t) => t > at - limit.windowMs);

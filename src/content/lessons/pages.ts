@@ -52,11 +52,13 @@ const LIST_ITEM_BOUNDARY = /\n(?=(?:-|\d+\.) )/;
  * @throws Error if a `diagram` or `check` block is invalid.
  */
 export function parseLessonPages(source: string, file: string): LessonPage[] {
-  return source
+  const pages = source
     .replaceAll('\r\n', '\n')
     .split(/^#{1,3} +/m)
     .map((section) => parsePage(section, file))
     .filter(({ markdown, selfCheck }) => markdown !== '' || selfCheck);
+  // Each title is a slice of the file, which would keep the file's whole text in memory.
+  return structuredClone(pages);
 }
 
 function parsePage(section: string, file: string): LessonPage {
