@@ -9,10 +9,20 @@ import { APP_TOKEN, BOT_TOKEN, type FakeSlackServer } from './slack/server.ts';
 /** The bundled `quorum` program. Tests start it directly, because bin/quorum.mjs would change to the project root. */
 export const QUORUM_MAIN = path.join(import.meta.dirname, '../../dist/bundle/src/main.js');
 
+/** Returns the options with which an MCP client starts `quorum mcp` in a folder. */
+export const getMcpLaunchOptions = (cwd: string) => ({
+  command: process.execPath,
+  args: [QUORUM_MAIN, 'mcp'],
+  env: { NODE_COMPILE_CACHE: COMPILE_CACHE_FOLDER },
+  cwd,
+  stderr: 'ignore' as const,
+});
+
 /** Runs a CLI command to completion without blocking, so that this process can keep serving requests. */
 export const runCliAsync = (name: string, args: readonly string[], env: NodeJS.ProcessEnv, cwd?: string) =>
   new Promise<{ status: unknown; stdout: string; stderr: string }>((done) => {
-    execFile(process.execPath, [QUORUM_MAIN, name, ...args], { env, cwd }, (error, stdout, stderr) =>
+    const options = { env: { NODE_COMPILE_CACHE: COMPILE_CACHE_FOLDER, ...env }, cwd };
+    execFile(process.execPath, [QUORUM_MAIN, name, ...args], options, (error, stdout, stderr) =>
       done({ status: error ? error.code : 0, stdout, stderr }),
     );
   });

@@ -6,6 +6,7 @@ import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
 import {
   designJob,
   judgeJob,
+  rightSizeJob,
   sequenceRenderJob,
   stressJob,
   stressPictureJob,
@@ -52,7 +53,9 @@ const TEXT_JOB_HANDLERS = [
   ...interviewTextJobHandlers,
   ...puzzleJobHandlers,
 ];
-const SEARCH_JOB_NAMES = [judgeJob.name, probeDesignJob.name];
+const SEARCH_JOB_NAMES = [judgeJob.name, probeDesignJob.name, rightSizeJob.name];
+/** A search depends only on its input, and many tests submit the same few designs, so they share the outputs. */
+const searchOutputs = new Map<string, unknown>();
 const ACKNOWLEDGMENT_MS = 10;
 const UNLIMITED_BUDGET: JobBudget = {
   cpuMs: Number.POSITIVE_INFINITY,
@@ -74,9 +77,13 @@ export class FakeWorkers implements WorkerPool {
   constructor() {
     for (const { jobName, execute } of TEXT_JOB_HANDLERS)
       this.#stubs.set(jobName, async (input) => {
+        if (!SEARCH_JOB_NAMES.includes(jobName))
+          return structuredClone(await execute(input, UNLIMITED_BUDGET));
         // A search blocks this thread, in which a platform's server may have yet to read an acknowledgment.
-        if (SEARCH_JOB_NAMES.includes(jobName)) await sleep(ACKNOWLEDGMENT_MS);
-        return structuredClone(await execute(input, UNLIMITED_BUDGET));
+        await sleep(ACKNOWLEDGMENT_MS);
+        const key = JSON.stringify([jobName, input]);
+        if (!searchOutputs.has(key)) searchOutputs.set(key, await execute(input, UNLIMITED_BUDGET));
+        return structuredClone(searchOutputs.get(key));
       });
     this.stub(chartRenderJob, ({ name, view }) => this.#recordChart(name, view));
     this.stub(figureRenderJob, () => PIXEL_PICTURE);

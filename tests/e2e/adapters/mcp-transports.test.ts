@@ -12,7 +12,7 @@ import {
   getResultText,
   MCP_REVISIONS,
 } from '../../support/mcp-client.ts';
-import { BotProcess, findFreePort, QUORUM_MAIN, WITHOUT_JAVA } from '../../support/process.ts';
+import { BotProcess, findFreePort, getMcpLaunchOptions, WITHOUT_JAVA } from '../../support/process.ts';
 import { WebUser } from '../../support/web-user.ts';
 
 const FIXTURE = join(import.meta.dirname, '../../fixtures/upgrade/ac0d28f2-assistant.sql');
@@ -29,12 +29,7 @@ it('keeps an assistant’s progress from 1.0 and shares it with the web app, ove
   let linkCode: string | undefined;
   for (const revision of MCP_REVISIONS) {
     const { client, run } = await connectAssistant(
-      new StdioClientTransport({
-        command: process.execPath,
-        args: [QUORUM_MAIN, 'mcp'],
-        cwd,
-        stderr: 'ignore',
-      }),
+      new StdioClientTransport(getMcpLaunchOptions(cwd)),
       revision,
     );
     onTestFinished(() => client.close());

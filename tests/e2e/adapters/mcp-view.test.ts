@@ -22,7 +22,7 @@ import {
   getResultMessages,
   getResultText,
 } from '../../support/mcp-client.ts';
-import { QUORUM_MAIN } from '../../support/process.ts';
+import { getMcpLaunchOptions } from '../../support/process.ts';
 
 const problem = 'tutorial-2-conditions';
 const design = readFileSync(`content/tutorials/${problem}/rejected/1-check-then-write.design`, 'utf8');
@@ -36,8 +36,7 @@ let cwd: string;
 let browser: Browser;
 beforeAll(async () => {
   cwd = mkdtempSync(join(tmpdir(), 'quorum-mcp-view-'));
-  const args = [QUORUM_MAIN, 'mcp'];
-  await client.connect(new StdioClientTransport({ command: process.execPath, args, cwd, stderr: 'ignore' }));
+  await client.connect(new StdioClientTransport(getMcpLaunchOptions(cwd)));
   browser = await launchBrowser();
 });
 afterEach(() => expect(errors.splice(0)).toEqual([]));

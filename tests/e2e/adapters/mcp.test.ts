@@ -22,7 +22,7 @@ import {
   RIGHT_LOCKER_DESIGN,
   WRONG_LOCKER_DESIGN,
 } from '../../support/own-problems.ts';
-import { QUORUM_MAIN } from '../../support/process.ts';
+import { getMcpLaunchOptions } from '../../support/process.ts';
 
 describeAdapterContract({
   name: 'an assistant',
@@ -81,10 +81,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
   let cwd: string;
   beforeAll(async () => {
     cwd = mkdtempSync(join(tmpdir(), 'quorum-mcp-'));
-    const args = [QUORUM_MAIN, 'mcp'];
-    await client.connect(
-      new StdioClientTransport({ command: process.execPath, args, cwd, stderr: 'ignore' }),
-    );
+    await client.connect(new StdioClientTransport(getMcpLaunchOptions(cwd)));
   }, 120_000);
   afterAll(async () => {
     await client.close();

@@ -10,6 +10,7 @@ import { createRecordingLog } from '../../support/daily.ts';
 import { getPuzzleSolution } from '../../support/daily-puzzles.ts';
 import { allCommands } from '../../support/group.ts';
 import { platformStarters } from '../../support/platforms.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 import { createTestApp } from '../../support/test-app.ts';
 
 const listMessages = (user: TestChatUser) => user.waitForMessages(() => true);
@@ -30,7 +31,7 @@ async function waitForChange(
 const press = (user: TestChatUser, message: VisibleMessage, label: string, expected: RegExp) =>
   waitForChange(user, expected, () => user.press(message, label));
 
-it.each(['Discord', 'Slack'])(
+it.each(sampleSweep(['Discord', 'Slack'], 1))(
   'runs a group’s week on %s, with a restart during an attack',
   async (platform) => {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-puzzles-'));

@@ -109,7 +109,7 @@ function createReplyReader(user: TestChatUser) {
   };
 }
 
-describe.each(['Discord', 'Slack'])('the judge on %s', (platform) => {
+describe.each(sampleSweep(['Discord', 'Slack'], 1))('the judge on %s', (platform) => {
   async function openPayments(name: string) {
     const user = (platform === 'Discord' ? discord : slack).person(name);
     const readReply = createReplyReader(user);
@@ -186,7 +186,7 @@ it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
   },
 );
 
-it.each(['Slack', 'the web app'])(
+it.each(sampleSweep(['the web app', 'Slack'], 1))(
   'points from a removed command to its replacement on %s',
   async (platform) => {
     const ana = userFactories[platform]!();
@@ -196,26 +196,29 @@ it.each(['Slack', 'the web app'])(
   },
 );
 
-it.each(['Discord', 'Slack'])('reads a submission back on %s, as a file if it is long', async (platform) => {
-  const user = (platform === 'Discord' ? discord : slack).person('Rae');
-  const readReply = createReplyReader(user);
-  async function readBack(design: string) {
-    await user.command('/design submit payments');
-    const brief = await readReply('Show answer');
-    await user.press(brief, brief.buttons.includes('Edit design') ? 'Edit design' : 'Write design');
-    await user.getOpenForm();
-    await user.submit({ design });
-    await user.press(await readReply('In English'), 'In English');
-    return readReply('Problem');
-  }
-  const reply = await readBack(LOST_CHARGE_DESIGN);
-  expect(reply.private).toBe(true);
-  expect(reply.text).toMatch(/When a reader taps Buy.*in a separate step.*not whether it is right/s);
-  const long = await readBack(`${LOST_CHARGE_DESIGN}${'\n  select 1 from payments'.repeat(80)}`);
-  expect(long.text).toContain('here it is as a file');
-});
+it.each(sampleSweep(['Slack', 'Discord'], 1))(
+  'reads a submission back on %s, as a file if it is long',
+  async (platform) => {
+    const user = (platform === 'Discord' ? discord : slack).person('Rae');
+    const readReply = createReplyReader(user);
+    async function readBack(design: string) {
+      await user.command('/design submit payments');
+      const brief = await readReply('Show answer');
+      await user.press(brief, brief.buttons.includes('Edit design') ? 'Edit design' : 'Write design');
+      await user.getOpenForm();
+      await user.submit({ design });
+      await user.press(await readReply('In English'), 'In English');
+      return readReply('Problem');
+    }
+    const reply = await readBack(LOST_CHARGE_DESIGN);
+    expect(reply.private).toBe(true);
+    expect(reply.text).toMatch(/When a reader taps Buy.*in a separate step.*not whether it is right/s);
+    const long = await readBack(`${LOST_CHARGE_DESIGN}${'\n  select 1 from payments'.repeat(80)}`);
+    expect(long.text).toContain('here it is as a file');
+  },
+);
 
-it.each(['Discord', 'Slack'])('updates a stress test in place on %s', async (platform) => {
+it.each(sampleSweep(['Discord', 'Slack'], 1))('updates a stress test in place on %s', async (platform) => {
   const user = (platform === 'Discord' ? discord : slack).person('Sam');
   await user.command('/design submit payments');
   await user.press(await createReplyReader(user)('Write design'), 'Write design');
@@ -236,7 +239,7 @@ it.each(['Discord', 'Slack'])('updates a stress test in place on %s', async (pla
   expect(await listPictures(/^At 30x the peak/)).toHaveLength(1);
 });
 
-describe.each(sampleSweep(['Discord', 'Slack', 'the web app'], 2))(
+describe.each(sampleSweep(['Slack', 'Discord', 'the web app'], 1))(
   'a problem of your own on %s',
   (platform) => {
     function createUser(name: string) {
@@ -315,7 +318,7 @@ describe.each(sampleSweep(['Discord', 'Slack', 'the web app'], 2))(
   },
 );
 
-it.each(['Discord', 'Slack'])(
+it.each(sampleSweep(['Discord', 'Slack'], 1))(
   'plays a puzzle in one private message on %s, whatever else is pressed',
   async (platform) => {
     const { id, title, answer, kind, fixes } = readPuzzle('shelter-adoption');

@@ -10,7 +10,7 @@ import {
   getBuggyRaftSource,
 } from '../../support/grading.ts';
 import { platformStarters } from '../../support/platforms.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
 
 /**
  * Tests `/exercise` in a browser and through the Discord and Slack clients, whose fake servers enforce the
@@ -26,7 +26,8 @@ afterEach(async () => {
   expect(site.errors).toEqual([]);
 });
 
-it.each(sampleSweep(['Slack', 'Discord', 'the web app'], 1))(
+// In `npm test`, the command's own tests grade the same submissions.
+it.runIf(IS_FULL_SWEEP).each(['Slack', 'Discord', 'the web app'])(
   'grades an incorrect and then a correct Raft submission on %s',
   async (platform) => {
     // Hold back the verdict until the progress message has been seen, so the test does not depend on machine

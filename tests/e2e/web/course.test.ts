@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { auditView, auditViewState, startWorkspace, type Workspace } from '../../support/workspace.ts';
 
 let workspace: Workspace;
@@ -65,16 +66,19 @@ describe('the course in the web app', () => {
     expect(await page.getByRole('alert').innerText()).toContain('There is no lesson named no-such-lesson');
   });
 
-  it('turns up a figure’s traffic with the keyboard, and shows no design text', async () => {
-    const page = await workspace.openPage('Bo', '/learn/load-balancing#least-outstanding-requests');
-    const figure = page.locator('#least-outstanding-requests .lesson-figure');
-    await figure.getByRole('img', { name: /No bottleneck/ }).waitFor();
-    await figure.getByRole('slider', { name: 'Traffic' }).press('End');
-    await figure.getByRole('img', { name: /Bottleneck: web/ }).waitFor();
-    expect(await figure.getByRole('slider').getAttribute('aria-valuetext')).toBe('3x');
-    expect(await figure.textContent()).not.toMatch(/->|: service/);
-    expect.soft(await auditViewState(page, 'lesson-traffic')).toEqual([]);
-  });
+  it.runIf(IS_FULL_SWEEP)(
+    'turns up a figure’s traffic with the keyboard, and shows no design text',
+    async () => {
+      const page = await workspace.openPage('Bo', '/learn/load-balancing#least-outstanding-requests');
+      const figure = page.locator('#least-outstanding-requests .lesson-figure');
+      await figure.getByRole('img', { name: /No bottleneck/ }).waitFor();
+      await figure.getByRole('slider', { name: 'Traffic' }).press('End');
+      await figure.getByRole('img', { name: /Bottleneck: web/ }).waitFor();
+      expect(await figure.getByRole('slider').getAttribute('aria-valuetext')).toBe('3x');
+      expect(await figure.textContent()).not.toMatch(/->|: service/);
+      expect.soft(await auditViewState(page, 'lesson-traffic')).toEqual([]);
+    },
+  );
 
   it('shows markup in a lesson as text', async () => {
     const markup = '<img src=x onerror=alert(1)><script>alert(1)</script> [click](javascript:alert(1))';

@@ -185,34 +185,37 @@ describe('the static demo', () => {
     await page.context().close();
   });
 
-  it('referees a puzzle with a fix of the visitor’s own, despite moves that are no longer possible', async () => {
-    const { id, title, design, kind } = readPuzzle('shelter-adoption');
-    const { page, problems } = await openBrowserPage();
-    const click = (name: string) => page.getByRole('button', { name }).click();
-    await page.goto('puzzles');
-    const saved = { status: 'started', revision: 2, play: { call: 0, moves: [99], fixes: [] } };
-    await page.evaluate(`localStorage.setItem('progress/puzzles/${id}', '${JSON.stringify(saved)}')`);
-    await page.getByRole('link', { name: title, exact: true }).click();
-    await click('The design is right');
-    await click('Give up');
-    await page.getByText('This is where it goes wrong.').waitFor();
-    await page.reload();
-    await click('Write your own fix');
-    await click('Judge my fix');
-    await page.getByText('It still breaks.').waitFor();
-    expect.soft(await auditViewState(page, 'puzzle-editor')).toEqual([]);
-    await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
-    await page.keyboard.press('Backspace');
-    await page.keyboard.insertText(design.replace(/update .*/, '$& and owner is null else return taken'));
-    await click('Judge my fix');
-    await page.getByRole('heading', { name: kind.name }).waitFor();
-    if (IS_FULL_SWEEP) {
-      await page.goto('problems/tutorial-2-conditions');
-      await breakOwnDesign(page);
-    }
-    expect(problems).toEqual([]);
-    await page.context().close();
-  });
+  it.runIf(IS_FULL_SWEEP)(
+    'referees a puzzle with a fix of the visitor’s own, despite moves that are no longer possible',
+    async () => {
+      const { id, title, design, kind } = readPuzzle('shelter-adoption');
+      const { page, problems } = await openBrowserPage();
+      const click = (name: string) => page.getByRole('button', { name }).click();
+      await page.goto('puzzles');
+      const saved = { status: 'started', revision: 2, play: { call: 0, moves: [99], fixes: [] } };
+      await page.evaluate(`localStorage.setItem('progress/puzzles/${id}', '${JSON.stringify(saved)}')`);
+      await page.getByRole('link', { name: title, exact: true }).click();
+      await click('The design is right');
+      await click('Give up');
+      await page.getByText('This is where it goes wrong.').waitFor();
+      await page.reload();
+      await click('Write your own fix');
+      await click('Judge my fix');
+      await page.getByText('It still breaks.').waitFor();
+      expect.soft(await auditViewState(page, 'puzzle-editor')).toEqual([]);
+      await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
+      await page.keyboard.press('Backspace');
+      await page.keyboard.insertText(design.replace(/update .*/, '$& and owner is null else return taken'));
+      await click('Judge my fix');
+      await page.getByRole('heading', { name: kind.name }).waitFor();
+      if (IS_FULL_SWEEP) {
+        await page.goto('problems/tutorial-2-conditions');
+        await breakOwnDesign(page);
+      }
+      expect(problems).toEqual([]);
+      await page.context().close();
+    },
+  );
 
   it('keeps and judges a visitor’s own problem in the browser', async () => {
     const { page, problems } = await openBrowserPage();
@@ -223,7 +226,7 @@ describe('the static demo', () => {
     await page.context().close();
   });
 
-  it('judges a solution from an earlier judge again, and keeps the result', async () => {
+  it.runIf(IS_FULL_SWEEP)('judges a solution from an earlier judge again, and keeps the result', async () => {
     const { page, problems } = await openBrowserPage();
     await page.goto('problems');
     const key = 'progress/submissions/payments';

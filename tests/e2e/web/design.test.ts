@@ -71,17 +71,20 @@ async function writeText(page: Page, text: string): Promise<void> {
   await pollText(page).toBe(text);
 }
 
-it('reads the design in the editor back, and highlights the line of a sentence', async () => {
-  const page = await openProblem('Rae');
-  await page.getByRole('tab', { name: 'In English' }).click();
-  await writeText(page, 'nonsense');
-  await page.getByText('Fix the marked mistakes to read').waitFor();
-  await writeText(page, RIGHT_DESIGN);
-  await click(page, /it sends a message to/);
-  expect(await page.locator('.cm-highlightedLine').textContent()).toBe('  send to charges');
-  expect(await auditViewOn('desktop', page, 'readback')).toEqual([]);
-  await page.context().close();
-});
+it.runIf(IS_FULL_SWEEP)(
+  'reads the design in the editor back, and highlights the line of a sentence',
+  async () => {
+    const page = await openProblem('Rae');
+    await page.getByRole('tab', { name: 'In English' }).click();
+    await writeText(page, 'nonsense');
+    await page.getByText('Fix the marked mistakes to read').waitFor();
+    await writeText(page, RIGHT_DESIGN);
+    await click(page, /it sends a message to/);
+    expect(await page.locator('.cm-highlightedLine').textContent()).toBe('  send to charges');
+    expect(await auditViewOn('desktop', page, 'readback')).toEqual([]);
+    await page.context().close();
+  },
+);
 
 it('saves, submits once and leaves the editor with the keyboard', async () => {
   const page = await openProblem('Kit');
@@ -118,14 +121,14 @@ it('saves, submits once and leaves the editor with the keyboard', async () => {
   await page.context().close();
 });
 
-it('takes a user’s own problem from an empty editor to its audit', async () => {
+it.runIf(IS_FULL_SWEEP)('takes a user’s own problem from an empty editor to its audit', async () => {
   const page = await workspace.openPage('Uma', '/problems');
   await writeAndProveProblem(page, { isAudited: true });
   await reviseProblem(page);
   await page.context().close();
 });
 
-it('stress-tests the design in the editor', async () => {
+it.runIf(IS_FULL_SWEEP)('stress-tests the design in the editor', async () => {
   const page = await openProblem('Sam');
   await page.getByRole('tab', { name: 'Stress test' }).click();
   await page.getByRole('alert').getByText('passes the Paths test').waitFor();
@@ -173,7 +176,7 @@ it('keeps a box where it was dragged, across an edit and a reload', async () => 
   await page.context().close();
 });
 
-it('imports a drawing from a file or the clipboard once it is confirmed', async () => {
+it.runIf(IS_FULL_SWEEP)('imports a drawing from a file or the clipboard once it is confirmed', async () => {
   const page = await openProblem('Di');
   const upload = (name: string, buffer: Buffer) =>
     page.getByLabel('Mermaid file').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
@@ -232,44 +235,49 @@ it.runIf(IS_FULL_SWEEP)('explains a dropped or pasted file that is unfit, and ke
   await page.context().close();
 });
 
-it('answers an old link with its replacement, and shows markup as text in what was saved there', async () => {
-  const page = await workspace.openPage('Cy', '/designs/ticket-sales:working', { viewport: VIEWPORTS.phone });
-  await page.getByText('No design is saved under this link.').waitFor();
-  await page.getByRole('link', { name: 'the problems' }).click();
-  await page.getByRole('heading', { name: 'System design problems' }).waitFor();
-
-  const markup = '<img src=x onerror=alert(1)>: service # <script>alert(1)</script>';
-  const saveDraft = (name: string, version: string, content: object) =>
-    page.request.post('/api/call/settings/save-draft', {
-      data: { id: `request-${version}`, input: { name, version, replaces: [], ...content } },
+it.runIf(IS_FULL_SWEEP)(
+  'answers an old link with its replacement, and shows markup as text in what was saved there',
+  async () => {
+    const page = await workspace.openPage('Cy', '/designs/ticket-sales:working', {
+      viewport: VIEWPORTS.phone,
     });
-  const notes = [{ id: 'note', text: 'Ask about\npeaks', x: 0, y: 0 }];
-  await saveDraft('design/scratch', 'first', { text: markup, whiteboard: { positions: [], notes } });
-  await saveDraft('problem/payments', 'laptop', { text: 'On the laptop' });
-  await saveDraft('problem/payments', 'desktop', { text: 'On the desktop' });
-  const { me } = await (await page.request.get('/api/start')).json();
-  const store = await openStore(DATABASE_URL);
-  const learner = await store.learners.find({ platform: 'page', workspaceId: 'page', id: me.id });
-  const id = await store.designs.save({ text: 'Shop\nusers -> shop', seed: 1, faults: [] }, learner!.id, 1);
-  await store.close();
-  await page.evaluate(`localStorage.setItem('draft/${me.id}/design/saved/${id}', 'Only in this browser')`);
+    await page.getByText('No design is saved under this link.').waitFor();
+    await page.getByRole('link', { name: 'the problems' }).click();
+    await page.getByRole('heading', { name: 'System design problems' }).waitFor();
 
-  await page.reload();
-  await page.getByRole('link', { name: 'Your saved designs' }).click();
-  await page.getByText(markup).waitFor();
-  expect(await page.locator('main :is(img[src=x], script, [contenteditable], textarea)').count()).toBe(0);
-  const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Download')]);
-  expect(readFileSync(await download.path(), 'utf8')).toBe(`${markup}\n# Note: Ask about\n# peaks\n`);
-  await page.getByRole('link', { name: `Your changes to ${id}` }).waitFor();
-  await page.getByRole('link', { name: 'Shop' }).click();
-  for (const text of ['users -> shop', 'Only in this browser']) await page.getByText(text).waitFor();
-  expect(await auditView(page, 'saved-designs')).toEqual([]);
+    const markup = '<img src=x onerror=alert(1)>: service # <script>alert(1)</script>';
+    const saveDraft = (name: string, version: string, content: object) =>
+      page.request.post('/api/call/settings/save-draft', {
+        data: { id: `request-${version}`, input: { name, version, replaces: [], ...content } },
+      });
+    const notes = [{ id: 'note', text: 'Ask about\npeaks', x: 0, y: 0 }];
+    await saveDraft('design/scratch', 'first', { text: markup, whiteboard: { positions: [], notes } });
+    await saveDraft('problem/payments', 'laptop', { text: 'On the laptop' });
+    await saveDraft('problem/payments', 'desktop', { text: 'On the desktop' });
+    const { me } = await (await page.request.get('/api/start')).json();
+    const store = await openStore(DATABASE_URL);
+    const learner = await store.learners.find({ platform: 'page', workspaceId: 'page', id: me.id });
+    const id = await store.designs.save({ text: 'Shop\nusers -> shop', seed: 1, faults: [] }, learner!.id, 1);
+    await store.close();
+    await page.evaluate(`localStorage.setItem('draft/${me.id}/design/saved/${id}', 'Only in this browser')`);
 
-  await page.goto(PROBLEM_PATH);
-  await page.getByRole('link', { name: 'Read or download it' }).click();
-  for (const text of ['On the laptop', 'On the desktop']) await page.getByText(text).waitFor();
-  await page.context().close();
-});
+    await page.reload();
+    await page.getByRole('link', { name: 'Your saved designs' }).click();
+    await page.getByText(markup).waitFor();
+    expect(await page.locator('main :is(img[src=x], script, [contenteditable], textarea)').count()).toBe(0);
+    const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Download')]);
+    expect(readFileSync(await download.path(), 'utf8')).toBe(`${markup}\n# Note: Ask about\n# peaks\n`);
+    await page.getByRole('link', { name: `Your changes to ${id}` }).waitFor();
+    await page.getByRole('link', { name: 'Shop' }).click();
+    for (const text of ['users -> shop', 'Only in this browser']) await page.getByText(text).waitFor();
+    expect(await auditView(page, 'saved-designs')).toEqual([]);
+
+    await page.goto(PROBLEM_PATH);
+    await page.getByRole('link', { name: 'Read or download it' }).click();
+    for (const text of ['On the laptop', 'On the desktop']) await page.getByText(text).waitFor();
+    await page.context().close();
+  },
+);
 
 it('shows how a solution from an earlier judge fails, until another design passes', async () => {
   const page = await workspace.openPage('Vi', '/problems');

@@ -213,18 +213,22 @@ it.runIf(IS_FULL_SWEEP)(
   120_000,
 );
 
-it('says that a problem whose sizes fit is not judged, and links to other practice', async () => {
-  const page = await openWithTextEditor('Ida', '/problems/recommendations');
-  await replaceDesign(
-    page,
-    readFileSync('content/problems/recommendations/sized/1-two-stages.design', 'utf8'),
-  );
-  await getButton(page, 'Submit').click();
-  await waitForText(page, 'The sizes fit.');
-  await getPanel(page, 'Verdict').locator('a[href*="/learn/"], a[href*="/exercises/"]').waitFor();
-  expect(await auditViewState(page, 'problem-sizing-only')).toEqual([]);
-  await page.context().close();
-}, 120_000);
+it.runIf(IS_FULL_SWEEP)(
+  'says that a problem whose sizes fit is not judged, and links to other practice',
+  async () => {
+    const page = await openWithTextEditor('Ida', '/problems/recommendations');
+    await replaceDesign(
+      page,
+      readFileSync('content/problems/recommendations/sized/1-two-stages.design', 'utf8'),
+    );
+    await getButton(page, 'Submit').click();
+    await waitForText(page, 'The sizes fit.');
+    await getPanel(page, 'Verdict').locator('a[href*="/learn/"], a[href*="/exercises/"]').waitFor();
+    expect(await auditViewState(page, 'problem-sizing-only')).toEqual([]);
+    await page.context().close();
+  },
+  120_000,
+);
 
 it('goes from a problem to a solo interview, submits a design and survives a reload', async () => {
   const page = await workspace.openPage('Ana', `/problems/${PROBLEM_ID}?tab=answer`);
@@ -286,57 +290,67 @@ it('goes from a problem to a solo interview, submits a design and survives a rel
   await page.context().close();
 }, 240_000);
 
-it('shows the design live in a pair interview, and the guide only to the interviewer', async () => {
-  const candidate = await workspace.openPage('Ben', `/interviews?problem=${PROBLEM_ID}`);
-  await candidate.getByRole('radio', { name: 'Pair' }).check();
-  await getButton(candidate, 'Start interview').click();
-  await candidate.getByRole('timer').getByText('Waiting for interviewers').waitFor();
+it.runIf(IS_FULL_SWEEP)(
+  'shows the design live in a pair interview, and the guide only to the interviewer',
+  async () => {
+    const candidate = await workspace.openPage('Ben', `/interviews?problem=${PROBLEM_ID}`);
+    await candidate.getByRole('radio', { name: 'Pair' }).check();
+    await getButton(candidate, 'Start interview').click();
+    await candidate.getByRole('timer').getByText('Waiting for interviewers').waitFor();
 
-  const interviewer = await workspace.openPage('Cem', '/interviews');
-  await waitForText(interviewer, 'Ben is the candidate');
-  expect(await auditView(interviewer, 'interviews')).toEqual([]);
-  await interviewer.getByRole('link', { name: 'Ben is the candidate' }).click();
-  await getButton(interviewer, 'Join as interviewer').click();
-  await waitForText(interviewer, requirement.answer);
-  expect(await candidate.getByText(requirement.answer).count()).toBe(0);
-  for (const stage of ['Capacity estimation', 'API', 'Data model', 'High-level design']) {
-    await getButton(interviewer, 'Next section').click();
-    await interviewer.locator('[aria-current=step]', { hasText: stage }).waitFor();
-    await interviewer.getByRole('log').getByText(stage, { exact: true }).first().waitFor();
-  }
-  // The candidate's page learns of the brief at its next poll, and then replaces the whiteboard along with its focus.
-  await candidate.locator('[aria-current=step]', { hasText: 'High-level design' }).waitFor();
-  await getButton(candidate, 'Add a note').click();
-  await candidate.keyboard.insertText('Ask about refunds');
-  await getButton(candidate, 'Text').click();
-  await appendToDesign(candidate, 'receipts: queue');
-  await getEditor(interviewer).getByText('receipts: queue').waitFor();
-  await getDiagramNode(interviewer, 'Ask about refunds').waitFor();
-  expect(await auditViewState(interviewer, 'pair-room')).toEqual([]);
+    const interviewer = await workspace.openPage('Cem', '/interviews');
+    await waitForText(interviewer, 'Ben is the candidate');
+    expect(await auditView(interviewer, 'interviews')).toEqual([]);
+    await interviewer.getByRole('link', { name: 'Ben is the candidate' }).click();
+    await getButton(interviewer, 'Join as interviewer').click();
+    await waitForText(interviewer, requirement.answer);
+    expect(await candidate.getByText(requirement.answer).count()).toBe(0);
+    for (const stage of ['Capacity estimation', 'API', 'Data model', 'High-level design']) {
+      await getButton(interviewer, 'Next section').click();
+      await interviewer.locator('[aria-current=step]', { hasText: stage }).waitFor();
+      await interviewer.getByRole('log').getByText(stage, { exact: true }).first().waitFor();
+    }
+    // The candidate's page learns of the brief at its next poll, and then replaces the whiteboard along with its focus.
+    await candidate.locator('[aria-current=step]', { hasText: 'High-level design' }).waitFor();
+    await getButton(candidate, 'Add a note').click();
+    await candidate.keyboard.insertText('Ask about refunds');
+    await getButton(candidate, 'Text').click();
+    await appendToDesign(candidate, 'receipts: queue');
+    await getEditor(interviewer).getByText('receipts: queue').waitFor();
+    await getDiagramNode(interviewer, 'Ask about refunds').waitFor();
+    expect(await auditViewState(interviewer, 'pair-room')).toEqual([]);
 
-  // An edit made offline meets one from another browser. Both are kept, and the candidate chooses.
-  const otherBrowser = await workspace.browser.newContext({
-    storageState: await candidate.context().storageState(),
-  });
-  const stopBlocking = await interceptRequests(candidate, '**/settings/save-draft', (route) => route.abort());
-  const elsewhere = await otherBrowser.newPage();
-  await elsewhere.goto(candidate.url());
-  await appendToDesign(candidate, 'mine: s3');
-  await appendToDesign(elsewhere, 'theirs: s3');
-  await getEditor(interviewer).getByText('theirs').waitFor();
-  stopBlocking();
-  await candidate.evaluate(`dispatchEvent(new Event('online'))`);
-  await getEditor(interviewer).getByText('mine').waitFor();
-  await getButton(candidate, 'Switch to it').click();
-  await getEditor(candidate).getByText('theirs').waitFor();
-}, 240_000);
+    // An edit made offline meets one from another browser. Both are kept, and the candidate chooses.
+    const otherBrowser = await workspace.browser.newContext({
+      storageState: await candidate.context().storageState(),
+    });
+    const stopBlocking = await interceptRequests(candidate, '**/settings/save-draft', (route) =>
+      route.abort(),
+    );
+    const elsewhere = await otherBrowser.newPage();
+    await elsewhere.goto(candidate.url());
+    await appendToDesign(candidate, 'mine: s3');
+    await appendToDesign(elsewhere, 'theirs: s3');
+    await getEditor(interviewer).getByText('theirs').waitFor();
+    stopBlocking();
+    await candidate.evaluate(`dispatchEvent(new Event('online'))`);
+    await getEditor(interviewer).getByText('mine').waitFor();
+    await getButton(candidate, 'Switch to it').click();
+    await getEditor(candidate).getByText('theirs').waitFor();
+  },
+  240_000,
+);
 
-it('links from a behavioral round in chat to its room', async () => {
-  const page = await workspace.openPage('Dev', '/chat');
-  await page.locator('textarea').fill('/mock start format=behavioral level=4 ');
-  await page.getByRole('button', { name: 'Send' }).click();
-  await page.getByRole('link', { name: 'Open room' }).click();
-  await page.getByRole('list', { name: 'Sections' }).waitFor();
-  await waitForText(page, 'Story 1 of 3');
-  expect(await auditViewState(page, 'behavioral-room')).toEqual([]);
-}, 120_000);
+it.runIf(IS_FULL_SWEEP)(
+  'links from a behavioral round in chat to its room',
+  async () => {
+    const page = await workspace.openPage('Dev', '/chat');
+    await page.locator('textarea').fill('/mock start format=behavioral level=4 ');
+    await page.getByRole('button', { name: 'Send' }).click();
+    await page.getByRole('link', { name: 'Open room' }).click();
+    await page.getByRole('list', { name: 'Sections' }).waitFor();
+    await waitForText(page, 'Story 1 of 3');
+    expect(await auditViewState(page, 'behavioral-room')).toEqual([]);
+  },
+  120_000,
+);

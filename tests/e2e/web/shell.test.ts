@@ -3,6 +3,7 @@ import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
+import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import {
   auditView,
   auditViewState,
@@ -97,7 +98,7 @@ it('redirects only to its own pages after the access token is entered', async ()
   expect(response.headers.get('location')).toBe('./');
 });
 
-it.skipIf(process.env.FIREFOX_PATH)(
+it.runIf(IS_FULL_SWEEP && !process.env.FIREFOX_PATH)(
   'shares a design as a link that survives signing in, or on localhost as a file',
   async () => {
     const page = await workspace.browser.newPage({ viewport: VIEWPORTS.desktop, reducedMotion: 'reduce' });

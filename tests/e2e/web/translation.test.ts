@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { sampleSweep } from '../../support/sweep.ts';
+import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { PAYMENTS_CASE, startStrictModelServer } from '../../support/translations.ts';
 import { auditViewOn, startWorkspace, VIEWPORTS } from '../../support/workspace.ts';
 
 const { asSaid, description, quotes } = PAYMENTS_CASE;
 
-it.each(sampleSweep(['desktop', 'phone'] as const, 1))(
+it.runIf(IS_FULL_SWEEP).each(['desktop', 'phone'] as const)(
   'judges a design that is described in words on a %s',
   async (device) => {
     const server = await startStrictModelServer();

@@ -147,7 +147,7 @@ const WRONG_MUTANTS: readonly (readonly [path: string, linePart: string, change:
   ['video-upload/follow-up/1', 'select original', 'drop `revision = :revision`'],
 ];
 
-it.each(sampleSweep(WRONG_MUTANTS, 8))('rejects %s if, at `%s`, we %s', (path, linePart, change) => {
+it.each(sampleSweep(WRONG_MUTANTS, 4))('rejects %s if, at `%s`, we %s', (path, linePart, change) => {
   const { specification, text } = findDesign(path);
   const lines = text.split('\n');
   const verdicts = listMutants(createBrief(specification), text)

@@ -141,7 +141,7 @@ it.each(tutorials)('$id accepts no constant reply in place of a flow', ({ specif
   expect(emptied.filter((text) => judgeDesign(specification, text).verdict === 'accepted')).toEqual([]);
 });
 
-const sampled = union(tutorials, sampleSweep(problems, 4));
+const sampled = union(tutorials, sampleSweep(problems, 3));
 
 describe.each(sampled)('the listed designs of $id', ({ specification, designs }) => {
   it.each(designs)('$folder/$name', ({ folder, followUp, isRejected, text }) => {

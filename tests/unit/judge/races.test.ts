@@ -221,11 +221,11 @@ it.each(sampleSweep(['payments', 'ticket-sales', 'inventory'], 1))(
     const { specification, designs } = (await loadJudgedProblem(id))!;
     const { text } = designs[0]!;
     const random = createRandomStream(1, id);
-    const randomDesigns = Array.from({ length: chooseSweepSize({ quick: 50, full: 300 }) }, () =>
+    const randomDesigns = Array.from({ length: chooseSweepSize({ quick: 20, full: 300 }) }, () =>
       createRandomDesign(specification, text, random),
     );
     const mutants = listMutants(createBrief(specification), text).map((mutant) => mutant.text);
-    for (const variant of [text, ...mutants, ...randomDesigns])
+    for (const variant of [text, ...sampleSweep(mutants, 6), ...randomDesigns])
       expect(searchRaces(specification, variant)?.outcome, variant).toBe(
         searchRaces(specification, variant, false)?.outcome,
       );

@@ -9,7 +9,7 @@ const listStatuses = ({ flows }: StressResult) => flows.map(({ status }) => stat
 const isBroken = (result: StressResult) =>
   result.overloads.length > 0 || result.components.some(({ isDown }) => isDown);
 
-describe.each(sampleSweep(await loadAllJudgedProblems(), 8))('the stress test on $id', (problem) => {
+describe.each(sampleSweep(await loadAllJudgedProblems(), 4))('the stress test on $id', (problem) => {
   it.each(problem.designs)('agrees with the verdict on $folder/$name', ({ followUp, text }) => {
     const specification = getFollowUp(problem.specification, followUp) ?? problem.specification;
     const stress = (traffic: number, ...killed: string[]) =>

@@ -5,6 +5,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { type Edit, judgeEdited } from '../../support/judge.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 type Design = [problem: string, name: string];
 type Case = [description: string, design: Design, ...edits: Edit[]];
@@ -47,7 +48,7 @@ const pruneVersions = (...statements: string[]): Edit =>
   addBefore('on open:', 'on change in versions where version > 50:', ...statements);
 
 describe('a threshold that the scenarios are too small for', () => {
-  it.each<Case>([
+  const wrongCases: Case[] = [
     ['gives up after 5 attempts', PAYMENTS, ...capCharges('if :tries > 5: return')],
     ['gives up at exactly the third attempt', PAYMENTS, ...capCharges('if 3 = :tries: return')],
     ['counts attempts from 0', PAYMENTS, ...countCharges(0, 'tries = tries + 1 where tries < 5')],
@@ -71,7 +72,8 @@ describe('a threshold that the scenarios are too small for', () => {
       ['1 h where', '1 h, credit = credit - 1 where'],
       ['run_at <= now', '$& and credit > 0'],
     ],
-  ])('rejects a design that %s', async (_, design, ...edits) => {
+  ];
+  it.each(sampleSweep(wrongCases, 2))('rejects a design that %s', async (_, design, ...edits) => {
     expect(await judgeEdited(...design, ...edits)).toMatchObject({
       verdict: 'rejected',
       test: 'Races',
@@ -79,7 +81,7 @@ describe('a threshold that the scenarios are too small for', () => {
     });
   });
 
-  it.each<Case>([
+  const rightCases: Case[] = [
     [
       'hands over to a slower retry',
       PAYMENTS,
@@ -191,7 +193,8 @@ on message in flushes:
           '\n  select count(*) from parts where purchase_id = :purchase_id\n  if :count < 4: return\n$&',
       ],
     ],
-  ])('passes a design that %s', async (_, design, ...edits) => {
+  ];
+  it.each(sampleSweep(rightCases.toReversed(), 2))('passes a design that %s', async (_, design, ...edits) => {
     const { passedTests, headline, errors } = await judgeEdited(...design, ...edits);
     expect(passedTests, `${headline} ${errors[0]?.message}`).toContain('Races');
   });

@@ -23,6 +23,7 @@ import {
   startMockInterview,
   writeInThread,
 } from '../../../support/interviews.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 let site: TestApp;
@@ -193,7 +194,7 @@ it('asks for the follow-up after the failure section, and makes it the design ta
 });
 
 it('gives nothing for the starter, flows that do no work, nonsense or a sandbox design, on any problem', async () => {
-  for (const { id } of getProblemCatalog().problems) {
+  for (const { id } of sampleSweep(getProblemCatalog().problems, 3)) {
     if (!(await loadJudgedProblem(id))) continue;
     await startAtDesign(id);
     const starter = String(readFormText());

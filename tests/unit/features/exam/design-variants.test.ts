@@ -62,7 +62,7 @@ on change in votes, batch 2 s:
 const [first, last] = [DESIGN_VARIANTS[0]!, DESIGN_VARIANTS.at(-1)!];
 const MAX_PASSED = DESIGN_VARIANTS.length / 10;
 
-describe.each(sampleSweep(DESIGN_VARIANTS.toReversed(), 2))('$votesPerSecond votes per second', (variant) => {
+describe.each(sampleSweep(DESIGN_VARIANTS.toReversed(), 1))('$votesPerSecond votes per second', (variant) => {
   it('is passed by the reference solutions and by other right designs', () => {
     for (const template of [...REFERENCE_SOLUTIONS, countInOneTransaction, countFromChanges])
       expect(judgeExamDesign(createTask(variant), sizeDesign(template, variant).text)).toMatchObject({
