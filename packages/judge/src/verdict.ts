@@ -189,7 +189,7 @@ export const createUnjudgedVerdict = (headline: string, notJudged: Verdict['notJ
 /** Returns the verdict for a design whose worker had to be stopped. */
 export const createTimeoutVerdict = (notJudged: Verdict['notJudged']): Verdict =>
   createUnjudgedVerdict(
-    'The judge ran out of time or memory, so it can’t say whether this design is right. Simplify the design, or use `quorum design judge`, which has no time limit.',
+    'The judge ran out of time or memory, so it can’t say whether this design is right. A busy machine can cause this, so submit it again. If it keeps happening, use fewer timers, queues and steps, or run `quorum design judge` in a terminal, where there is no time limit.',
     notJudged,
   );
 
