@@ -62,3 +62,29 @@ it('counts the write that a pause exposes among the decisive steps', async () =>
   expect(decisive.find(({ cause }) => cause)?.text).toContain('pauses');
   expect(decisive.filter((step) => step.text.includes(sale))).toHaveLength(2);
 });
+
+it.each([
+  {
+    pending: "(created_at) where status = 'pending'",
+    paid: "(reader) where status = 'paid'",
+    cause: undefined,
+  },
+  { pending: '(created_at)', paid: '(reader)', cause: 'scan' },
+  { pending: "(created_at) where status = 'pending'", paid: "(reader) where status = 'new'", cause: 'scan' },
+])('uses a partial index only for its own rows: $pending and $paid', async ({ pending, paid, cause }) => {
+  const { specification } = (await loadJudgedProblem('payments'))!;
+  const text = `db: postgres, 16 vCPUs, standby
+table sales in db, key (purchase_id), index ${paid}
+CREATE INDEX ON sales ${pending};
+on buy:
+  insert into sales (:purchase_id, :reader, :book, status = 'pending', created_at = now) on conflict do nothing
+every 1 s, for each row in sales where status = 'pending':
+  call charge idempotency key :purchase_id else delete from sales where purchase_id = :purchase_id; return
+  call unlock
+  update sales set status = 'paid' where purchase_id = :purchase_id
+on receipts:
+  select count(*) from sales where reader = :reader and status = 'paid'
+  return :count`;
+  const { verdict, causeKind } = judgeDesign({ ...specification, scenarios: [] }, text);
+  expect([verdict, causeKind]).toEqual([cause ? 'rejected' : 'accepted', cause]);
+});

@@ -5,7 +5,7 @@
 import { DAY_MS } from '@quorum/util';
 import { mapValues, sumBy } from 'es-toolkit';
 import { GENERATED, type Lineage } from '../lineage.ts';
-import { type AccessPath, findStatementPath } from '../notation/access.ts';
+import { type AccessPath, findStatementPath, listApplicableIndexes } from '../notation/access.ts';
 import { COPY_NUMBER_COLUMN, findStore, getTable, listColumns } from '../notation/names.ts';
 import {
   type Condition,
@@ -251,7 +251,7 @@ export class RowEstimator {
 
     const given = path.equalities.map(({ column }) => column);
     const order = 'orderBy' in statement ? statement.orderBy?.column : undefined;
-    const isSorted = [table, ...table.indexes].some(
+    const isSorted = [table, ...listApplicableIndexes(table, statement.where)].some(
       ({ key }) => key.find((column) => !given.includes(column)) === order,
     );
     const isFilteredScan = path.columns.length === 0 && statement.where !== undefined;

@@ -3,6 +3,7 @@ import { joinWithAnd, joinWithOr } from '@quorum/util';
 import { difference, uniq } from 'es-toolkit';
 import type { Catalog } from '../catalog.ts';
 import type { AccessPath } from '../notation/access.ts';
+import { formatConflictTarget } from '../notation/format.ts';
 import { listOperands, listReferences, type Table, type TableStatement } from '../notation/syntax.ts';
 import { formatAmount } from '../rounding.ts';
 import type { CounterexampleStep } from '../verdict.ts';
@@ -16,7 +17,9 @@ export const formatKey = (columns: readonly string[]) => `\`(${columns.join(', '
 const quoteEach = (names: readonly string[]) => names.map((name) => `\`${name}\``);
 
 export function describeKeys({ name, key, indexes, uniqueKeys, line }: Table): CounterexampleStep {
-  const others = [...indexes.map((one) => one.key), ...uniqueKeys.map((one) => one.columns)].map(formatKey);
+  const others = quoteEach(
+    [...indexes.map((one) => ({ ...one, columns: one.key })), ...uniqueKeys].map(formatConflictTarget),
+  );
   const rest = others.length > 0 ? `, and is indexed by ${joinWithAnd(others)}` : ' and no index';
   return { text: `\`${name}\` has the key ${formatKey(key)}${rest}.`, line };
 }

@@ -1,5 +1,5 @@
 /** Works out how a store finds the rows that a condition selects: by key, by index or by scanning. */
-import { isEqual, maxBy } from 'es-toolkit';
+import { isEqual, maxBy, union } from 'es-toolkit';
 import { getTable } from './names.ts';
 import {
   type Condition,
@@ -109,6 +109,10 @@ export const implies = (known: Condition | undefined, wanted: Condition | undefi
 export const listUniqueColumns = (table: Table, where?: Condition): (readonly string[])[] =>
   table.uniqueKeys.filter((key) => implies(where, key.where)).map(({ columns }) => columns);
 
+/** Lists the indexes that hold every row that a condition selects. */
+export const listApplicableIndexes = (table: Table, where: Condition | undefined): Index[] =>
+  table.indexes.filter((index) => implies(where, index.where));
+
 /** Whether a test is certain to fail on a row that has been given this value in this column. */
 function rulesOut(column: string, value: Expression, test: Condition): boolean {
   const left = { kind: 'column', name: column } as const;
@@ -181,23 +185,32 @@ function choosePath(table: Table, allBounds: readonly ColumnBound[], where?: Con
         (one) => !one.partitionKeyLength || getPartitionKey(one).every((column) => findBound(column, false)),
       )
       .map(({ key }) => key);
-  const paths = [
-    ...listUsable([table]),
-    ...listUniqueColumns(table, where),
-    ...listUsable(table.indexes),
-  ].map((columns): AccessPath => {
-    const unbound = columns.findIndex((column) => !findBound(column, false));
-    return {
-      columns,
-      isPrimaryKey: columns === table.key,
-      equalities: (unbound === -1 ? columns : columns.slice(0, unbound)).flatMap(
-        (column) => findBound(column, false) ?? [],
-      ),
-      range: findBound(columns[unbound], true),
-      isUnique: unbound === -1 && !table.indexes.some(({ key }) => key === columns),
-      partition,
-    };
-  });
+  // Even reading all of a partial index skips the other rows, as if its key started with the columns of its condition.
+  const indexes = listApplicableIndexes(table, where).map((index) =>
+    index.where && !index.partitionKeyLength && !findBound(index.key[0], false)
+      ? {
+          key: union(
+            listBounds(index.where).map(({ column }) => column),
+            index.key,
+          ),
+        }
+      : index,
+  );
+  const paths = [...listUsable([table]), ...listUniqueColumns(table, where), ...listUsable(indexes)].map(
+    (columns): AccessPath => {
+      const unbound = columns.findIndex((column) => !findBound(column, false));
+      return {
+        columns,
+        isPrimaryKey: columns === table.key,
+        equalities: (unbound === -1 ? columns : columns.slice(0, unbound)).flatMap(
+          (column) => findBound(column, false) ?? [],
+        ),
+        range: findBound(columns[unbound], true),
+        isUnique: unbound === -1 && !indexes.some(({ key }) => key === columns),
+        partition,
+      };
+    },
+  );
   // A column that is compared with a constant, such as a status, has few values, so its index loses a tie.
   const isByConstant = ({ isPrimaryKey, equalities }: AccessPath) =>
     !isPrimaryKey && equalities.some(({ values }) => values.every(({ kind }) => kind === 'literal'));

@@ -170,13 +170,13 @@ class ReferenceChecker {
     if (listColumns(this.#design, table.name).length > table.key.length)
       yield* this.#checkColumns(table.name, [
         ...table.uniqueKeys.flatMap(listIndexedColumns),
-        ...table.indexes.flatMap(({ key }) => key),
+        ...table.indexes.flatMap(({ key, where }) => listIndexedColumns({ columns: key, where })),
       ]);
     const isFixed = (where: Condition | undefined) =>
       !usesFound(where) &&
       listTerms(listOperands(where)).every(({ kind }) => kind === 'column' || kind === 'literal');
-    if (!table.uniqueKeys.every(({ where }) => isFixed(where)))
-      yield "The condition of a `unique` can use only columns and constants, as in `where status = 'active'`. It cannot use `now`, because a row enters or leaves an index only when it is written.";
+    if (![...table.uniqueKeys, ...table.indexes].every(({ where }) => isFixed(where)))
+      yield "The condition of a `unique` or an `index` can use only columns and constants, as in `where status = 'active'`. It cannot use `now`, because a row enters or leaves an index only when it is written.";
   }
 
   *#checkLoading({ name, key, initialRows }: Table, loadedFrom: string): Messages {

@@ -396,7 +396,7 @@ function formatTable(table: Table): string {
     ),
     `key ${formatKey(table)}`,
     ...uniqueKeys.map(formatUniqueKey),
-    ...indexes.map((index) => `index ${formatKey(index)}`),
+    ...indexes.map((index) => joinClauses(' ', `index ${formatKey(index)}`, formatWhere(index.where))),
     initialRows &&
       joinClauses(
         ' ',

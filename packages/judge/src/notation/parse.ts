@@ -111,7 +111,8 @@ function acceptTableOption(reader: TokenReader, table: Draft<Table>): boolean {
   if (reader.accept('key')) Object.assign(table, readKey(reader));
   else if (reader.accept('unique'))
     table.uniqueKeys = [...table.uniqueKeys, { columns: readColumns(reader), where: readWhere(reader) }];
-  else if (reader.accept('index')) table.indexes = [...table.indexes, readKey(reader)];
+  else if (reader.accept('index'))
+    table.indexes = [...table.indexes, { ...readKey(reader), where: readWhere(reader) }];
   else if (reader.accept('starts with')) table.initialRows = readInitialRows(reader);
   else if (reader.accept('loaded from')) table.loadedFrom = reader.readWord('a table');
   else if (reader.accept('newest')) table.newest = readCount(reader);

@@ -91,7 +91,7 @@ export interface Table {
 }
 
 /** An index has a key of the same shape as a table's, but several rows can share it. */
-export type Index = Pick<Table, 'key' | 'partitionKeyLength'>;
+export type Index = Pick<Table, 'key' | 'partitionKeyLength'> & Pick<UniqueKey, 'where'>;
 
 export interface UniqueKey {
   readonly columns: readonly string[];

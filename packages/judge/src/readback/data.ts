@@ -11,6 +11,7 @@ import {
   type ComponentSize,
   type FlowDesign,
   getPartitionKey,
+  type Index,
   type Table,
 } from '../notation/syntax.ts';
 import { formatSpokenDuration } from '../spoken-duration.ts';
@@ -85,6 +86,12 @@ function describeConstraints({ columns = [], checks = [], foreignKeys = [] }: Ta
   ];
 }
 
+function describeIndex(index: Index): string {
+  const grouping = index.partitionKeyLength ? ` (grouped by ${joinColumns(getPartitionKey(index))})` : '';
+  const scope = index.where ? ` for the rows where ${describeCondition(index.where, EXISTING_DATA)}` : '';
+  return `by ${joinColumns(index.key)}${grouping}${scope}`;
+}
+
 function describeTable(design: FlowDesign, table: Table): string {
   const { name, store, key, uniqueKeys, indexes, initialRows, loadedFrom, newest, pieces } = table;
   const partitionKey = joinColumns(getPartitionKey(table));
@@ -99,8 +106,7 @@ function describeTable(design: FlowDesign, table: Table): string {
         `No two rows ${where ? `where ${describeCondition(where, EXISTING_DATA)} ` : ''}can have the same ${joinColumns(columns)}.`,
     ),
     ...describeConstraints(table),
-    indexes.length > 0 &&
-      `It is indexed ${indexes.map((index) => `by ${joinColumns(index.key)}${index.partitionKeyLength ? ` (grouped by ${joinColumns(getPartitionKey(index))})` : ''}`).join(', and also ')}.`,
+    indexes.length > 0 && `It is indexed ${indexes.map(describeIndex).join(', and also ')}.`,
     initialRows &&
       `Each existing record starts as a row with ${describeRow(initialRows.values, EXISTING_DATA)}.`,
     copies &&

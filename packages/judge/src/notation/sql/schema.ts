@@ -172,7 +172,7 @@ function readElement(reader: TokenReader, table: Draft<Table>): void {
   } else if (isAtInlineIndex(reader)) {
     reader.skipSql(1);
     acceptName();
-    table.indexes = [...table.indexes, { key: readIndexColumns(reader) }];
+    table.indexes = [...table.indexes, { key: readIndexColumns(reader), where: undefined }];
   } else readColumnDefinition(reader, table);
 }
 
@@ -308,8 +308,7 @@ function readCreateIndex(reader: TokenReader, isUnique: boolean): Omit<TableChan
     apply(draft) {
       if (isUnique && where) draft.uniqueKeys = [...draft.uniqueKeys, { columns, where }];
       else if (isUnique) addKey(reader, draft, columns, false, name);
-      // The judge already prices any other index as if it had only the rows that its queries ask for.
-      else draft.indexes = [...draft.indexes, { key: columns }];
+      else draft.indexes = [...draft.indexes, { key: columns, where }];
     },
   };
 }
