@@ -10,7 +10,7 @@ import type { BenchmarkResult } from './result.ts';
 
 const SETTLING_MS = 30_000;
 const QUIET_MS = 120_000;
-const MEMORY_LIMIT_MB = 512;
+export const MEMORY_LIMIT_MB = 512;
 /** A grading thread reaches its peak long before the last of Raft's runs. */
 const GRADING_MS = 20_000;
 
@@ -32,9 +32,9 @@ const CHECKOUT = readFileSync(
   'utf8',
 );
 /** Three copies of each timer have too many orders to search. */
-const EXHAUSTING_DESIGN = CHECKOUT + CHECKOUT.slice(CHECKOUT.indexOf('\nevery ')).repeat(2);
+export const EXHAUSTING_DESIGN = CHECKOUT + CHECKOUT.slice(CHECKOUT.indexOf('\nevery ')).repeat(2);
 
-const expectAtMost = (name: string, value: number, unit: string, limit: number): BenchmarkResult => ({
+export const expectAtMost = (name: string, value: number, unit: string, limit: number): BenchmarkResult => ({
   name,
   value,
   unit,
@@ -132,7 +132,7 @@ async function gradeRaft({ url }: BenchmarkBotProcess): Promise<void> {
 }
 
 /** Returns whether the search reached its memory limit. On a slow or busy machine, its time may run out first. */
-async function exhaustRaceSearch({ url }: BenchmarkBotProcess): Promise<boolean> {
+export async function exhaustRaceSearch({ url }: BenchmarkBotProcess): Promise<boolean> {
   const guest = await Guest.join(url, 'Designer');
   const input = { problem: 'checkout', followUp: 0, text: EXHAUSTING_DESIGN };
   const response = await guest.call('design/submit', input);

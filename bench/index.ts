@@ -20,6 +20,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
     ...(await import('./exam-design.ts')).benchmarkExamDesignTasks(),
     ...(await (await import('./par.ts')).benchmarkBreakItVariants()),
   ],
+  fairness: async () => (await import('./fairness.ts')).benchmarkFairness(),
   hostile: async () => (await import('./hostile.ts')).benchmarkHostileSubmissions(),
   history: async () => [
     ...(await (await import('./history.ts')).benchmarkHistoryChecker()),

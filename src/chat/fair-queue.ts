@@ -21,6 +21,11 @@ export class FairQueue<T> {
     return [groupSize, users?.get(userKey)?.length ?? 0];
   }
 
+  /** Returns the keys of the users who have an item queued. */
+  listUsers(): string[] {
+    return [...this.#groups.values()].flatMap((users) => [...users.keys()]);
+  }
+
   /** Removes and returns the next item. Users for whom `isBusy` is true are passed over, but keep their place. */
   dequeue(isBusy?: (userKey: string) => boolean): T | undefined {
     for (const [groupKey, users] of this.#groups)

@@ -4,7 +4,7 @@ import { InvalidInputError } from '@quorum/util';
 import { CpuStopwatch } from '../../lib/stopwatch.ts';
 import { TextTooComplexError } from './errors.ts';
 import type { JobBudget, JobHandler } from './job.ts';
-import type { JobRequest, JobResponse, JobTimeoutResponse } from './messages.ts';
+import type { JobAttempt, JobAttemptResult, JobResponse, JobTimeoutResponse } from './messages.ts';
 import { PreemptedError, runPreemptibly } from './preemption.ts';
 
 /** The most CPU time for reading one text, however long the job may run. Ordinary texts take a hundredth of it. */
@@ -20,18 +20,21 @@ const MAX_READING_MS = 2000;
 export function createWorkerJobDispatcher(
   handlers: readonly JobHandler[],
   toTimeout: (error: unknown, jobName: string) => JobTimeoutResponse | undefined,
-): (request: JobRequest) => Promise<JobResponse> {
+): (attempt: JobAttempt) => Promise<JobAttemptResult> {
   const handlersByName = new Map<string, JobHandler>();
   for (const handler of handlers) {
     if (handlersByName.has(handler.jobName)) throw new Error(`Job "${handler.jobName}" has two handlers.`);
     handlersByName.set(handler.jobName, handler);
   }
 
-  return async (request) => {
+  async function respond(request: JobAttempt, isExhausted: () => boolean): Promise<JobResponse> {
     const handler = handlersByName.get(request.jobName);
     if (!handler) throw new Error(`Job "${request.jobName}" has no handler in the worker thread.`);
     try {
-      return { status: 'completed', output: await handler.execute(request.input, startBudget(request)) };
+      return {
+        status: 'completed',
+        output: await handler.execute(request.input, createBudget(request, isExhausted)),
+      };
     } catch (error) {
       if (error instanceof PreemptedError) return { status: 'timed-out' };
       const timeout = toTimeout(error, request.jobName);
@@ -39,20 +42,34 @@ export function createWorkerJobDispatcher(
       if (error instanceof InvalidInputError) return { status: 'invalid-input', message: error.message };
       throw error;
     }
+  }
+
+  return async (attempt) => {
+    const stopwatch = new CpuStopwatch();
+    let isInterrupted = false;
+    const response = await respond(attempt, () => {
+      if (stopwatch.hasExceeded(attempt.cpuMs, attempt.wallClockMs)) return true;
+      isInterrupted ||= stopwatch.hasExceeded(Atomics.load(attempt.allowanceMs, 0));
+      return isInterrupted;
+    });
+    // Some handlers return what they have when time runs out, which must not depend on who else was waiting.
+    return { response: isInterrupted ? undefined : response, spentCpuMs: stopwatch.spentMs };
   };
 }
 
-function startBudget({ cpuMs, wallClockMs }: JobRequest): JobBudget {
-  const stopwatch = new CpuStopwatch();
+function createBudget(
+  { cpuMs, wallClockMs, readingMs = cpuMs }: JobAttempt,
+  isExhausted: () => boolean,
+): JobBudget {
   return {
     cpuMs,
     wallClockMs,
-    isExhausted: () => stopwatch.hasExceeded(cpuMs, wallClockMs),
+    isExhausted,
     readText(read) {
       try {
-        return runPreemptibly(read, Math.min(cpuMs, MAX_READING_MS), wallClockMs);
+        return runPreemptibly(read, Math.min(readingMs, MAX_READING_MS), wallClockMs);
       } catch (error) {
-        const isFinal = error instanceof PreemptedError && cpuMs >= MAX_READING_MS;
+        const isFinal = error instanceof PreemptedError && readingMs >= MAX_READING_MS;
         throw isFinal ? new TextTooComplexError(MAX_READING_MS) : error;
       }
     },

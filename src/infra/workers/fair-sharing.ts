@@ -50,27 +50,39 @@ export function createAdmissionGate(limits: JobAdmissionLimits) {
  * waited rejects with the signal's reason. `beforeWait` is called if a task has to wait, and can throw to refuse it.
  *
  * @param queueName The label under which the running and waiting tasks are counted in the metrics.
+ * @param maxPerUser How many of the places one user may hold. Background work may hold them all.
  */
-export function createFairSemaphore(size: number, queueName: (typeof MONITORED_QUEUES)[number]) {
+export function createFairSemaphore(
+  size: number,
+  queueName: (typeof MONITORED_QUEUES)[number],
+  maxPerUser = size,
+) {
   const waiting = new FairQueue<() => void>();
-  let runningCount = 0;
+  const runningUsers: string[] = [];
+  const isBusy = (user: string) =>
+    user !== '' && runningUsers.filter((other) => other === user).length >= maxPerUser;
   async function runInTurn<T>(
     { fairnessKey, signal }: AdmissionTicket,
     work: () => Promise<T>,
     beforeWait?: (waiting: WaitingTasks) => void,
   ): Promise<T> {
-    if (runningCount < size) runningCount++;
+    const [, user] = fairnessKey;
+    if (runningUsers.length < size && !isBusy(user)) runningUsers.push(user);
     else {
       beforeWait?.(waiting);
-      await new Promise<void>((resolve) => waiting.enqueue(fairnessKey, resolve));
+      await new Promise<void>((resolve) =>
+        waiting.enqueue(fairnessKey, () => {
+          runningUsers.push(user);
+          resolve();
+        }),
+      );
     }
     try {
       signal.throwIfAborted();
       return await work();
     } finally {
-      const next = waiting.dequeue();
-      if (next) next();
-      else runningCount--;
+      runningUsers.splice(runningUsers.indexOf(user), 1);
+      waiting.dequeue(isBusy)?.();
     }
   }
   return <T>(...args: Parameters<typeof runInTurn<T>>) => trackQueueDepth(queueName, runInTurn(...args));

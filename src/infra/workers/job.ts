@@ -71,7 +71,10 @@ export interface JobBudget {
   readonly cpuMs: number;
   /** The elapsed time allowed, however little CPU time a busy machine has granted by then. */
   readonly wallClockMs: number;
-  /** Whether either limit has passed. It is cheap enough to call at every step. */
+  /**
+   * Whether either limit has passed, or the job has to give way to another user's, in which case the pool discards its
+   * result and runs it again. It is cheap enough to call at every step.
+   */
   readonly isExhausted: () => boolean;
   /**
    * Returns the result of `read`, which parses or searches untrusted text. It is stopped wherever it is when its time

@@ -1,9 +1,11 @@
+import { clamp } from 'es-toolkit/math';
 import { Piscina } from 'piscina';
 import { FairQueue } from '../../chat/fair-queue.ts';
 import type { Requester } from '../../chat/request-context.ts';
+import type { RecentCpuUsage } from './cpu-usage.ts';
 import { UserQueueFullError, WorkerQueueFullError } from './errors.ts';
 import { IDLE_TIMEOUT_MS, memoryLock } from './memory.ts';
-import type { JobRequest, JobResponse } from './messages.ts';
+import type { JobAttempt, JobAttemptResult, JobRequest, JobResponse } from './messages.ts';
 
 export interface QueuedWorkerThreadOptions {
   readonly workerFile: string;
@@ -13,28 +15,44 @@ export interface QueuedWorkerThreadOptions {
   /** Long jobs run at low priority, are stopped when they are canceled, and run alone if memory is scarce. */
   readonly runsLongJobs: boolean;
   readonly maxHeapMb: number;
+  /** Makes users who have had much CPU time give way to the others. Without it, users only take turns. */
+  readonly usage?: RecentCpuUsage;
 }
 
 interface QueuedJob {
-  readonly request: JobRequest;
+  readonly request: JobAttempt;
+  readonly fairnessKey: Requester['fairnessKey'];
   /** It is empty for background work. */
   readonly userKey: string;
   readonly signal: AbortSignal;
+  interruptionCount: number;
   resolve(response: JobResponse): void;
   reject(error: unknown): void;
 }
 
-type Thread = Piscina<JobRequest, JobResponse>;
+type Thread = Piscina<JobAttempt, JobAttemptResult>;
 
 const STARTUP_TIMEOUT_MS = 60_000;
 /** How long a job may overrun its budget before its thread is terminated, along with every job in it. */
 const TERMINATION_GRACE_MS = 10_000;
+/** How long a canceled long job has to stop by itself, which spares the next job the start of a new thread. */
+const CANCELLATION_GRACE_MS = 1000;
+/** A job this short is not worth interrupting, whoever sent it. */
+const MIN_ALLOWANCE_MS = 20;
+/** Reading cannot be interrupted, so among short jobs, a heavy user's times out early. */
+const HEAVY_USER_READING_MS = 150;
+const UNLIMITED_ALLOWANCE_MS = 2 ** 31 - 1;
+/** After this many interruptions a job runs to its end, so that a busy server still judges a large design. */
+const MAX_INTERRUPTIONS = 10;
 
 /**
  * One worker thread and the fair queue in front of it. The thread starts with the first job and exits when it is idle.
  *
+ * A user who has had much more CPU time than another gives way: their queued jobs wait, and their running job is
+ * interrupted and queued again.
+ *
  * Jobs reach Piscina without an abort signal, because Piscina gives an abortable task a thread to itself. A running job
- * is stopped by replacing the thread instead.
+ * is stopped through its allowance instead, or by replacing the thread if it does not poll its budget.
  */
 export class QueuedWorkerThread {
   readonly #options: QueuedWorkerThreadOptions;
@@ -72,10 +90,19 @@ export class QueuedWorkerThread {
       throw new WorkerQueueFullError();
     signal.throwIfAborted();
     return new Promise((resolve, reject) => {
-      const job = { request, userKey: fairnessKey[1], signal, resolve, reject };
+      const allowanceMs = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+      const job = {
+        request: { ...request, allowanceMs },
+        fairnessKey,
+        userKey: fairnessKey[1],
+        signal,
+        interruptionCount: 0,
+        resolve,
+        reject,
+      };
       this.#queue.enqueue(fairnessKey, job);
       signal.addEventListener('abort', () => this.#cancel(job, signal.reason), { once: true });
-      this.#startQueuedJobs();
+      this.#schedule();
     });
   }
 
@@ -114,17 +141,39 @@ export class QueuedWorkerThread {
     const wasQueued = this.#queue.remove(job);
     if (!wasQueued && !this.#running.has(job)) return;
     job.reject(reason);
+    this.#schedule();
     // Short jobs finish sooner than a new thread would start.
-    if (!wasQueued && this.#options.runsLongJobs) this.#replaceThread(this.#thread);
+    if (wasQueued || !this.#options.runsLongJobs) return;
+    setTimeout(() => {
+      if (this.#running.has(job)) this.#replaceThread(this.#thread);
+    }, CANCELLATION_GRACE_MS).unref();
   }
 
-  #startQueuedJobs(): void {
+  /** Starts the jobs whose turn it is, and tells the running ones how long they may go on. */
+  #schedule(): void {
+    const { usage, concurrency } = this.#options;
+    const now = performance.now();
+    const users = usage
+      ? [...this.#queue.listUsers(), ...[...this.#running].map(({ userKey }) => userKey)]
+      : [];
+    const getAllowanceMs = (user: string) =>
+      usage?.getAllowanceMs(user, users, now) ?? UNLIMITED_ALLOWANCE_MS;
+    const updateAllowance = ({ request, userKey, signal, interruptionCount }: QueuedJob) => {
+      const ms = interruptionCount < MAX_INTERRUPTIONS ? getAllowanceMs(userKey) : UNLIMITED_ALLOWANCE_MS;
+      Atomics.store(
+        request.allowanceMs,
+        0,
+        signal.aborted ? 0 : clamp(ms, MIN_ALLOWANCE_MS, UNLIMITED_ALLOWANCE_MS),
+      );
+    };
+    for (const job of this.#running) updateAllowance(job);
     // The jobs in a thread compute one after another, so a user who held every place would make others wait for all.
     const isBusy = (user: string) =>
       user !== '' && [...this.#running].some(({ userKey }) => userKey === user);
-    while (this.#running.size < this.#options.concurrency) {
-      const job = this.#queue.dequeue(isBusy);
-      if (job === undefined) return;
+    while (this.#running.size < concurrency) {
+      const job = this.#queue.dequeue((user) => isBusy(user) || getAllowanceMs(user) < 0);
+      if (job === undefined) break;
+      updateAllowance(job);
       void this.#runJob(job);
     }
   }
@@ -134,25 +183,37 @@ export class QueuedWorkerThread {
     clearTimeout(this.#idleTimer);
     const execute = () => this.#execute(job);
     try {
-      job.resolve(
-        await (this.#options.runsLongJobs
-          ? memoryLock.runExclusively(this, execute)
-          : memoryLock.runShared(this, execute)),
-      );
+      const { response, spentCpuMs } = await (this.#options.runsLongJobs
+        ? memoryLock.runExclusively(this, execute)
+        : memoryLock.runShared(this, execute));
+      this.#options.usage?.charge(job.userKey, spentCpuMs, performance.now());
+      if (response) job.resolve(response);
+      else if (!job.signal.aborted) {
+        job.interruptionCount++;
+        this.#queue.enqueue(job.fairnessKey, job);
+      }
     } catch (error) {
       job.reject(error);
     } finally {
       this.#running.delete(job);
-      this.#startQueuedJobs();
+      this.#schedule();
       if (this.load === 0)
         this.#idleTimer = setTimeout(() => void this.stopThreads(), IDLE_TIMEOUT_MS).unref();
     }
   }
 
-  async #execute({ request, signal }: QueuedJob): Promise<JobResponse> {
+  async #execute({ request, userKey, signal }: QueuedJob): Promise<JobAttemptResult> {
     signal.throwIfAborted();
     const thread = this.#thread;
-    const terminateAfter = (timeoutMs: number, response: Promise<JobResponse>) => {
+    const startMs = performance.now();
+    const { runsLongJobs, usage } = this.#options;
+    const readingMs = !runsLongJobs && usage?.isHeavy(userKey, startMs) ? HEAVY_USER_READING_MS : undefined;
+    // A thread that is gone cannot report its CPU time, so the elapsed time stands in for it.
+    const reportLostThread = (): JobAttemptResult => ({
+      response: { status: 'timed-out' },
+      spentCpuMs: Math.min(request.cpuMs, performance.now() - startMs),
+    });
+    const terminateAfter = (timeoutMs: number, response: Promise<JobAttemptResult>) => {
       const timer = setTimeout(() => this.#replaceThread(thread), timeoutMs);
       return response.finally(() => clearTimeout(timer));
     };
@@ -160,13 +221,16 @@ export class QueuedWorkerThread {
       // A thread starts slowly on a busy machine, and that must not count against the job.
       if (!this.#isThreadReady)
         await terminateAfter(STARTUP_TIMEOUT_MS, thread.run(request, { name: 'ping' }));
-      if (thread !== this.#thread) return { status: 'timed-out' };
+      if (thread !== this.#thread) return reportLostThread();
       this.#isThreadReady = true;
-      return await terminateAfter(request.wallClockMs + TERMINATION_GRACE_MS, thread.run(request));
+      return await terminateAfter(
+        request.wallClockMs + TERMINATION_GRACE_MS,
+        thread.run({ ...request, readingMs }),
+      );
     } catch (error) {
       const isOutOfMemory = (error as NodeJS.ErrnoException).code === 'ERR_WORKER_OUT_OF_MEMORY';
       if (isOutOfMemory) this.#replaceThread(thread);
-      if (thread !== this.#thread) return { status: 'timed-out' };
+      if (thread !== this.#thread) return reportLostThread();
       throw error;
     }
   }

@@ -9,6 +9,23 @@ export interface JobRequest {
   readonly wallClockMs: number;
 }
 
+/** One try at a job. */
+export interface JobAttempt extends JobRequest {
+  /**
+   * Its one element is the CPU time after which the attempt is interrupted. It is in shared memory, because the main
+   * thread changes it as other jobs come and go, and a thread that is computing reads no messages.
+   */
+  readonly allowanceMs: Int32Array;
+  /** The CPU time for reading one text, if that is less than the whole budget. */
+  readonly readingMs?: number;
+}
+
+export interface JobAttemptResult {
+  /** It is absent if the attempt was interrupted. */
+  readonly response?: JobResponse;
+  readonly spentCpuMs: number;
+}
+
 export interface JobTimeoutResponse {
   readonly status: 'timed-out';
   readonly progress?: JobProgressAtTimeout;

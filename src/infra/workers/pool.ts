@@ -8,6 +8,7 @@ import {
   getParkingListener,
   type Requester,
 } from '../../chat/request-context.ts';
+import { RecentCpuUsage } from './cpu-usage.ts';
 import { JobTimeoutError, UserQueueFullError, WorkerQueueFullError } from './errors.ts';
 import { createFairSemaphore, type WaitingTasks } from './fair-sharing.ts';
 import type { JobOutcome, JobRunner, WorkerJobDescriptor } from './job.ts';
@@ -40,7 +41,7 @@ const MAX_CACHE_BYTES = 24 * 2 ** 20;
 /** An allowance for the key and for the parts of an output that are not binary data. */
 const CACHE_ENTRY_OVERHEAD_BYTES = 4096;
 const MAX_SLOW_WORKLOADS = 200;
-/** With two at a time, a long job of a burst leaves room for the short ones behind it. */
+/** With two at a time, from different users, a long job of a burst leaves room for the short ones behind it. */
 const BURST_CONCURRENCY = 2;
 /** A waiting job costs only the memory of its input. A group may be a whole office behind one address. */
 const MAX_WAITING_IN_BURST = { total: 1000, perGroup: 250, perUser: 12 };
@@ -54,6 +55,7 @@ const MAX_YIELDS = 5;
  * A job starts in the fast lane, a thread that holds three jobs so that one can compute while the others wait
  * for native code. A second fast thread gains nothing on two cores. A job that outlasts its budget there restarts in
  * the slow lane, where it cannot delay short jobs unless memory is scarce (see `memory.ts`).
+ * In both lanes, a user who has had much CPU time gives way to the others (see `cpu-usage.ts`).
  * Interactive jobs have a third lane, again unless memory is scarce. Threads start on demand and exit when they are idle.
  *
  * @example
@@ -65,12 +67,14 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
   const { workerFile, maxCachedOutputs = 64, maxQueuedJobs = 400, slowJobBudgetMs = 10_000 } = options;
   const hasLittleMemory = isMemoryScarce();
   const quarterOfQueue = Math.ceil(maxQueuedJobs / 4);
+  const usage = new RecentCpuUsage();
   const fastLane = new QueuedWorkerThread({
     workerFile,
     concurrency: 3,
     maxQueued: { total: maxQueuedJobs, perGroup: quarterOfQueue, perUser: 12 },
     runsLongJobs: false,
     maxHeapMb: 256,
+    usage,
   });
   const slowLane = new QueuedWorkerThread({
     workerFile,
@@ -79,6 +83,7 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
     runsLongJobs: true,
     // The lower limit holds a race search, and stops a larger job before the kernel would kill the whole process.
     maxHeapMb: hasLittleMemory ? 330 : 512,
+    usage,
   });
   const interactiveLane = new QueuedWorkerThread({
     workerFile,
@@ -157,7 +162,7 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
     );
   };
 
-  const runInTurn = createFairSemaphore(BURST_CONCURRENCY, 'judging');
+  const runInTurn = createFairSemaphore(BURST_CONCURRENCY, 'judging', 1);
   const waitAndRunInLanes: typeof runInLanes = (job, input, requester, execution) =>
     runInTurn(
       { fairnessKey: requester.fairnessKey, signal: execution.signal },

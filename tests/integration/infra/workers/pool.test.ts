@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import type { RunConfig } from '@quorum/sim';
 import { chooseRunsToCompare, createRunConfig, summarizeRun } from '@quorum/sim';
@@ -176,19 +177,31 @@ describe('fairness between users', () => {
     await workers?.close();
   });
 
-  it("keeps rendering for others during one user's long run", async () => {
+  it('judges and renders for others, in both lanes, while one user’s costly jobs go on', async () => {
     const stop = new AbortController();
     const onLongRun = vi.fn();
+    // Once Eve's first job has proved slow, any job with this key goes straight to the slow lane.
+    const slow = { comesInBursts: true, getWorkloadKey: () => 'slow' };
     const eve = runAsRequester(
       { fairnessKey: ['eve', 'eve'], onLongWait: onLongRun, signal: stop.signal },
-      () => generousPool.run(runTimelineImageJob, { runConfig: createHourLongRun(1) }),
+      () =>
+        Promise.allSettled(
+          [1, 2, 3].map((seed) =>
+            generousPool.run({ ...runTimelineImageJob, ...slow }, { runConfig: createHourLongRun(seed) }),
+          ),
+        ),
     );
     await expect.poll(() => onLongRun).toHaveBeenCalled();
-    await runAsRequester({ fairnessKey: ['bob', 'bob'] }, () =>
-      generousPool.run(runTimelineImageJob, { runConfig: shortRun }),
-    );
+    await runAsRequester({ fairnessKey: ['bob', 'bob'] }, async () => {
+      await generousPool.run(runTimelineImageJob, { runConfig: shortRun });
+      const text = readFileSync('content/problems/checkout/accepted/1-saga.design', 'utf8');
+      for (const job of [judgeJob, { ...judgeJob, ...slow, skipsCache: true }])
+        expect(await generousPool.run(job, { problem: 'checkout', followUp: 0, text })).toMatchObject({
+          verdict: 'accepted',
+        });
+    });
     stop.abort();
-    await expect(eve).rejects.toBe(stop.signal.reason);
+    expect(await eve).toEqual(Array(3).fill({ status: 'rejected', reason: stop.signal.reason }));
   });
 
   it('runs an interactive job while the same user’s other jobs are still waiting', async () => {
@@ -268,8 +281,8 @@ describe('fairness between users', () => {
       runAsRequester({ fairnessKey: [user, user] }, () =>
         workers.run(simulationSummaryJob, { runConfig: { ...shortRun, seed } }),
       ).then(() => finished.push(user));
-    await Promise.all([send('eve', 101), send('eve', 102), send('eve', 103), send('bob', 104)]);
-    expect(finished).toEqual(['eve', 'bob', 'eve', 'eve']);
+    await Promise.all([send('kim', 101), send('kim', 102), send('kim', 103), send('bob', 104)]);
+    expect(finished).toEqual(['kim', 'bob', 'kim', 'kim']);
   });
 
   it('tells each user in a burst their place, and lets other jobs go first', async () => {

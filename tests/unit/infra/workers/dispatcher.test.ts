@@ -6,6 +6,7 @@ import {
   defineTextJobHandler,
   type WorkerJobDescriptor,
 } from '../../../../src/infra/workers/job.ts';
+import type { JobAttempt } from '../../../../src/infra/workers/messages.ts';
 
 class OutOfBudgetError extends Error {}
 
@@ -18,7 +19,7 @@ const squareRootHandler = defineJobHandler(squareRootJob, (value) => {
   if (value < 0) throw new InvalidInputError('The number must not be negative.');
   return Math.sqrt(value);
 });
-const dispatch = createWorkerJobDispatcher(
+const runAttempt = createWorkerJobDispatcher(
   [
     squareRootHandler,
     // This pattern takes exponential time on a run of the letter that is followed by anything else.
@@ -32,6 +33,8 @@ const dispatch = createWorkerJobDispatcher(
   ],
   (error) => (error instanceof OutOfBudgetError ? { status: 'timed-out' } : undefined),
 );
+const dispatch = async (request: Omit<JobAttempt, 'allowanceMs'>, allowanceMs = 1e9) =>
+  (await runAttempt({ ...request, allowanceMs: Int32Array.of(allowanceMs) })).response;
 const send = (jobName: string, input?: unknown) => dispatch({ jobName, input, cpuMs: 5, wallClockMs: 100 });
 
 describe('the job dispatcher', () => {
@@ -61,6 +64,19 @@ describe('the job dispatcher', () => {
     expect(await dispatch({ jobName: 'match', input: 'aaa', cpuMs: 10_000, wallClockMs: 60_000 })).toEqual({
       status: 'completed',
       output: true,
+    });
+  });
+
+  it('gives no response for a job that had to give way', async () => {
+    expect(
+      await dispatch({ jobName: 'endless', input: undefined, cpuMs: 1e9, wallClockMs: 1e9 }, 1),
+    ).toBeUndefined();
+  });
+
+  it('does not blame a text for a shortened reading time', async () => {
+    const input = `${'a'.repeat(100)}!`;
+    expect(await dispatch({ jobName: 'match', input, cpuMs: 1e9, wallClockMs: 1e9, readingMs: 5 })).toEqual({
+      status: 'timed-out',
     });
   });
 
