@@ -2,7 +2,7 @@ import { clamp } from 'es-toolkit/math';
 import { Piscina } from 'piscina';
 import { FairQueue } from '../../chat/fair-queue.ts';
 import type { Requester } from '../../chat/request-context.ts';
-import type { RecentCpuUsage } from './cpu-usage.ts';
+import { computeAllowanceMs, HEAVY_USAGE_MS, type RecentCpuUsage } from './cpu-usage.ts';
 import { UserQueueFullError, WorkerQueueFullError } from './errors.ts';
 import { IDLE_TIMEOUT_MS, memoryLock } from './memory.ts';
 import type { JobAttempt, JobAttemptResult, JobRequest, JobResponse } from './messages.ts';
@@ -16,7 +16,7 @@ export interface QueuedWorkerThreadOptions {
   readonly runsLongJobs: boolean;
   readonly maxHeapMb: number;
   /** Makes users who have had much CPU time give way to the others. Without it, users only take turns. */
-  readonly usage?: RecentCpuUsage;
+  readonly usage?: Pick<RecentCpuUsage, 'charge' | 'getMs'>;
 }
 
 interface QueuedJob {
@@ -36,7 +36,7 @@ const STARTUP_TIMEOUT_MS = 60_000;
 /** How long a job may overrun its budget before its thread is terminated, along with every job in it. */
 const TERMINATION_GRACE_MS = 10_000;
 /** How long a canceled long job has to stop by itself, which spares the next job the start of a new thread. */
-const CANCELLATION_GRACE_MS = 1000;
+const CANCELLATION_GRACE_MS = 3000;
 /** A job this short is not worth interrupting, whoever sent it. */
 const MIN_ALLOWANCE_MS = 20;
 /** Reading cannot be interrupted, so among short jobs, a heavy user's times out early. */
@@ -72,6 +72,12 @@ export class QueuedWorkerThread {
   /** The number of jobs that are running or queued. */
   get load(): number {
     return this.#running.size + this.#queue.size;
+  }
+
+  /** Returns the users who have a job running or queued. Background work is no one's, so it never gives way. */
+  listUsers(): string[] {
+    const running = [...this.#running].map(({ userKey }) => userKey);
+    return [...running, ...this.#queue.listUsers()].filter((user) => user !== '');
   }
 
   /**
@@ -153,11 +159,15 @@ export class QueuedWorkerThread {
   #schedule(): void {
     const { usage, concurrency } = this.#options;
     const now = performance.now();
-    const users = usage
-      ? [...this.#queue.listUsers(), ...[...this.#running].map(({ userKey }) => userKey)]
-      : [];
-    const getAllowanceMs = (user: string) =>
-      usage?.getAllowanceMs(user, users, now) ?? UNLIMITED_ALLOWANCE_MS;
+    const usedMs = new Map(usage && this.listUsers().map((user) => [user, usage.getMs(user, now)] as const));
+    const getAllowanceMs = (user: string) => {
+      const ownMs = usedMs.get(user);
+      if (ownMs === undefined) return UNLIMITED_ALLOWANCE_MS;
+      return computeAllowanceMs(
+        ownMs,
+        [...usedMs].filter(([other]) => other !== user).map(([, ms]) => ms),
+      );
+    };
     const updateAllowance = ({ request, userKey, signal, interruptionCount }: QueuedJob) => {
       const ms = interruptionCount < MAX_INTERRUPTIONS ? getAllowanceMs(userKey) : UNLIMITED_ALLOWANCE_MS;
       Atomics.store(
@@ -207,7 +217,8 @@ export class QueuedWorkerThread {
     const thread = this.#thread;
     const startMs = performance.now();
     const { runsLongJobs, usage } = this.#options;
-    const readingMs = !runsLongJobs && usage?.isHeavy(userKey, startMs) ? HEAVY_USER_READING_MS : undefined;
+    const isHeavy = userKey !== '' && (usage?.getMs(userKey, startMs) ?? 0) >= HEAVY_USAGE_MS;
+    const readingMs = !runsLongJobs && isHeavy ? HEAVY_USER_READING_MS : undefined;
     // A thread that is gone cannot report its CPU time, so the elapsed time stands in for it.
     const reportLostThread = (): JobAttemptResult => ({
       response: { status: 'timed-out' },

@@ -8,7 +8,7 @@ import {
   getParkingListener,
   type Requester,
 } from '../../chat/request-context.ts';
-import { RecentCpuUsage } from './cpu-usage.ts';
+import { HEAVY_USAGE_MS, RecentCpuUsage } from './cpu-usage.ts';
 import { JobTimeoutError, UserQueueFullError, WorkerQueueFullError } from './errors.ts';
 import { createFairSemaphore, type WaitingTasks } from './fair-sharing.ts';
 import type { JobOutcome, JobRunner, WorkerJobDescriptor } from './job.ts';
@@ -74,7 +74,12 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
     maxQueued: { total: maxQueuedJobs, perGroup: quarterOfQueue, perUser: 12 },
     runsLongJobs: false,
     maxHeapMb: 256,
-    usage,
+    usage: {
+      charge: (...args) => usage.charge(...args),
+      // A long job is charged only when it ends, but its user has to give way here from the start.
+      getMs: (user, now) =>
+        usage.getMs(user, now) + (slowLane.listUsers().includes(user) ? HEAVY_USAGE_MS : 0),
+    },
   });
   const slowLane = new QueuedWorkerThread({
     workerFile,
