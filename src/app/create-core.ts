@@ -70,8 +70,9 @@ export async function createAppCore(
   translator?: typeof interviewer,
 ): Promise<AppCore> {
   const workers = startWorkers();
-  const [store, scenarios, commands] = await Promise.all([
-    openStore(databaseUrl).catch(throwDatabaseConfigError),
+  // Loading modules blocks this thread. On a busy machine, a connection that was opened meanwhile would time out.
+  const store = await openStore(databaseUrl).catch(throwDatabaseConfigError);
+  const [scenarios, commands] = await Promise.all([
     loadScenarios(),
     loadCommands<Command<FeatureServices>>(),
   ]);
