@@ -87,6 +87,10 @@ const TASKS = {
     summary: 'Install, use and upgrade the packed app',
     args: runScript('tools/try-package.ts'),
   },
+  'try-upgrade': {
+    summary: 'Upgrade a database that version 1.0.0 filled, on SQLite and Postgres',
+    args: runScript('tools/try-upgrade.ts'),
+  },
   'try-container': {
     summary: 'Build and start the Dockerfile without a container engine',
     args: runScript('tools/container.ts'),

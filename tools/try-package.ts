@@ -17,7 +17,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
-import { requireDefined } from '@quorum/util';
+import { PuzzleGame } from '@quorum/judge/puzzle';
+import { getElementOrThrow, requireDefined } from '@quorum/util';
+import { readPuzzle } from '../src/content/puzzles.ts';
+import { DESIGN_VARIANTS } from '../src/features/exam/design/variants.ts';
+import { solveVariant } from '../tests/support/design-exam.ts';
+import { WebUser } from '../tests/support/web-user.ts';
+import { Candidate } from './candidate.ts';
 import { PROJECT_ROOT } from './checkout.ts';
 
 const { values: options, positionals } = parseArgs({
@@ -27,6 +33,7 @@ const { values: options, positionals } = parseArgs({
 const npmScript = requireDefined(process.env.npm_execpath, 'the path of npm, which `npm run` provides');
 
 const PORT = 31_998;
+const SERVER_URL = `http://127.0.0.1:${PORT}`;
 /** The limit for each step. It is generous, because installing can be slow on a busy machine. */
 const TIMEOUT_MS = 900_000;
 const NOBODY = 65_534;
@@ -167,29 +174,14 @@ function install(tarball: string): void {
   console.log(`ok: installed ${run(quorum, '--version').trim()} on Node.js ${run('node', '-v').trim()}`);
 }
 
-/** These outlive each server, as they would in a browser. */
-const cookies = new Map<string, string>();
-let channel: string | undefined;
-
-async function request(path: string, body?: object): Promise<Response> {
-  const response = await fetch(`http://127.0.0.1:${PORT}${path}`, {
-    headers: { cookie: [...cookies.values()].join('; '), connection: 'close' },
-    ...(body && { method: 'POST', body: JSON.stringify(body) }),
-  });
-  for (const cookie of response.headers.getSetCookie())
-    cookies.set(cookie.replace(/=.*/, ''), cookie.replace(/;.*/, ''));
-  return response;
-}
-
-const postMessage = (text: string) =>
-  request('/api/event', { kind: 'write', id: crypto.randomUUID(), channel, text });
+/** The session outlives each server, as it would in a browser. */
+let user: Candidate;
 
 /** Sends a chat message and waits for one more match of `pattern` in the conversation. */
 async function chat(text: string, pattern: RegExp): Promise<void> {
-  const countMatches = async () =>
-    (await (await request(`/api/history?channel=${channel}`)).text()).split(pattern).length;
+  const countMatches = async () => JSON.stringify(await user.readMessages()).split(pattern).length;
   const countBefore = await countMatches();
-  assert((await postMessage(text)).ok);
+  await user.send(text);
   await waitFor(`${pattern} after ${text.split('\n')[0]}`, async () => (await countMatches()) > countBefore);
 }
 
@@ -199,10 +191,14 @@ async function withServer(command: CommandLine, use: () => Promise<void>): Promi
   const exited = once(server, 'exit');
   await waitFor('the server', async () => {
     assert.equal(server.exitCode, null, 'The server exited.');
-    return (await request('/healthz/ready').catch(() => undefined))?.ok;
+    return (await fetch(`${SERVER_URL}/healthz/ready`).catch(() => undefined))?.ok;
   });
-  assert.match(await (await request('/')).text(), /<script/);
-  channel ??= `@${((await (await request('/api/join', { name: 'Ana' })).json()) as { id: string }).id}`;
+  assert.match(await (await fetch(SERVER_URL)).text(), /<script/);
+  user ??= new Candidate(
+    SERVER_URL,
+    (await WebUser.join(SERVER_URL, 'Ana')).session,
+    `file:${dataFolder}/quorum.db`,
+  );
   await use();
   server.kill();
   assert.deepEqual(await exited, [0, null]);
@@ -210,7 +206,7 @@ async function withServer(command: CommandLine, use: () => Promise<void>): Promi
 
 type CallTool = (name: string, args: Record<string, unknown>) => Promise<string>;
 
-async function withMcpClient<T>(use: (call: CallTool) => Promise<T>): Promise<T> {
+async function withMcpClient<T>(use: (call: CallTool, client: Client) => Promise<T>): Promise<T> {
   const [command, args] = asUser([quorum, 'mcp']);
   const client = new Client({ name: 'try-package', version: '1' });
   await client.connect(new StdioClientTransport({ command, args, stderr: 'ignore' }), {
@@ -225,7 +221,7 @@ async function withMcpClient<T>(use: (call: CallTool) => Promise<T>): Promise<T>
       const text = content.map((part) => (part.type === 'text' ? part.text : '')).join('\n');
       assert(!isError, text);
       return text;
-    });
+    }, client);
   } finally {
     await client.close();
   }
@@ -256,6 +252,55 @@ function tryJava(): void {
   console.log('ok: compiled the Java starter, which fails as it should');
 }
 
+async function playPuzzle(): Promise<void> {
+  const id = requireDefined((await user.request('design/puzzles', {})).nextId, 'a puzzle');
+  const puzzle = readPuzzle(id);
+  let state = await user.request('design/puzzle', { id });
+  const act = async (kind: 'call' | 'move' | 'fix', index: number) => {
+    state = await user.request('design/puzzle-act', {
+      id,
+      revision: state.revision,
+      action: { kind, index },
+    });
+  };
+  await act('call', puzzle.original ? state.view.requirements.length : puzzle.answer.requirement);
+  for (const index of new PuzzleGame(puzzle).getShortestAttack().moves) await act('move', index);
+  await act('fix', puzzle.answer.fix);
+  assert.deepEqual(state.score, { isCalled: true, movesOverPar: 0, isFixed: true });
+  console.log('ok: solved a puzzle');
+}
+
+/** Takes every part of the exam, and saves the certificate and the server's public keys in the home folder. */
+async function earnCertificate(): Promise<void> {
+  const issue = () => user.request('assess/issue-certificate', { name: 'Ana Lima' });
+  await user.passAllButDesignExam();
+  await assert.rejects(issue(), /design exam/);
+  const task = requireDefined((await user.request('assess/design', {})).task, 'the design task');
+  const text = solveVariant(getElementOrThrow(DESIGN_VARIANTS, task.id));
+  assert.equal((await user.request('assess/submit-design', { taskId: task.id, text })).status, 'passed');
+  const { image, credential } = (await issue()).certificate;
+  fs.writeFileSync(join(home, 'certificate.png'), image.png, 'base64');
+  fs.writeFileSync(join(home, 'certificate.json'), credential);
+  fs.writeFileSync(join(home, 'tampered.json'), credential.replaceAll('Ana Lima', 'Eve Lima'));
+  fs.writeFileSync(
+    join(home, 'issuer.json'),
+    await (await fetch(`${SERVER_URL}/certificates/issuer.json`)).text(),
+  );
+  console.log('ok: passed every part of the exam, and got a certificate');
+}
+
+function verifyCertificate(): void {
+  const verify = [quorum, 'certificate', 'verify'];
+  assert.match(run(...verify, 'certificate.json'), /Valid: .*Ana Lima/);
+  // Someone else has neither the database nor the keys.
+  const verifyElsewhere = ['QUORUM_HOME=elsewhere', ...verify, '--issuer', 'issuer.json'];
+  console.log(`ok: the certificate's image: ${run(...verifyElsewhere, 'certificate.png').trim()}`);
+  const { status, stdout } = tryRun(...verifyElsewhere, 'tampered.json');
+  assert.equal(status, 1);
+  assert.match(stdout, /modified after it was signed/);
+  console.log(`ok: a tampered certificate: ${stdout.trim()}`);
+}
+
 /** Fills a small file system that holds a copy of the data. It exists only in a mount namespace of its own. */
 async function tryFullDisk(): Promise<void> {
   const disk = join(home, 'disk');
@@ -275,11 +320,8 @@ async function tryFullDisk(): Promise<void> {
   freeDisk();
   await withServer(command, async () => {
     fillDisk();
-    const response = await postMessage('/quiz');
-    const message = await response.text();
-    assert(!response.ok);
-    assert.match(message, /disk is full/);
-    console.log(`ok: filling the disk of a running server: ${message}`);
+    await assert.rejects(user.send('/quiz'), /disk is full/);
+    console.log('ok: a running server says that its disk is full');
     freeDisk();
     await expectSolvedProblem();
   });
@@ -304,14 +346,19 @@ async function tryPackage(): Promise<void> {
     await chat(`/design submit payments\n${DESIGN}`, /Accepted/);
     await expectSolvedProblem();
     await chat('/simulate raft', /\/images\//);
+    console.log('ok: started, and solved a problem in the web app');
+    await playPuzzle();
+    await earnCertificate();
   });
-  console.log('ok: started, and solved a problem in the web app');
-  await withMcpClient(async (call) => {
+  verifyCertificate();
+  await withMcpClient(async (call, client) => {
+    assert.match(await call('design_review', {}), /Call it/);
+    assert.match(JSON.stringify(await client.readResource({ uri: 'ui://quorum/player.html' })), /<script/);
     for (const line of ['/learn', '/ask what is a quorum', '/quiz', '/exercise show raft', '/mock start'])
       await call('command', { line });
     assert.match(await call('design_submit', { problem: 'payments', design: DESIGN }), /Accepted/);
   });
-  console.log('ok: connected an MCP client, and solved a problem with it');
+  console.log('ok: connected an MCP client, opened a puzzle and its view, and solved a problem');
   run(quorum, 'doctor');
   const backup = requireDefined(/ to (.+)/.exec(run(quorum, 'backup'))?.[1], 'the folder of the backup');
   assert(listFilesWithTimes(packageFolder) === installedFiles, 'Something was written inside the package.');

@@ -71,9 +71,9 @@ export class BotProcess {
   }
 
   /** Resolves once every platform is connected. Rejects with the process's output if it exits first. */
-  async start(): Promise<void> {
+  async start(mainScript = QUORUM_MAIN): Promise<void> {
     mkdirSync(WORKING_FOLDER, { recursive: true });
-    const child = spawn(process.execPath, [...this.#nodeFlags, QUORUM_MAIN, 'start'], {
+    const child = spawn(process.execPath, [...this.#nodeFlags, mainScript, 'start'], {
       cwd: WORKING_FOLDER,
       env: {
         PATH: process.env.PATH,

@@ -80,9 +80,9 @@ export class WebUser {
     await this.#postEvent({ kind: 'submit', message: button.message, action: form.action, seal, fields });
   }
 
-  /** Chooses an option, by default the first, in the newest select menu whose action starts with `actionPrefix`. */
-  async choose(actionPrefix: string, value?: string): Promise<void> {
-    const { options, ...menu } = await this.#findControl(actionPrefix);
+  /** Chooses an option, by default the first, in the newest select menu whose action starts with `action`, or matches it. */
+  async choose(action: string | RegExp, value?: string): Promise<void> {
+    const { options, ...menu } = await this.#findControl(action);
     await this.#postEvent({ kind: 'choose', ...menu, values: [value ?? options?.[0]?.value] });
   }
 
