@@ -18,6 +18,7 @@ import { getTaskKey, type StudyTask } from './schedule.ts';
 export const MOCK_MINUTES = INTERVIEW_DURATION_MS / 60_000;
 const MINUTES = { puzzle: 3, tutorial: 4, design: 40, followUp: 25, repeat: 25, scorecard: 10 };
 const PUZZLE_COUNT = 3;
+const VERSION_1_TUTORIAL_COUNT = 5;
 /** Of the first few common problems that need only core lessons, the last are kept unseen for the key mock interviews. */
 const RESERVED = { amongFirst: 3, count: 2, minScore: FREQUENCY_SCORES.usually - 0.5 };
 /** Beyond this many designs, a learner gains more from mock interviews and from going over the same problems. */
@@ -42,16 +43,24 @@ const getLessonKey = (id: string) => getTaskKey({ kind: 'lesson', id });
  * The tutorials teach the design notation, which a learner who has solved a problem already knows. They are one task,
  * which opens the first that is unsolved and comes before the first design or mock interview.
  */
-export async function trackTutorials({ acceptedDesigns }: StudyHistory): Promise<TrackedTask> {
+export async function trackTutorials(
+  { acceptedDesigns }: StudyHistory,
+  solutions: readonly { verdict: { judgeVersion?: number } }[],
+): Promise<TrackedTask> {
   const ids = (await listJudgedTitles()).filter(({ isTutorial }) => isTutorial).map(({ id }) => id);
-  const solvedTimes = ids.map((id) => acceptedDesigns.find(({ problem }) => problem === id)?.at ?? Infinity);
+  // A tutorial that was added later must not reopen the task for a learner who began with version 1.0.
+  const isFromVersion1 = solutions.some(({ verdict }) => verdict.judgeVersion === 1);
+  const assignedIds = isFromVersion1 ? ids.slice(0, VERSION_1_TUTORIAL_COUNT) : ids;
+  const solvedTimes = assignedIds.map(
+    (id) => acceptedDesigns.find(({ problem }) => problem === id)?.at ?? Infinity,
+  );
   const unsolvedCount = solvedTimes.filter((at) => at === Infinity).length;
   const nextId = getElementOrThrow(ids, Math.max(0, solvedTimes.indexOf(Infinity)));
   return {
     kind: 'tutorial',
     id: '',
     title: 'Design tutorials: the notation',
-    durationMinutes: MINUTES.tutorial * (unsolvedCount || ids.length),
+    durationMinutes: MINUTES.tutorial * (unsolvedCount || assignedIds.length),
     actionId: judge.brief.id({ problemId: nextId }),
     path: `/problems/${nextId}`,
     priority: acceptedDesigns.some(({ problem }) => !ids.includes(problem)) ? 'excluded' : 'urgent',

@@ -16,6 +16,7 @@ import { getListedDesign } from '../../../support/interviews.ts';
 import { LOST_CHARGE_DESIGN } from '../../../support/judged-designs.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
+import { createVersion1Solution } from '../../../support/version-1-solutions.ts';
 
 const DAY_MS = 86_400_000;
 const errors: string[] = [];
@@ -220,6 +221,19 @@ describe('following a plan', () => {
     expect(await listIds('tutorial')).toEqual([]);
     expect(await listIds('puzzles')).toEqual([]);
     expect(await listIds('design')).not.toContain('payments');
+  });
+
+  it('keeps the tutorials completed for a learner who solved the five of version 1.0', async () => {
+    const user = await submitGoal({ interview: '10 days', hours: '40' });
+    const { id } = await user.learner();
+    for (const problem of listTutorialIds().slice(0, 5))
+      await core.services.store.designSubmissions.save(id, problem, {
+        ...createVersion1Solution(),
+        problem,
+        at: now,
+      });
+    now += DAY_MS;
+    expect((await listTasks(user)).map(({ kind }) => kind)).not.toContain('tutorial');
   });
 
   it('completes a design only when the judge accepts the learner’s own', async () => {
