@@ -103,7 +103,7 @@ function Stats({ progress }: { readonly progress: ProgressOverview }) {
   return (
     <dl className="stats">
       <Stat Icon={CircleCheck} label="Solved" value={String(solved.solves.length)}>
-        <Link href="/problems">All problems</Link>
+        <Link href="/problems">Problems</Link>, <Link href="/puzzles">puzzles</Link> and more
       </Stat>
       <Stat Icon={Repeat} label="Reviews due" value={String(due)}>
         {due > 0 ? (

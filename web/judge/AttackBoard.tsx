@@ -1,6 +1,6 @@
 import './attack.css';
 import { type Brief, readFlowDesign } from '@quorum/judge/notation';
-import type { AttackView, PuzzleAction } from '@quorum/judge/puzzle-play';
+import { type AttackView, AUTOPLAY_NOTE, type PuzzleAction } from '@quorum/judge/puzzle-play';
 import type { RowChange } from '@quorum/judge/verdict';
 import { formatCountWithNoun } from '@quorum/util';
 import { differenceWith, isEqual } from 'es-toolkit';
@@ -119,7 +119,7 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
             {attack.verdict && (
               <div className="callout success">
                 <p>
-                  <strong>You broke it.</strong> <InlineCode text={attack.verdict.headline} />
+                  <strong>You broke it.</strong> <InlineCode text={attack.verdict.headline} /> {AUTOPLAY_NOTE}
                 </p>
               </div>
             )}

@@ -97,6 +97,11 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
       className="builder-dialog"
       onClose={onClose}
     >
+      {sized?.type === 'service' && (
+        <p className="hint sizing-note">
+          Without a size, this service autoscales to fit the load. Saving fixes its number of instances.
+        </p>
+      )}
       {chosenLine === undefined && task.kind !== 'edit' ? (
         <DraftList
           drafts={DRAFTERS[task.kind](context).filter(isWanted)}
@@ -109,7 +114,7 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
           context={context}
           initialLine={chosenLine ?? ''}
           saveLabel={entry || sized ? 'Save' : 'Add'}
-          showsAdditions={sized !== undefined}
+          showsAdditions={sized !== undefined || chosenLine?.startsWith('call ')}
           listMistakes={listMistakes}
           onSave={(edited) => onSave(apply(edited))}
         >

@@ -165,7 +165,7 @@ export function LineFormView({
       <div role="status">
         <Mistakes messages={mistakes} />
       </div>
-      <div className="toolbar">
+      <div className="toolbar form-actions">
         <button type="submit" className="primary" disabled={typing?.isValid === false}>
           {saveLabel}
         </button>

@@ -9,6 +9,7 @@ import {
   formatUtilization,
   formatVerdictTitle,
   shouldShowCost,
+  shouldShowScope,
 } from '@quorum/judge/report';
 import { formatBill } from '@quorum/judge/rounding';
 import { type ComponentUsage, TEST_NAMES, type TestName, type Verdict } from '@quorum/judge/verdict';
@@ -94,9 +95,9 @@ export function VerdictView({
           <strong>Headroom:</strong> <InlineCode text={formatHeadroom(headroom)} />.
         </p>
       )}
-      {showsLimits && notJudged.length > 0 && (
+      {shouldShowScope(verdict) && (
         <p>
-          <strong>Not judged:</strong> <InlineCode text={joinWithAnd(notJudged)} />.
+          <strong>Out of scope:</strong> <InlineCode text={joinWithAnd(notJudged)} />.
         </p>
       )}
       <footer className="toolbar">

@@ -1,6 +1,6 @@
 /** Shows a puzzle and reports what the player does. It uses neither the router nor the API, so any page can embed it. */
 import './puzzle.css';
-import type { PuzzleAction, PuzzleView } from '@quorum/judge/puzzle-play';
+import { AUTOPLAY_NOTE, type PuzzleAction, type PuzzleView } from '@quorum/judge/puzzle-play';
 import { Check, CircleCheck, CircleX, Pencil, X } from 'lucide-react';
 import {
   type ComponentType,
@@ -146,8 +146,8 @@ function Lead({ view: { stage, story, call, attack, lastFix } }: Pick<PartProps,
         title={`You broke it in ${formatMoves(attack.moveCount)}.`}
         text={
           attack.moveCount > attack.par
-            ? `The shortest attack takes ${attack.par}. Now choose a fix.`
-            : 'No attack is shorter. Now choose a fix.'
+            ? `${AUTOPLAY_NOTE} The shortest attack takes ${attack.par}. Now choose a fix.`
+            : `${AUTOPLAY_NOTE} No attack is shorter. Now choose a fix.`
         }
       />
     );

@@ -88,8 +88,9 @@ function Ending({
   const nextId = puzzlesApi.useQuery('design/puzzles', {}, ALWAYS_RELOAD).data?.nextId;
   // A list that was loaded before the puzzle ended may still suggest it.
   const hasNext = nextId && nextId !== id;
-  const invitation = matchesLoopbackHost(location.hostname)
-    ? `/design review ${id}`
+  const isLocal = matchesLoopbackHost(location.hostname);
+  const invitation = isLocal
+    ? `Paste this into a chat with Quorum: /design review ${id}`
     : new URL(`puzzles/${id}`, document.baseURI).href;
   const summary = formatPuzzleScore(score ?? result);
   return (
@@ -113,7 +114,7 @@ function Ending({
         {credit && <p className="hint">{credit}</p>}
         <CopyField
           label="Share your result, without spoilers"
-          text={`Design review, “${title}”: ${summary} · Try it: ${invitation}`}
+          text={`Design review, “${title}”: ${summary} · ${isLocal ? '' : 'Try it: '}${invitation}`}
         />
         <CopyField label="Share the puzzle" text={invitation} />
       </div>

@@ -57,6 +57,10 @@ function formatDecisiveSteps(steps: readonly CounterexampleStep[]): string {
   return [`**Decisive steps** (${items.length} of ${steps.length})`, ...items].join('\n');
 }
 
+/** The topics that were left out qualify a result: that the design is accepted, or that its sizes fit. */
+export const shouldShowScope = ({ verdict, headroom, notJudged }: Verdict): boolean =>
+  notJudged.length > 0 && (verdict === 'accepted' || (verdict === 'not-judged' && headroom !== undefined));
+
 export function describeVerdict(
   verdict: Verdict,
   { designText, decisiveSteps }: VerdictTextOptions = {},
@@ -82,7 +86,7 @@ export function describeVerdict(
     shouldShowCost(verdict) &&
       [formatCost(verdict), ...components.map(formatComponent)].filter(Boolean).join('\n'),
     !isRejected && headroom && `**Headroom:** ${formatHeadroom(headroom)}.`,
-    !isRejected && notJudged.length > 0 && `**Not judged:** ${joinWithAnd(notJudged)}.`,
+    shouldShowScope(verdict) && `**Out of scope:** ${joinWithAnd(notJudged)}.`,
   ];
   return {
     title,

@@ -49,7 +49,7 @@ export function formatScope(scope: InterviewScope | undefined): string {
   const names = joinWithAnd(operations.map((name) => `\`${name}\``));
   return [
     `**Judged parts of this problem:** ${isSizingOnly ? `only the capacity for ${names}, and not whether the design is correct` : `the design of ${names}`}.`,
-    ...(notJudged.length > 0 ? [`**Not judged:** ${notJudged.join('; ')}.`] : []),
+    ...(notJudged.length > 0 ? [`**Out of scope:** ${notJudged.join('; ')}.`] : []),
   ].join('\n');
 }
 

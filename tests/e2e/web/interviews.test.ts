@@ -129,7 +129,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await replaceDesign(page, readListedDesign('accepted/1-outbox'));
   await getButton(page, 'Submit').click();
   await page.getByRole('heading', { name: 'Accepted', exact: true }).waitFor();
-  expect(await getPanel(page, 'Verdict').innerText()).toMatch(/Cost: \$.*Headroom: .*Not judged: /s);
+  expect(await getPanel(page, 'Verdict').innerText()).toMatch(/Cost: \$.*Headroom: .*Out of scope: /s);
   expect(await auditViewState(page, 'problem-accepted')).toEqual([]);
 
   await getButton(page, 'See accepted designs').click();

@@ -25,6 +25,11 @@ it.each(briefs)('shows the essentials of $title in at most 400 words', ({ brief,
   expect(essentials.filter((one) => !text.includes(one))).toEqual([]);
 });
 
+it('says what average load the storage of payments assumes', () => {
+  const payments = briefs.find(({ brief }) => brief.operations.receipts && !brief.original);
+  expect(joinItems(payments?.summary.sections ?? [])).toContain('The peak is 5 times the average.');
+});
+
 it('marks a reworded rule as changed, and an added one as new', () => {
   const text = joinItems(briefs.flatMap(({ summary }) => summary.sections));
   expect(text).toContain('**Changed:** Searches affect the ranking within ten seconds.');

@@ -111,6 +111,29 @@ describe('forms', () => {
     ).toEqual([]);
   });
 
+  it('makes a unit agree with its number', () => {
+    expect(createForm('worker: service, 1 instance').replace(4, { text: '30', slot: 'a number' })).toBe(
+      'worker: service, 30 instances',
+    );
+  });
+
+  it('offers no constant as an idempotency key', () => {
+    const key = createForm('call charge idempotency key :book').listFields().at(-1);
+    expect(key?.options.map(({ text }) => text).sort()).toEqual([
+      '(',
+      ':book',
+      ':purchase_id',
+      ':reader',
+      'uuid ( )',
+    ]);
+  });
+
+  it.each([', ttl 90 days', ' TTL 90 days'])('expires the rows of a table that ends with `%s`', (ending) => {
+    const { design, errors } = readFlowDesign(brief, DESIGN.replace('key (purchase_id)', `$&${ending}`));
+    expect(errors).toEqual([]);
+    expect(JSON.stringify(design.flows)).toContain(`"ttlSeconds":${90 * 86_400}`);
+  });
+
   it('adds and removes the steps of an exit', () => {
     expect(
       createForm('call unlock else return')

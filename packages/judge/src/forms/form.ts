@@ -144,13 +144,18 @@ export class LineForm {
         const mustFit = startsClause || (phrase.slot === 'a number' && option.slot === 'a number');
         return mustFit ? isComplete([...head, option, ...tail]) : expected !== undefined;
       };
-      const options = this.#listOptions(head);
+      // A constant is no key. A random one is a mistake that the judge can show.
+      const isKey = head.at(-1)?.text === 'idempotency key';
+      const options = this.#listOptions(head).filter(
+        ({ text, slot }) => !isKey || slot === 'a :name' || text === 'uuid ( )' || text === '(',
+      );
       return {
         ...phrase,
         options: uniqBy([...options.filter(isAlternative), phrase], ({ text }) => text),
         typedSlots: TYPED_SLOTS.filter(
           (slot) =>
             !startsClause &&
+            !isKey &&
             findExpectation(head)?.slots.includes(slot) &&
             (slot !== 'a column' || options.some((option) => option.slot === slot)),
         ),

@@ -18,7 +18,11 @@ export interface Phrase {
 /** Returns the phrases as a person would write them. */
 export function formatPhrases(phrases: readonly Phrase[]): string {
   const words = phrases.map(({ text, slot }, i) => {
-    const unit = Object.values(SIZE_UNITS).find(({ plural }) => !slot && plural?.toLowerCase() === text);
+    const isCounted = phrases[1]?.text === ':' && phrases[i - 1]?.slot === 'a number';
+    const unit = Object.values(SIZE_UNITS).find(
+      ({ singular, plural }) =>
+        !slot && plural && (plural.toLowerCase() === text || (isCounted && singular.toLowerCase() === text)),
+    );
     return (phrases[i - 1]?.text === '1' ? unit?.singular : unit?.plural) ?? text;
   });
   return words

@@ -51,7 +51,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
       'table NAME in STORE, key (a, b)',
       '  [, unique (c) [where ...]] [, index (d, e)]',
       '  [, starts with [:count rows] (:field, column = VALUE)]',
-      '  [, newest 500] [, split 16 ways]',
+      '  [, newest 500] [, split 16 ways] [, ttl 90 days]',
     ),
     "- The first column of the key is the partition key, which decides a row's shard. A query that gives the first columns of a key or index reads only those rows. Any other query scans the table.\n- In `key ((chat, day), id)`, two columns form the partition key, and a query needs both. An `index` can have one too. A time bucket such as `day = floor(now / 1 day)` keeps a partition small, but doesn't spread its load.\n- `unique (seat) where status = 'sold'` applies only to the rows that match. An `index` with a `where` serves only queries that repeat it.\n- `starts with` loads the problem's existing data. With `:count rows`, it makes that many copies of each row, numbered in the key column `n`.\n- `newest` keeps that many rows for each partition key.\n- `split` spreads a hot counter (`n = n + 1` or `n = n - 1`) or a hot partition over several pieces. A write goes to one piece, and a read visits all. The same key still finds the same row. The judge assumes that you handle an empty piece by trying another.",
   ),

@@ -133,7 +133,11 @@ function readTable(reader: TokenReader): Table {
   if (hasStore) reader.expect('in');
   const store = hasStore ? reader.readWord('a component') : '';
   const table: Draft<Table> = { name, store, key: [], uniqueKeys: [], indexes: [], line: reader.line.number };
-  while (reader.accept(',')) if (!acceptTableOption(reader, table)) reader.failUnexpected();
+  while (reader.accept(',') || reader.isAt('ttl')) {
+    if (acceptTableOption(reader, table)) continue;
+    reader.expect('ttl');
+    table.ttlSeconds = readDuration(reader);
+  }
   reader.expectEnd();
   if (table.key.length === 0)
     reader.fail(

@@ -11,7 +11,7 @@ import {
   joinWithAnd,
   joinWithOr,
 } from '@quorum/util';
-import { intersection, mapValues, omit, sumBy, uniq, uniqBy } from 'es-toolkit';
+import { intersection, mapValues, omit, round, sumBy, uniq, uniqBy } from 'es-toolkit';
 import {
   type CallSpecification,
   type DataSpecification,
@@ -41,6 +41,9 @@ export interface Brief {
   readonly timing: readonly string[];
   /** The peak load, the failures to survive and the budget, as sentences. */
   readonly load: readonly string[];
+  /** How the average load relates to the peak, as a sentence. It is absent if they are the same. */
+  readonly averageLoad?: string;
+  readonly hasPlainStarter?: boolean;
   readonly notJudged: readonly string[];
   /** For a follow-up, the brief of the problem that it changes. */
   readonly original?: Brief;
@@ -55,7 +58,7 @@ const listRules = (
 
 export function createBrief(specification: Specification): Brief {
   const { simplifications, operations, calls = {}, data = {}, fields, traffic, notJudged } = specification;
-  const { maxDatabaseReadsPerSecond } = specification;
+  const { maxDatabaseReadsPerSecond, peakToAverage, hasPlainStarter } = specification;
   const rules = uniqBy(listRules(specification), (rule) => rule.requirement);
   const listRequirements = (holds: string) =>
     rules.filter((rule) => rule.holds === holds).map((rule) => rule.requirement);
@@ -85,6 +88,11 @@ export function createBrief(specification: Specification): Brief {
             ...specification.faults.map(describeFault),
             ...[specification.monthlyBudget].filter(Number.isFinite).map(describeBudget),
           ],
+    ...(traffic.length > 0 &&
+      peakToAverage > 1 && {
+        averageLoad: `The peak is ${round(peakToAverage, 1)} times the average. Long-term storage and per-request charges follow the average.`,
+      }),
+    ...(hasPlainStarter && { hasPlainStarter }),
     notJudged,
     ...(specification.original && { original: createBrief(specification.original) }),
   };
@@ -238,8 +246,8 @@ const SECTION_TITLES = {
   withoutFaults: 'Even after a pause, if nothing fails',
   normally: 'When nothing fails',
   timing: 'Time',
-  load: 'Load, failures and budget',
-  notJudged: 'Not judged',
+  load: 'Peak load, failures and budget',
+  notJudged: 'Out of scope',
 };
 type SectionId = keyof typeof SECTION_TITLES;
 type SectionItems = Record<SectionId, readonly string[]>;
@@ -257,7 +265,7 @@ const describeSections = (brief: Brief): SectionItems => ({
   withoutFaults: brief.withoutFaults,
   normally: brief.normally,
   timing: brief.timing,
-  load: brief.load,
+  load: brief.load.concat(brief.averageLoad ?? []),
   notJudged: brief.notJudged.length > 0 ? [`${capitalize(joinWithAnd(brief.notJudged))}.`] : [],
 });
 
@@ -333,7 +341,7 @@ export function summarizeBrief(brief: Brief, introduction = ''): BriefSummary {
     ...describeSections(brief),
     operations: Object.entries(brief.operations).map((entry) => describeOperation(entry, true)),
   };
-  const summarize = (ids: readonly SectionId[], cutsCalls: boolean): BriefSummary => {
+  const summarize = (ids: readonly SectionId[], cutsCalls: boolean, hasAverage = false): BriefSummary => {
     const calls = Object.entries(brief.calls).map((entry, i) =>
       summarizeCall(entry, cutsCalls && !marks.calls[i]),
     );
@@ -341,8 +349,9 @@ export function summarizeBrief(brief: Brief, introduction = ''): BriefSummary {
       ...(cutsCalls && calls.length > 0 ? ['calls'] : []),
       ...[...OPTIONAL_IDS, 'timing' as const].filter((id) => !ids.includes(id) && marks[id].includes('')),
     ];
+    const load = hasAverage || marks.load.at(-1) ? items.load : brief.load;
     return {
-      sections: selectSections({ ...items, calls }, marks, ids),
+      sections: selectSections({ ...items, calls, load }, marks, ids),
       note: ids.includes('always')
         ? `The details cover ${joinWithAnd([...omitted, 'scope'])}.`
         : 'The unchanged requirements still apply, and are in the details.',
@@ -354,7 +363,7 @@ export function summarizeBrief(brief: Brief, introduction = ''): BriefSummary {
   const hasOnlyChanges = brief.original && !fits(summarize(ESSENTIAL_IDS, cutsCalls));
   const ids = hasOnlyChanges ? [] : [...ESSENTIAL_IDS];
   for (const id of OPTIONAL_IDS) if (fits(summarize([...ids, id], cutsCalls))) ids.push(id);
-  return summarize(ids, cutsCalls);
+  return summarize(ids, cutsCalls, fits(summarize(ids, cutsCalls, true)));
 }
 
 /**
@@ -382,9 +391,12 @@ const STARTER_LEGEND = [
 ];
 
 /** Returns the text that a learner starts from. It has what the problem gives, and the few rules that SQL doesn't suggest. */
-export function createStarter({ operations, calls, data }: Brief): string {
+export function createStarter({ operations, calls, data, hasPlainStarter }: Brief): string {
   return [
-    ...STARTER_LEGEND.map((line) => `# ${line}`),
+    ...(hasPlainStarter
+      ? ['Declare your tables here, and write the steps of each flow below.']
+      : STARTER_LEGEND
+    ).map((line) => `# ${line}`),
     ...Object.values(data).map(
       ({ fields }) =>
         `# To load existing data, end a table with \`starts with (${formatNames(fields)})\`. \`column = :${fields.at(-1)}\` renames.`,

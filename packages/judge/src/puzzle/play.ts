@@ -12,6 +12,9 @@ export type PuzzleLevel = (typeof PUZZLE_LEVELS)[number];
 /** No attack needs this many moves, but a timer or a retry can go on forever. */
 export const MAX_ATTACK_MOVES = 40;
 
+/** An attack often ends before the player has chosen the step that does the damage. */
+export const AUTOPLAY_NOTE = 'Once every remaining order of events breaks the design, the rest plays itself.';
+
 export interface BugKind {
   readonly id: string;
   /** The standard name, such as "Write skew". */

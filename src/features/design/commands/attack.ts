@@ -1,5 +1,5 @@
 /** The buttons and the endpoint of Try to break it yourself. A button carries all the moves, so pressing it twice does no harm. */
-import { MAX_ATTACK_MOVES } from '@quorum/judge/puzzle-play';
+import { AUTOPLAY_NOTE, MAX_ATTACK_MOVES } from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun } from '@quorum/util';
 import { z } from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
@@ -52,6 +52,7 @@ async function buildAttackReply(
           rank: 1,
           lines: [
             `✅ **You broke it in ${formatCountWithNoun(moves.length, 'move')}.** ${verdict.headline}`,
+            AUTOPLAY_NOTE,
             ...formatSteps(verdict.counterexample),
           ],
         },

@@ -1,5 +1,11 @@
 /** The one message in which a puzzle is played. */
-import { formatPuzzleScore, type Puzzle, type PuzzleScore, type PuzzleView } from '@quorum/judge/puzzle-play';
+import {
+  AUTOPLAY_NOTE,
+  formatPuzzleScore,
+  type Puzzle,
+  type PuzzleScore,
+  type PuzzleView,
+} from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun, requireDefined } from '@quorum/util';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import type { RequestContext } from '../../../bot/command.ts';
@@ -127,7 +133,7 @@ function buildFailureSections({ lastFix, ...view }: PuzzleView): Section[] {
       },
     ];
   return [
-    { rank: 0, lines: [`✅ **You broke it in ${moves}** (par ${attack.par}). ${headline}`] },
+    { rank: 0, lines: [`✅ **You broke it in ${moves}** (par ${attack.par}). ${headline}`, AUTOPLAY_NOTE] },
     { rank: 2, lines: formatSteps(attack.steps).slice(attack.firstNewStep) },
     buildTablesSection(attack, 2),
   ];

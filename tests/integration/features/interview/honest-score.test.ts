@@ -29,7 +29,7 @@ afterEach(async () => {
   expect(site.errors).toEqual([]);
 });
 
-const HOTEL_SCOPE = /Judged parts.*reserve.*pay.*status.*\n.*Not judged:.* search;/;
+const HOTEL_SCOPE = /Judged parts.*reserve.*pay.*status.*\n.*Out of scope:.* search;/;
 const loadState = async () => (await loadOwnInterview(ana)).state;
 
 async function handIn(text: string): Promise<string> {
