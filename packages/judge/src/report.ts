@@ -59,7 +59,7 @@ function formatDecisiveSteps(steps: readonly CounterexampleStep[]): string {
 
 /** The topics that were left out qualify a result: that the design is accepted, or that its sizes fit. */
 export const shouldShowScope = ({ verdict, headroom, notJudged }: Verdict): boolean =>
-  notJudged.length > 0 && (verdict === 'accepted' || (verdict === 'not-judged' && headroom !== undefined));
+  notJudged.length > 0 && (verdict === 'accepted' || (verdict === 'not-judged' && headroom !== null));
 
 export function describeVerdict(
   verdict: Verdict,

@@ -286,7 +286,7 @@ function resolveClock(design: FlowDesign): FlowDesign {
 
 /**
  * @param parsed A design whose named steps have been expanded.
- * @param usesSql Without it, only the stores of tables can be missing.
+ * @param usesSql Without it, only the stores of tables and the TTLs of inserts can be missing.
  * @returns The design, in which whatever has an error is left as it was.
  */
 export function resolveSql(
@@ -299,11 +299,13 @@ export function resolveSql(
     (table) => collectError(errors, () => resolveTable(brief, parsed, table)) ?? table,
   );
   const withTables = { ...parsed, tables };
-  if (!usesSql) return { design: withTables, errors };
+  const hasTtl = tables.some(({ ttlSeconds }) => ttlSeconds !== undefined);
+  if (!(usesSql || hasTtl)) return { design: withTables, errors };
   const design = mapStatements(
     withTables,
     (one) => collectError(errors, () => resolveStatement(withTables, one)) ?? one,
   );
+  if (!usesSql) return { design, errors };
   const expanded = expandAllColumns(brief, resolveClock(design));
   const flows = expanded.flows.map((flow) =>
     flow.trigger.kind === 'operation' ? { ...flow, statements: addReplies(flow.statements) } : flow,
