@@ -139,7 +139,12 @@ export class QueuedWorkerThread {
       recordTiming: false,
     });
     // A thread that fails to start, for example during a rebuild, must not crash the process.
-    thread.on('error', () => this.#replaceThread(thread));
+    thread.on('error', (cause) => {
+      // Its jobs would otherwise count as timed out, which blames their input and hides the error from the operator.
+      if (thread === this.#thread && !this.#isThreadReady)
+        for (const job of this.#running) job.reject(new Error('A worker thread failed to start.', { cause }));
+      this.#replaceThread(thread);
+    });
     return thread;
   }
 
