@@ -54,12 +54,44 @@ function explainContinuation(lines: readonly Line[], error: NotationSyntaxError)
   };
 }
 
-/** Rewords the syntax errors that come from indentation. Statements that have lost theirs are one mistake. */
-export function explainIndentation(text: string, errors: readonly NotationSyntaxError[]): NotationError[] {
+/** Each entry applies where one of its `words` stands in the place of its `keyword`. */
+const AWS_TERMS = [
+  {
+    words: ['lambda', 'fargate', 'ecs', 'ec2'],
+    keyword: 'service',
+    advice: 'Write `service` for anything that runs your code. It autoscales unless you give it a size.',
+  },
+  {
+    words: ['partition', 'sort', 'pk', 'sk'],
+    keyword: 'index',
+    advice: 'Write `key (a, b)`, where `a` is the partition key and `b` is the sort key.',
+  },
+  { words: ['gsi'], keyword: 'index', advice: 'Write `index (a, b)` for a secondary index.' },
+  {
+    words: ['put', 'putitem', 'put_item'],
+    keyword: 'select',
+    advice:
+      'Every store takes SQL. Write `insert into TABLE (…) on conflict do update`, or `… on conflict do nothing` for a conditional put.',
+  },
+  {
+    words: ['get', 'getitem', 'get_item', 'query', 'scan'],
+    keyword: 'select',
+    advice: 'Every store takes SQL. Write `select COLUMNS from TABLE where …`.',
+  },
+];
+
+function translateAwsTerm({ line, unexpected }: NotationSyntaxError): NotationError | undefined {
+  const { token, keywords = [] } = unexpected ?? {};
+  const term = AWS_TERMS.find(({ words, keyword }) => isWord(token, ...words) && keywords.includes(keyword));
+  return term && { line, message: `The notation has no \`${token?.source}\`. ${term.advice}` };
+}
+
+/** Rewords the syntax errors that come from indentation or AWS's terms. Statements that have lost theirs are one mistake. */
+export function explainSyntaxErrors(text: string, errors: readonly NotationSyntaxError[]): NotationError[] {
   if (errors.length === 0) return [];
   const topLevel = splitIntoLines(text);
   const lines = flattenLines(topLevel);
-  const explained = errors.map((error) => explainContinuation(lines, error));
+  const explained = errors.map((error) => translateAwsTerm(error) ?? explainContinuation(lines, error));
   const triggers = topLevel.filter(({ tokens }) => isWord(tokens[0], ...FLOW_WORDS));
   const strayNumbers = new Set(
     topLevel

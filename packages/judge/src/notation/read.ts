@@ -5,7 +5,7 @@ import { sortBy, uniqBy } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { explainHiddenCharacters } from './characters.ts';
 import { checkReferences } from './check.ts';
-import { correctFailureTests, explainIndentation, findLostLineBreaks, mergeSymptoms } from './mistakes.ts';
+import { correctFailureTests, explainSyntaxErrors, findLostLineBreaks, mergeSymptoms } from './mistakes.ts';
 import { expandNamedSteps } from './named-steps.ts';
 import { listStatements } from './names.ts';
 import { parseFlowDesign } from './parse.ts';
@@ -102,7 +102,11 @@ export function readFlowDesign(
   const design = addImpliedComponents(resolved.design);
   // A line that could not be parsed may define a name, so unknown names are reported only once everything parses.
   const errors =
-    [explainHiddenCharacters(text, explainIndentation(text, parsed.errors)), expanded.errors, resolved.errors]
+    [
+      explainHiddenCharacters(text, explainSyntaxErrors(text, parsed.errors)),
+      expanded.errors,
+      resolved.errors,
+    ]
       .find((stageErrors) => stageErrors.length > 0)
       ?.map(({ line, message }) => ({ line, message })) ?? checkReferences(brief, design);
   return {
