@@ -3,6 +3,7 @@ import { findHintTopic, listRejectionHints } from '@quorum/judge/hints';
 import { formatAmount } from '@quorum/judge/rounding';
 import { expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
+import { RIGHT_DESIGN } from '../../support/judged-designs.ts';
 
 async function expectCause(
   problem: string,
@@ -87,4 +88,19 @@ on receipts:
   return :count`;
   const { verdict, causeKind } = judgeDesign({ ...specification, scenarios: [] }, text);
   expect([verdict, causeKind]).toEqual([cause ? 'rejected' : 'accepted', cause]);
+});
+
+it.each([
+  ['has no `idempotency key`', RIGHT_DESIGN.replace(' idempotency key :purchase_id', '')],
+  ['as in `postgres: postgres, standby`', RIGHT_DESIGN.replace(/^.*\n/, '').replace('in db', 'in postgres')],
+  [
+    'fails in the same way',
+    RIGHT_DESIGN.replace(
+      /insert .*/,
+      "INSERT INTO payments (purchase_id, reader, book, status) VALUES (:purchase_id, :reader, :book, 'pending');",
+    ),
+  ],
+])('explains a beginner’s mistake with “%s”', async (explanation, text) => {
+  const { counterexample } = judgeDesign((await loadJudgedProblem('payments'))!.specification, text);
+  expect(counterexample.find(({ cause }) => cause)?.cause).toContain(explanation);
 });

@@ -51,9 +51,15 @@ export const hasOneCopy = (store: Component): boolean =>
 function findOnlyCopy(design: FlowDesign, store: Component, flow: Flow): TestFailure | undefined {
   if (!hasOneCopy(store)) return undefined;
   const headline = `When a server of \`${store.name}\` fails, \`${flow.text}\` stops working and does not recover.`;
+  const isPostgres = store.type === 'postgres';
+  // The marked line is then a table's, where a size can't go.
+  const isImplied = [...design.tables, ...design.caches].some(({ line }) => line === store.line);
+  const advice = isImplied
+    ? ` Declare it on a line of its own, as in \`${store.name}: ${store.type}, ${isPostgres ? 'standby' : '1 replica'}\`.`
+    : '';
   const loss = describeLoss(
     store,
-    `\`${store.name}\` has no ${store.type === 'postgres' ? 'standby or replica' : 'replica'} to take over.`,
+    `\`${store.name}\` has no ${isPostgres ? 'standby or replica' : 'replica'} to take over.${advice}`,
   );
   const uses = [
     ...(flow.forEachRow ? [{ table: flow.forEachRow.table, line: flow.line }] : []),

@@ -168,7 +168,7 @@ class CauseFinder {
   }
 
   #findRepeatedEffect(): Cause | undefined {
-    const { design } = this.#machine.program;
+    const { design, specification } = this.#machine.program;
     // Writes to the memory of two instances do not add up.
     const repeats = this.#listRepeats()
       .filter(
@@ -176,14 +176,16 @@ class CauseFinder {
       )
       .filter((pair) => pair.every((one) => this.#hasEffect(one)));
     const [first, second] = repeats.find(([, one]) => this.#observed.includes(one)) ?? repeats[0] ?? [];
-    return (
-      first &&
-      second && {
-        at: second,
-        cited: [first],
-        explain: (step) => `It repeats step ${step}, and both take effect.`,
-      }
-    );
+    if (!first || !second) return undefined;
+    const { statement } = second.event;
+    const isKeyed =
+      statement.verb === 'call' && specification.calls?.[statement.name]?.deduplicates === 'by key';
+    const reason = isKeyed && !statement.idempotencyKey ? ', because the call has no `idempotency key`' : '';
+    return {
+      at: second,
+      cited: [first],
+      explain: (step) => `It repeats step ${step}, and both take effect${reason}.`,
+    };
   }
 
   #findLateEffect(): Cause | undefined {

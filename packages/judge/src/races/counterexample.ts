@@ -26,7 +26,7 @@ import type { Run } from './state.ts';
 import { type Event, findClient } from './step.ts';
 import { listCacheChain } from './storage.ts';
 import { addRowChanges, formatValue } from './stored-values.ts';
-import { createTrace, type TraceEvent } from './trace.ts';
+import { createTrace, isStatementEvent, type TraceEvent } from './trace.ts';
 
 /** This many steps are enough to show a loop. */
 const MAX_ENDLESS_STEPS = 14;
@@ -671,11 +671,23 @@ function describeEndlessWork(
   const looping = moves.length > 100 ? recent : (lastState?.runs.map(({ value }) => value) ?? []);
   const triggers = new Set(looping.map(({ flow }) => `\`${machine.program.flows[flow]?.flow.text}\``));
   const summaries = narrator.summarizeDisturbances(trace);
+  const errors = trace
+    .filter(isStatementEvent)
+    .filter(({ event }) => event.violation && !event.statement.exit);
+  const repeatedError = errors
+    .slice(0, -1)
+    .find(({ event }) => event.statement === errors.at(-1)?.event.statement);
+  const errorIndex = told.findIndex(({ events }) => events.some((one) => one === repeatedError));
+  const marked = steps.map((step, index) =>
+    index === errorIndex
+      ? { ...step, cause: 'The error causes a retry, which fails in the same way.' }
+      : step,
+  );
   return {
     headline: `${[scenario.title, ...summaries].join(' ')} The work never finishes${triggers.size > 0 ? `: ${joinWithAnd(triggers)} ${triggers.size > 1 ? 'keep' : 'keeps'} running` : ''}.`,
     scenario: scenario.title,
     requirement: 'Background work finishes once the requests stop.',
-    counterexample: [...steps, { text: 'This goes on forever.' }],
+    counterexample: [...marked, { text: 'This goes on forever.' }],
   };
 }
 
