@@ -134,7 +134,11 @@ export function Finding({
             text={challenge ? `${verdict.scenario} Some order of events breaks a requirement.` : headline}
           />
         </p>
-        {bounds && <p>{bounds}</p>}
+        {bounds && (
+          <p>
+            <InlineCode text={bounds} />
+          </p>
+        )}
         {requirement && (
           <p className="requirement">
             Requirement: <InlineCode text={requirement} />
