@@ -9,7 +9,7 @@ import { startWorkspace } from '../tests/support/workspace.ts';
 const OUTPUT_FILE = 'docs/images/judge.gif';
 /** Below 900 pixels the design has the page to itself, and GitHub shows it at almost its real size. */
 const VIEWPORT = { width: 880, height: 910 };
-const EDITOR_HEIGHT_PERCENT = 32;
+const EDITOR_HEIGHT_PERCENT = 34;
 const NAVIGATION_HEIGHT_PX = 48;
 const CAPTION_HEIGHT_PX = 44;
 const PIXEL_RATIO = 1.5;
