@@ -91,6 +91,7 @@ on receipts:
 });
 
 it.each([
+  ['no `return :count` follows', RIGHT_DESIGN.replace('return :count', '')],
   ['has no `idempotency key`', RIGHT_DESIGN.replace(' idempotency key :purchase_id', '')],
   ['as in `postgres: postgres, standby`', RIGHT_DESIGN.replace(/^.*\n/, '').replace('in db', 'in postgres')],
   [
@@ -103,4 +104,9 @@ it.each([
 ])('explains a beginner’s mistake with “%s”', async (explanation, text) => {
   const { counterexample } = judgeDesign((await loadJudgedProblem('payments'))!.specification, text);
   expect(counterexample.find(({ cause }) => cause)?.cause).toContain(explanation);
+});
+
+it('replies with a final SQL query in a design that is otherwise in the short notation', async () => {
+  const text = RIGHT_DESIGN.replace('select count(*)', 'SELECT COUNT(*)').replace('return :count', '');
+  expect(judgeDesign((await loadJudgedProblem('payments'))!.specification, text).verdict).toBe('accepted');
 });

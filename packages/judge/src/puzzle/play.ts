@@ -13,7 +13,8 @@ export type PuzzleLevel = (typeof PUZZLE_LEVELS)[number];
 export const MAX_ATTACK_MOVES = 40;
 
 /** An attack often ends before the player has chosen the step that does the damage. */
-export const AUTOPLAY_NOTE = 'Once every remaining order of events breaks the design, the rest plays itself.';
+export const AUTOPLAY_NOTE =
+  'Nothing could save the design after that, so any remaining steps were played for you.';
 
 export interface BugKind {
   readonly id: string;

@@ -70,6 +70,15 @@ function isResultUsed({ event: { statement }, attempt }: Read): boolean {
   );
 }
 
+/** A statement breaks a constraint with nothing to handle the error, and goes on doing so. */
+export function findRepeatedError(events: readonly TraceEvent[]): Cause | undefined {
+  const errors = events
+    .filter(isStatementEvent)
+    .filter(({ event }) => event.violation && !event.statement.exit);
+  const at = errors.slice(0, -1).find(({ event }) => event.statement === errors.at(-1)?.event.statement);
+  return at && { at, cited: [], explain: () => 'The error causes a retry, which fails in the same way.' };
+}
+
 class CauseFinder {
   readonly #machine: Machine;
   readonly #events: readonly TraceEvent[];
@@ -105,11 +114,13 @@ class CauseFinder {
       this.#findStaleRead() ??
       this.#findOutdatedCheck() ??
       this.#findSkippedCall() ??
+      findRepeatedError(this.#events) ??
       this.#findDisturbance() ??
       this.#findOverwrite() ??
       this.#findOutdatedRefusal() ??
       this.#findRefusedCopy() ??
       this.#findEarlyDelete() ??
+      this.#findMissingReturn() ??
       this.#findSymptom()
     );
   }
@@ -504,6 +515,22 @@ class CauseFinder {
           cited: [first],
           explain: (step) => `An equal request got past this line in step ${step}, but this one stops here.`,
         };
+    }
+    return undefined;
+  }
+
+  /** The rule looks at the reply of a flow that ends with a read and does nothing with it. */
+  #findMissingReturn(): Cause | undefined {
+    for (const at of this.#observed) {
+      const last = at.attempt?.flow.statements.at(-1);
+      if (at.event.kind !== 'reply' || at.event.reply.values.length > 0) continue;
+      if (last?.verb !== 'select' || last.exit || last.outputs.length === 0) continue;
+      const names = last.outputs.map(({ name }) => `:${name}`).join(', ');
+      return {
+        at,
+        cited: [],
+        explain: () => `This reply has no value, because no \`return ${names}\` follows line ${last.line}.`,
+      };
     }
     return undefined;
   }

@@ -14,7 +14,7 @@ import type {
   TestFailure,
   VerdictWarning,
 } from '../verdict.ts';
-import { findCause, listDecisiveEvents } from './cause.ts';
+import { findCause, findRepeatedError, listDecisiveEvents } from './cause.ts';
 import type { StoredData } from './layout.ts';
 import type { Machine } from './machine.ts';
 import type { Move } from './move.ts';
@@ -26,7 +26,7 @@ import type { Run } from './state.ts';
 import { type Event, findClient } from './step.ts';
 import { listCacheChain } from './storage.ts';
 import { addRowChanges, formatValue } from './stored-values.ts';
-import { createTrace, isStatementEvent, type TraceEvent } from './trace.ts';
+import { createTrace, type TraceEvent } from './trace.ts';
 
 /** This many steps are enough to show a loop. */
 const MAX_ENDLESS_STEPS = 14;
@@ -168,7 +168,10 @@ class Narrator {
     const actor = this.#getActor(event.run, attempt?.client);
     const step = this.#describeRunEvent(event, actor, move);
     const lease = event.kind === 'acquire lease' ? findLease(actor.flow) : undefined;
-    const { line } = 'statement' in event ? event.statement : (lease ?? actor.flow);
+    const source = event.kind.startsWith('time out')
+      ? getInstruction(this.#machine.program, event.run)
+      : event;
+    const { line } = 'statement' in source ? source.statement : (lease ?? actor.flow);
     return (
       step && {
         text: step.text,
@@ -671,17 +674,9 @@ function describeEndlessWork(
   const looping = moves.length > 100 ? recent : (lastState?.runs.map(({ value }) => value) ?? []);
   const triggers = new Set(looping.map(({ flow }) => `\`${machine.program.flows[flow]?.flow.text}\``));
   const summaries = narrator.summarizeDisturbances(trace);
-  const errors = trace
-    .filter(isStatementEvent)
-    .filter(({ event }) => event.violation && !event.statement.exit);
-  const repeatedError = errors
-    .slice(0, -1)
-    .find(({ event }) => event.statement === errors.at(-1)?.event.statement);
-  const errorIndex = told.findIndex(({ events }) => events.some((one) => one === repeatedError));
+  const cause = findRepeatedError(trace);
   const marked = steps.map((step, index) =>
-    index === errorIndex
-      ? { ...step, cause: 'The error causes a retry, which fails in the same way.' }
-      : step,
+    cause && told[index]?.events.includes(cause.at) ? { ...step, cause: cause.explain() } : step,
   );
   return {
     headline: `${[scenario.title, ...summaries].join(' ')} The work never finishes${triggers.size > 0 ? `: ${joinWithAnd(triggers)} ${triggers.size > 1 ? 'keep' : 'keeps'} running` : ''}.`,

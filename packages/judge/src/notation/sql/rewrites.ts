@@ -196,6 +196,8 @@ export function explainUnsupportedSql(
   if (rewrite?.every(canParse))
     return `${reason} Write ${rewrite.map((line) => `\`${line}\``).join(' and then ')}.`;
   if (reason || position === undefined) return reason;
+  if (isWord(tokens[0], 'try', 'catch', 'except'))
+    return 'There are no exceptions. A statement handles its own failure, as in `call NAME else return`.';
   if (isWord(tokens[0], 'limit', 'rate', 'throttle'))
     return 'A rate goes in the trigger, as in `on message in QUEUE, at most 3000/s:`.';
   if (
