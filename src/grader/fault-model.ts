@@ -47,7 +47,7 @@ export interface FaultModel {
   /** Whether every run of those presets gets them. By default, every other pass through a stage's presets does. */
   readonly isInEveryRun?: boolean;
   /** The fault that every run of a preset concentrates on. In other presets, each run picks one. */
-  readonly focusByPreset?: Readonly<Record<string, FaultFocus>>;
+  readonly focusByPreset?: Readonly<Record<string, FaultFocus | 'straggler'>>;
   /** Settings that those runs need in order to stay within the model. */
   readonly settings?: Readonly<Record<string, string>>;
 }
@@ -113,6 +113,7 @@ class FaultPlanner {
     const focus =
       this.#model.focusByPreset?.[this.#run.preset] ??
       this.#pick(WEIGHTED_FOCUSES.filter((kind) => this.#select(this.#model[kind])));
+    if (focus === 'straggler') return this.#planStraggler();
     const messageFaults = [
       ...(this.#happens(focus === 'loss' ? 0.5 : 1) ? this.#planDelays() : []),
       ...(this.#happens(0.5) ? this.#planDuplicates() : []),
@@ -139,6 +140,26 @@ class FaultPlanner {
       rate: delay.rate ?? this.#pick([0.2, 0.5, 0.5, 1]),
       byMs: this.#pickDelayMs(),
     }));
+  }
+
+  /** Delays the messages to one node only, so that the others finish whole operations while it waits for one. */
+  #planStraggler(): PlannedFault[] {
+    const delay = this.#select(this.#model.delay);
+    if (!delay) return [];
+    return [
+      {
+        at: 0,
+        fault: 'message-policy',
+        messageType: { start: 0, share: 1 },
+        from: this.#listNodes(),
+        to: [this.#pick(this.#ownNodes)],
+        effect: 'delay',
+        rate: delay.rate ?? this.#pick([0.7, 1]),
+        // A caller would ignore a response that arrived after its timeout.
+        byMs: Math.min(delay.maxMs, TYPICAL_TIMEOUT_MS * this.#pick([0.4, 0.6, 0.6, 1])),
+        durationMs: delay.untilMs,
+      },
+    ];
   }
 
   #planDuplicates(): PlannedFault[] {

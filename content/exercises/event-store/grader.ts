@@ -1,4 +1,5 @@
 import {
+  booleanParam,
   distributionParam,
   fractionParam,
   intParam,
@@ -28,6 +29,8 @@ const faultModel = {
 } as const satisfies FaultModel;
 
 const WEIGHTED_OPERATIONS = ['deposit', 'deposit', 'withdraw', 'withdraw', 'withdraw', 'balance'];
+const READ_HEAVY_OPERATIONS = ['deposit', 'withdraw', ...Array<string>(6).fill('balance')];
+const UNEVEN_LATENCY = 'mix:0.9*uniform:1:3+0.1*uniform:20:60';
 
 const ANY_NODE = { from: ['n1', 'n2'], atMost: 2 };
 /** The log's API has no idempotency key that would make a retry safe, so messages are never lost or duplicated. */
@@ -58,6 +61,7 @@ const params = {
   }),
   latency: latencyParam('uniform:2:8'),
   fsync: distributionParam({ description: 'latency of a disk write', default: 'uniform:1:4' }),
+  readHeavy: booleanParam({ description: 'whether most requests ask for a balance', default: false }),
   skew: fractionParam('fraction of requests that are for the first account', 0.8),
 };
 
@@ -75,6 +79,11 @@ export default defineRuleMonitorGrader({
     race: {
       title: 'Two writers',
       description: 'Requests for the same account reach both nodes at almost the same time.',
+    },
+    readers: {
+      title: 'Overlapping reads',
+      description: 'Requests for a balance arrive while an outdated response from the log is on its way.',
+      settings: { readHeavy: true, requests: 80, gap: 'exp:6', latency: UNEVEN_LATENCY },
     },
     restarts: {
       title: 'Nodes restart',
@@ -103,7 +112,7 @@ export default defineRuleMonitorGrader({
     log: eventLogProtocol,
     callers: createOpenLoopCallers<ParamValues<typeof params>>({
       createRequest(ctx) {
-        const f = pickRandomElement(ctx, WEIGHTED_OPERATIONS);
+        const f = pickRandomElement(ctx, ctx.params.readHeavy ? READ_HEAVY_OPERATIONS : WEIGHTED_OPERATIONS);
         return {
           f,
           key: ACCOUNT_STREAMS[ctx.random() < ctx.params.skew ? 0 : 1],
@@ -127,7 +136,7 @@ export default defineRuleMonitorGrader({
   createAudit: (report) => new EventStoreRuleMonitor(report),
   stages: {
     replay: ['alone'],
-    concurrency: ['race', 'churn', 'churn'],
+    concurrency: ['race', 'churn', 'churn', 'readers'],
     snapshot: ['restarts', 'crash-churn', 'crash-churn', 'crash-churn'],
   },
   presentation: {

@@ -44,6 +44,11 @@ export default defineRuleMonitorGrader({
     crashes: { title: 'The function crashes', description: 'A crash fails the whole batch.' },
     slow: { title: 'Slow and lost calls', description: 'Some calls outlast their invocation.' },
     'slow-crashes': { title: 'Slow calls and crashes', description: 'A response can outlast a crash.' },
+    'crash-loop': {
+      title: 'The function keeps crashing',
+      description:
+        'Most calls are slow, so their responses arrive while the restarted function awaits others.',
+    },
     fifo: {
       title: 'FIFO queue',
       description: 'A call fails in the middle of a group.',
@@ -62,6 +67,12 @@ export default defineRuleMonitorGrader({
     crashes: createChurn({ ...POISON, ...DUPLICATES }, true),
     slow: createChurn({ ...POISON, ...DUPLICATES, ...DELAYS }),
     'slow-crashes': createChurn({ ...POISON, ...DUPLICATES, ...DELAYS }, true),
+    // A crash leaves the function idle until its timeout, so these crashes are about one invocation apart.
+    'crash-loop': {
+      ...createChurn({ ...POISON, ...DUPLICATES, batchSize: [1, 2, 4], slow: [0.7, 1] }, true),
+      windowMs: [0, 40_000],
+      intervalMs: [1000, 5000],
+    },
     fifo: createChurn({ groups: FIFO_FAULTS.groups }),
     'fifo-faults': createChurn(FIFO_FAULTS, true),
   },
@@ -83,7 +94,7 @@ export default defineRuleMonitorGrader({
   stages: {
     partial: ['failures'],
     redelivery: ['duplicates', 'crashes'],
-    timeout: ['slow', 'slow', 'slow-crashes'],
+    timeout: ['slow', 'slow', 'slow-crashes', 'crash-loop'],
     fifo: ['fifo', 'fifo-faults'],
   },
   presentation: {

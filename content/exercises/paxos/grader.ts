@@ -8,6 +8,7 @@ import {
   intParam,
   type ParamValues,
   pickRoundRobin,
+  shuffleList,
   US_PER_MS,
 } from '@quorum/sim';
 import {
@@ -61,6 +62,10 @@ const params = {
     description: 'whether each key gets exactly two proposals, which both go to n1 first',
     default: false,
   }),
+  pinned: booleanParam({
+    description: 'whether c1 always tries n1 first, c2 tries n2, and so on',
+    default: false,
+  }),
   keyMs: intParam({
     description: 'time before clients move to the next key',
     default: 200,
@@ -72,7 +77,10 @@ const params = {
 
 const clientProtocol = createRetryingClient<ParamValues<typeof params>>({
   servers: (ctx) => ctx.nodesWithRole('server'),
-  serverForOperation: (ctx) => (ctx.params.pairs && !isAuditing(ctx) ? 'n1' : undefined),
+  serverForOperation(ctx) {
+    if (ctx.params.pinned) return `n${ctx.nodeId.slice(1)}`;
+    return ctx.params.pairs && !isAuditing(ctx) ? 'n1' : undefined;
+  },
   thinkTime: (p) => p.think,
   retryMs: () => 400,
   timeoutMs: () => 2000,
@@ -188,6 +196,39 @@ const createRecoveryChurn = (faults: readonly ChurnFault[]): ChurnModel => ({
   faults,
 });
 
+const SPLIT_VOTE_STEP_MS = 400;
+const SPLIT_VOTE_KEY_MS = 3 * SPLIT_VOTE_STEP_MS;
+
+/**
+ * When a key is new, two proposers lose contact and one type of message is lost, so their ballots stop halfway with
+ * different values. Two majorities then take turns. Independent faults rarely keep a key undecided for that long.
+ */
+const splitVote: ChurnFault = {
+  durationMs: [SPLIT_VOTE_KEY_MS, SPLIT_VOTE_KEY_MS],
+  plan(atMs, _durationMs, random) {
+    const at = atMs - (atMs % SPLIT_VOTE_KEY_MS);
+    const groups = [...shuffleList(['n1', 'n2'], random), 'n3'].map((id) => [id]);
+    return [
+      { at, fault: 'partition', groups: groups.slice(0, 2) },
+      {
+        at,
+        fault: 'message-policy',
+        messageType: random(),
+        from: THREE_NODES,
+        to: THREE_NODES,
+        effect: 'loss',
+        rate: 1,
+        durationMs: SPLIT_VOTE_STEP_MS,
+      },
+      ...groups
+        .slice(1)
+        .flatMap((group, i) =>
+          planNetworkPartition(at + (i + 1) * SPLIT_VOTE_STEP_MS, SPLIT_VOTE_STEP_MS, group),
+        ),
+    ];
+  },
+};
+
 const describeChurn = (title: string, settings: Readonly<Record<string, string | number>>) => ({
   title,
   description: 'Each seed has a different random schedule of faults.',
@@ -266,6 +307,13 @@ export default defineGrader({
         think: 'uniform:100:600',
         latency: 'uniform:1:5',
         duration: 5000,
+      }),
+      'split-votes': describeChurn('Ballots stop halfway', {
+        clients: 2,
+        pinned: 'true',
+        think: 'uniform:100:300',
+        keyMs: SPLIT_VOTE_KEY_MS,
+        duration: 12_000,
       }),
       duel: {
         title: 'Dueling proposers',
@@ -377,6 +425,11 @@ export default defineGrader({
     },
     'churn-3': createContendedChurn(listNetworkFaults(THREE_NODES)),
     'churn-5': createContendedChurn(listNetworkFaults(FIVE_NODES)),
+    'split-votes': {
+      windowMs: [0, 12_000],
+      intervalMs: [SPLIT_VOTE_KEY_MS, SPLIT_VOTE_KEY_MS],
+      faults: [splitVote],
+    },
     recovery: createRecoveryChurn(listNetworkFaults(FIVE_NODES)),
     'restart-churn-3': createRestartChurn(THREE_NODES),
     'restart-churn-5': createRestartChurn(FIVE_NODES),
@@ -424,8 +477,8 @@ export default defineGrader({
         'churn-3',
         'churn-3',
         'churn-5',
-        'recovery',
-        'churn-3',
+        'split-votes',
+        'split-votes',
         'churn-3',
         'churn-5',
       ],

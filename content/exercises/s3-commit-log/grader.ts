@@ -30,13 +30,14 @@ const faultModel = {
   presets: [
     'slow',
     'slow-retries',
+    'straggler',
     'small-unreliable',
     'unreliable',
     'unreliable-retries',
     'early-crashes',
     'crashes',
   ],
-  focusByPreset: { slow: 'delay', 'slow-retries': 'delay', 'early-crashes': 'crash' },
+  focusByPreset: { slow: 'delay', 'slow-retries': 'delay', straggler: 'straggler', 'early-crashes': 'crash' },
   isInEveryRun: true,
 } as const satisfies FaultModel;
 
@@ -57,6 +58,7 @@ const params = {
     max: 100,
     unit: 'values',
   }),
+  reads: fractionParam('fraction of requests that are reads', 0.3),
   retries: fractionParam('fraction of appends that reuse an earlier token'),
   lateRetries: fractionParam('fraction of retries whose token can be of any age', 0.5),
   unreliable: booleanParam({
@@ -69,9 +71,9 @@ const params = {
 
 const clients = createOpenLoopCallers<ParamValues<typeof params>>({
   createRequest(ctx, index) {
-    const { requests, retries, lateRetries, values } = ctx.params;
+    const { requests, reads, retries, lateRetries, values } = ctx.params;
     const isAudit = ctx.nodeId === 'auditor';
-    if (isAudit ? index % 2 === 1 : ctx.random() < 0.3) return { f: 'read', key: 'log', value: null };
+    if (isAudit ? index % 2 === 1 : ctx.random() < reads) return { f: 'read', key: 'log', value: null };
     let serial = isAudit ? requests + index : index;
     // Neighboring requests that share a token race with each other, and an old token tests what was remembered.
     if (ctx.random() < retries)
@@ -153,6 +155,12 @@ export default defineRuleMonitorGrader({
       description: 'Responses are out of date by the time that they arrive.',
       faults: FINAL_RESTART,
     },
+    straggler: {
+      title: 'One writer is slow',
+      description: 'Reads pile up at one writer while the others append.',
+      settings: { requests: 60, reads: 0.85, gap: 'uniform:1:49' },
+      faults: FINAL_RESTART,
+    },
     'slow-retries': {
       title: 'Retries and slow calls',
       description: 'A retry overtakes the calls of the original append.',
@@ -195,6 +203,7 @@ export default defineRuleMonitorGrader({
     'small-race': SMALL_CHURN,
     race: CHURN,
     slow: CHURN,
+    straggler: { ...CHURN, params: {} },
     'slow-retries': CHURN,
     'small-unreliable': SMALL_CHURN,
     unreliable: CHURN,
@@ -224,7 +233,12 @@ export default defineRuleMonitorGrader({
   // Each stage begins with small runs, so that a common bug is shown in a diagram that is easy to read.
   stages: {
     append: ['calm', ...repeat('small-race', 9), ...repeat('race', 15)],
-    unknown: [...repeat('small-unreliable', 12), ...repeat('unreliable', 18), ...repeat('slow', 18)],
+    unknown: [
+      ...repeat('small-unreliable', 12),
+      ...repeat('unreliable', 18),
+      ...repeat('slow', 18),
+      ...repeat('straggler', 8),
+    ],
     retry: [
       ...repeat('small-retries', 4),
       ...[

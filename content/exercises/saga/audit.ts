@@ -45,7 +45,7 @@ export const SAGA_EXERCISE_RULES = {
   },
   retry: {
     'stale responses are ignored':
-      'Once an order is being compensated, no response makes it run a step again.',
+      'Once an order is being compensated, no response or restart makes it run a step again.',
     'commands are retried': 'An unacknowledged command is sent again at least every 300 ms.',
   },
   recover: {},
@@ -66,7 +66,6 @@ export class SagaRuleMonitor implements ExerciseRuleMonitor {
   /** Messages are numbered in the order in which they were sent, whatever the order in which they arrive. */
   #deliveredMessageId = 0;
   readonly #firstUndoMessageIds = new Map<string, number>();
-  #hasOrchestratorCrashed = false;
   #lastCommandAtUs = 0;
 
   constructor(
@@ -92,8 +91,6 @@ export class SagaRuleMonitor implements ExerciseRuleMonitor {
       return;
     }
     this.#stablePeriod.observe(event);
-    if (event.kind === 'fault' && event.fault === 'crash' && event.nodes.includes('saga'))
-      this.#hasOrchestratorCrashed = true;
     if (event.kind === 'fault') this.#couldLoseReplies = true;
     // The last restart must not get the chance to rescue an order that was stuck.
     if (event.kind === 'fault' && event.at === FINAL_RESTART_AT_MS * US_PER_MS && this.hasRecovered(world))
@@ -154,8 +151,6 @@ export class SagaRuleMonitor implements ExerciseRuleMonitor {
   }
 
   #checkCommand({ type, saga, step }: SagaCommand): void {
-    // The commands are idempotent, so a restarted orchestrator may safely replay an order from an earlier step.
-    if (this.#hasOrchestratorCrashed) return;
     const firstUndoId = this.#firstUndoMessageIds.get(saga) ?? Number.POSITIVE_INFINITY;
     if (type === 'Undo') this.#firstUndoMessageIds.set(saga, Math.min(firstUndoId, this.#deliveredMessageId));
     else if (this.#deliveredMessageId > firstUndoId)

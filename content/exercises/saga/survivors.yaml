@@ -9,9 +9,3 @@ equivalent:
     mutants:
       - "a476d7 orders[saga] → true"
       - "59bfaa !service → false"
-missed:
-  - reason: >-
-      After a restart, the order replays from its first step, so a `Do` can follow an `Undo`. The outcome is
-      still right, because the services reject that `Do`, and the grader doesn't apply this rule across a crash.
-    mutants:
-      - "d815bd delete node.persist(orders);"

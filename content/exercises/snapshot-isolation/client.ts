@@ -37,7 +37,11 @@ export const SCHEDULES = {
     'T1 write x, T1 write y, T1 commit, T2 read y, T3 read x, T2 write x, T3 write y, T2 commit, T3 commit',
   'commit-then-read': 'T1 write x, T1 write y, T1 commit, T2 read x, T2 read y, T2 commit',
 } as const;
-export type Workload = keyof typeof SCHEDULES | 'random';
+export const RANDOM_WORKLOADS = ['random', 'long-lived'] as const;
+export type Workload = keyof typeof SCHEDULES | (typeof RANDOM_WORKLOADS)[number];
+
+export const isHandwritten = (workload: Workload): workload is keyof typeof SCHEDULES =>
+  workload in SCHEDULES;
 
 /** `unique` values identify their writers. `repeated` values are few and include 0, and `same` is always 1. */
 export const VALUE_CHOICES = ['unique', 'repeated', 'same'] as const;
@@ -81,7 +85,7 @@ function parseSchedule(schedule: string): Map<string, ScriptedTransactionStep[]>
 }
 
 export const countTransactions = (workload: Workload): number =>
-  workload === 'random' ? RANDOM_TRANSACTION_COUNT : parseSchedule(SCHEDULES[workload]).size;
+  isHandwritten(workload) ? parseSchedule(SCHEDULES[workload]).size : RANDOM_TRANSACTION_COUNT;
 
 /**
  * Plans a random transaction. With `setup`, the first one writes every key. The last one reads every key, which
@@ -115,14 +119,37 @@ function planRandomSteps(ctx: ClientContext, clientNumber: number): ScriptedTran
   return steps;
 }
 
+/**
+ * Plans a run in which T2, and sometimes another transaction, stays open while the rest write one after another.
+ * Writers that overlap abort each other, so they rarely leave a snapshot more than two versions behind.
+ */
+function planLongLivedSteps(ctx: ClientContext, clientNumber: number): ScriptedTransactionStep[] {
+  const keys = KEYS.slice(0, ctx.params.keys);
+  const isLongLived = clientNumber === 2 || ctx.random() < 0.15;
+  const startMs = (clientNumber - 1) * SETUP_MS;
+  const endMs = isLongLived ? RANDOM_TRANSACTION_COUNT * SETUP_MS + ctx.randomInt(0, 30) : startMs;
+  const planAccesses = (atMs: number, minCount: number) =>
+    Array.from({ length: ctx.randomInt(minCount, 2) }, () => ({
+      atMs,
+      operationName: ctx.random() < (isLongLived ? 0.7 : 0.15) ? 'read' : 'write',
+      key: pickRandomElement(ctx, keys),
+    }));
+  return [
+    { atMs: startMs, operationName: 'begin', key: '' },
+    ...(isLongLived ? planAccesses(startMs, 0) : []),
+    ...planAccesses(endMs, 1),
+    { atMs: endMs, operationName: 'commit', key: '' },
+  ];
+}
+
 /** Runs one transaction. With unique values, T3 writes 31, 32 and so on. */
 export const transactionClientProtocol = createScriptedClient(function* (ctx: ClientContext): ClientScript {
   const { level, workload, values } = ctx.params;
   const clientNumber = Number(ctx.nodeId.slice(1));
-  const steps =
-    workload === 'random'
-      ? planRandomSteps(ctx, clientNumber)
-      : (parseSchedule(SCHEDULES[workload]).get(ctx.nodeId) ?? []);
+  const planSteps = workload === 'long-lived' ? planLongLivedSteps : planRandomSteps;
+  const steps = isHandwritten(workload)
+    ? (parseSchedule(SCHEDULES[workload]).get(ctx.nodeId) ?? [])
+    : planSteps(ctx, clientNumber);
   let lastValue = clientNumber * 10;
   const pickValue = () => {
     if (values === 'unique') return ++lastValue;

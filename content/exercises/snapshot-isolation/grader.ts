@@ -18,9 +18,11 @@ import {
 } from '../../../src/grader/scenario-helpers.ts';
 import {
   countTransactions,
+  isHandwritten,
   LEVELS,
   type Level,
   MESSAGE_LATENCY_MS,
+  RANDOM_WORKLOADS,
   SCHEDULES,
   STORE_NODE_ID,
   transactionClientProtocol,
@@ -81,6 +83,7 @@ const WORKLOAD_TITLES: Readonly<Record<Workload, string>> = {
   'later-write-skew': 'Two transactions read and write keys that already have values',
   'commit-then-read': 'A commit is followed by a read',
   random: 'Random transactions',
+  'long-lived': 'A transaction stays open while the others commit',
 };
 
 /** The handwritten schedules of each level. They run first, because their failures are the easiest to read. */
@@ -107,11 +110,12 @@ const SCHEDULES_BY_LEVEL: Readonly<Record<Level, readonly Workload[]>> = {
 };
 
 const getPresetName = (level: Level, workload: Workload) => `${level}-${workload}`;
-const repeatPreset = (preset: string) => new Array<string>(RANDOM_RUNS_PER_CYCLE).fill(preset);
+const repeatPreset = (preset: string, count = RANDOM_RUNS_PER_CYCLE) => new Array<string>(count).fill(preset);
 const listPresets = (level: Level, ...extraPresets: string[]) => [
   ...SCHEDULES_BY_LEVEL[level].map((workload) => getPresetName(level, workload)),
   ...extraPresets,
   ...repeatPreset(getPresetName(level, 'random')),
+  ...repeatPreset(getPresetName(level, 'long-lived'), RANDOM_RUNS_PER_CYCLE / 2),
 ];
 const defineStage = (stage: keyof typeof PROPERTIES_BY_STAGE, presets: readonly string[]) => ({
   presets,
@@ -119,10 +123,11 @@ const defineStage = (stage: keyof typeof PROPERTIES_BY_STAGE, presets: readonly 
 });
 
 const faultFreePresets = LEVELS.flatMap((level) =>
-  [...SCHEDULES_BY_LEVEL[level], 'random' as const].map((workload) => {
+  [...SCHEDULES_BY_LEVEL[level], ...RANDOM_WORKLOADS].map((workload) => {
     const title = `${WORKLOAD_TITLES[workload]}, at ${level.replace('-', ' ')}`;
-    const description =
-      workload === 'random' ? 'Each seed has different transactions.' : `${SCHEDULES[workload]}.`;
+    const description = isHandwritten(workload)
+      ? `${SCHEDULES[workload]}.`
+      : 'Each seed has different transactions.';
     return [getPresetName(level, workload), { title, description, settings: { level, workload } }] as const;
   }),
 );
@@ -219,7 +224,11 @@ export default defineGrader({
   getLookBackMs: () => 150,
   faultModel,
   churn: {
-    ...Object.fromEntries(LEVELS.map((level) => [getPresetName(level, 'random'), WORKLOAD_CHURN])),
+    ...Object.fromEntries(
+      LEVELS.flatMap((level) =>
+        RANDOM_WORKLOADS.map((workload) => [getPresetName(level, workload), WORKLOAD_CHURN]),
+      ),
+    ),
     'crash-churn': CRASH_CHURN,
   },
   stages: {
