@@ -7,6 +7,7 @@ import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { parseArticleToRichText } from '../../../../adapters/web/rich-text.ts';
 import { type AppCore, createAppCore } from '../../../../src/app/create-core.ts';
 import { createBot } from '../../../../src/bot/index.ts';
+import { withWelcomeMessage } from '../../../../src/bot/welcome.ts';
 import type { Platform } from '../../../../src/chat/index.ts';
 import { extractSimulateCommands } from '../../../../src/content/lessons/pages.ts';
 import type { CourseApi } from '../../../../src/features/course/api.ts';
@@ -38,7 +39,7 @@ async function restart() {
     store,
     learning: createLearningService({ ...core.services.learning, store }),
   };
-  core = { ...core, services: tools, bot: createBot(core.commands, tools, log) };
+  core = { ...core, services: tools, bot: withWelcomeMessage(createBot(core.commands, tools, log), store) };
 }
 
 beforeAll(async () => {
