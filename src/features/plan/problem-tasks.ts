@@ -43,14 +43,13 @@ const getLessonKey = (id: string) => getTaskKey({ kind: 'lesson', id });
  * The tutorials teach the design notation, which a learner who has solved a problem already knows. They are one task,
  * which opens the first that is unsolved and comes before the first design or mock interview.
  */
-export async function trackTutorials(
-  { acceptedDesigns }: StudyHistory,
-  solutions: readonly { verdict: { judgeVersion?: number } }[],
-): Promise<TrackedTask> {
+export async function trackTutorials({
+  acceptedDesigns,
+  hasVersion1Solution,
+}: StudyHistory): Promise<TrackedTask> {
   const ids = (await listJudgedTitles()).filter(({ isTutorial }) => isTutorial).map(({ id }) => id);
   // A tutorial that was added later must not reopen the task for a learner who began with version 1.0.
-  const isFromVersion1 = solutions.some(({ verdict }) => verdict.judgeVersion === 1);
-  const assignedIds = isFromVersion1 ? ids.slice(0, VERSION_1_TUTORIAL_COUNT) : ids;
+  const assignedIds = hasVersion1Solution ? ids.slice(0, VERSION_1_TUTORIAL_COUNT) : ids;
   const solvedTimes = assignedIds.map(
     (id) => acceptedDesigns.find(({ problem }) => problem === id)?.at ?? Infinity,
   );

@@ -50,10 +50,7 @@ export async function collectTasks(
   const { problems: catalog } = getProblemCatalog();
   const problems = await rankProblems(level, catalog, getCurriculum(sources), sources.learning.bank);
   const context = { ...sources, history, level, problems, today: toDay(now), toDay };
-  const tutorials = await trackTutorials(
-    history,
-    await sources.store.designSubmissions.listSolutions(learner.id),
-  );
+  const tutorials = await trackTutorials(history);
   const mistakes = listMistakes(context);
   const lessons = rankLessons(context);
   const coreLessonIds = lessons.filter(isCoreLesson).map(({ lesson }) => lesson.id);

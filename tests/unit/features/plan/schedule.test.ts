@@ -40,6 +40,7 @@ const NO_HISTORY: StudyHistory = {
   exerciseAttempts: [],
   interviews: [],
   behavioralRounds: [],
+  hasVersion1Solution: false,
   finishedPuzzles: [],
 };
 const content = (await loadCourseContent()) as PlanSources;
