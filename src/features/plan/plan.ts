@@ -143,7 +143,7 @@ const createReviewTask = (count: number): StudyTask => ({
 });
 
 function listActivityTimes(history: StudyHistory): number[] {
-  const { cards: _cards, hiddenQuestionIds: _hidden, ...logs } = history;
+  const { cards: _cards, hiddenQuestionIds: _hidden, hasVersion1Solution: _isUpgraded, ...logs } = history;
   return Object.values(logs).flatMap((log) => log.map(({ at }) => at));
 }
 
