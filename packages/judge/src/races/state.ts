@@ -91,8 +91,11 @@ export class SearchLimitError extends Error {
   causes: readonly CounterexampleStep[] = [];
 }
 
-/** This is an estimate of the heap that a search holds. It doesn't depend on the machine, so neither does the verdict. */
-const MAX_SEARCH_BYTES = 200e6;
+/**
+ * This is an estimate of the heap that a search holds. It doesn't depend on the machine, so neither does the verdict.
+ * The limit keeps a busy server under 512 MB, and is about four times what the largest listed design needs.
+ */
+const MAX_SEARCH_BYTES = 140e6;
 
 export function createSearchBudget(shouldStop?: () => boolean): SearchBudget {
   let spentBytes = 0;
