@@ -476,7 +476,8 @@ class Scheduler {
         );
         if (!task) return [];
         // The plan's first design comes as soon as it can, and shows what the remaining lessons are for.
-        if (this.#getLastDay('design') < 0) {
+        // One from the first day doesn't count, because it may have been solved before the plan was made.
+        if (this.#getLastDay('design') < 1) {
           if (kind === 'design') return { task, turn: 0 };
           if (
             kind === 'lesson' &&

@@ -362,3 +362,16 @@ describe('the content', () => {
     expect(ranked!.lessons.map(({ id }) => id)).toEqual(['saga', 'dynamodb']);
   });
 });
+
+it('has an early design for a learner who solved a problem just before making the plan', async () => {
+  const at = Date.parse(`${START}T12:00Z`);
+  const acceptedDesigns = [0, 1].map((followUp) => ({
+    problem: 'payments',
+    followUp,
+    at,
+    text: '',
+    isAssisted: false,
+  }));
+  const tasks = await collectTasks({} as Learner, 4, { ...NO_HISTORY, acceptedDesigns }, content, at);
+  expect(listKind({ ...createInput(21, 4, 10), ...tasks }, 'design')[0]!.index).toBeLessThan(4);
+});
