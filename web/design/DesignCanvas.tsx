@@ -69,11 +69,12 @@ interface DesignCanvasProps {
 type CanvasNode = ComponentNodeType | NoteNodeType;
 type CallEdgeType = Edge<{ route: CallEdgeRoute }, 'call'>;
 
-function CallEdge({ data, label, markerEnd }: EdgeProps<CallEdgeType>) {
+function CallEdge({ data, label, markerStart, markerEnd }: EdgeProps<CallEdgeType>) {
   const { corners = [], labelPosition } = data?.route ?? {};
   return (
     <BaseEdge
       path={formatPath(corners)}
+      markerStart={markerStart}
       markerEnd={markerEnd}
       label={labelPosition && label}
       labelX={labelPosition?.x}
@@ -223,7 +224,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   const labels = board.layout.edgeLabels;
   const routes = routeCalls(design, positions, board.layout, labels);
   const edges = useStableItems(
-    design.calls.map(({ from, to, async, emphasis = '', activeLabel }, i): CallEdgeType => {
+    design.calls.map(({ from, to, async, emphasis = '', activeLabel, isReversed }, i): CallEdgeType => {
       const selected = selectedIds.has(getCallId(i));
       const color = selected || emphasis === 'active' ? '--accent' : '--text-muted';
       return {
@@ -235,7 +236,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
         selected,
         className: `${async ? 'async' : ''} ${emphasis}`,
         ariaLabel: `Call from ${from} to ${to}`,
-        markerEnd: {
+        [isReversed ? 'markerStart' : 'markerEnd']: {
           type: MarkerType.ArrowClosed,
           color: `var(${color})`,
           markerUnits: 'userSpaceOnUse',

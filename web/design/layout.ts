@@ -25,6 +25,8 @@ export interface DesignOutline {
     readonly emphasis?: 'active' | 'muted';
     /** Is shown in place of `label`, which still decides the layout. */
     readonly activeLabel?: string;
+    /** The current step travels against the call, as a reply does, so the arrowhead is at the caller. */
+    readonly isReversed?: boolean;
   })[];
 }
 

@@ -62,7 +62,8 @@ function markStep(outline: DesignOutline, design: FlowDesign, { event, line = 0 
       label,
       hasFailed: event.hasFailed || event.kind === 'fault',
     });
-    return emphasizeArrows(marked, [findArrow(outline, event)]);
+    const arrow = findArrow(outline, event);
+    return emphasizeArrows(marked, [arrow], arrow.from !== from);
   }
   // Without an event, the step's line says which components it concerns.
   const declared = [
@@ -107,11 +108,14 @@ function addStress(outline: DesignOutline, result: StressResult): DesignOutline 
 function emphasizeArrows(
   outline: DesignOutline,
   active: readonly (Pick<Arrow, 'from' | 'to'> & Partial<Arrow>)[],
+  isReversed = false,
 ): DesignOutline {
   const calls = outline.calls.map((call): Arrow => {
     const matching = active.filter(({ from, to }) => from === call.from && to === call.to);
     const activeLabel = [...new Set(matching.flatMap(({ label }) => label ?? []))].join(', ');
-    return { ...call, emphasis: matching.length > 0 ? 'active' : 'muted', activeLabel };
+    return matching.length > 0
+      ? { ...call, emphasis: 'active', activeLabel, isReversed }
+      : { ...call, emphasis: 'muted' };
   });
   return { ...outline, calls };
 }
