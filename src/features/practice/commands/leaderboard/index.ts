@@ -161,7 +161,7 @@ async function showLeaderboard(
       title,
     },
     footnote(
-      'A correct first attempt earns 10 points per difficulty level, and a due review earns 5 per level. A puzzle earns up to 60. Answers that appear to be copied from another account earn no points.',
+      'A correct first attempt earns 10 points per difficulty level, and a due review earns 5 per level. A puzzle earns up to 60, and solving a design problem up to 200. Answers that appear to be copied from another account earn no points.',
     ),
     buttons({ action: quizActions.start.id(), label: 'Start a quiz', style: 'primary' }),
   );
