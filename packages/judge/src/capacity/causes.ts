@@ -111,7 +111,9 @@ export function findOverloadCause(resource: Resource, part: Part): Cause {
     case 'uncached-reads':
       return (
         findCacheMisses(part) ??
-        blame(`Too much of what ${subject} reads counts against the limit on ${resource.name}.`)
+        blame(
+          `${subject} puts the most load on ${resource.name}, and no cache in front of it takes that load.`,
+        )
       );
     case 'large-item':
       return blame(`${subject} handles more data in one piece than \`${owner}\` accepts.`);

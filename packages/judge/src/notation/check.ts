@@ -41,6 +41,7 @@ import {
   isTableStatement,
   LEASES_TABLE,
   listAssignments,
+  listConjuncts,
   listExpressions,
   listIndexedColumns,
   listOperands,
@@ -257,6 +258,12 @@ class ReferenceChecker {
     known: ReadonlySet<string> | undefined,
   ): Messages {
     if (usesFound(where)) yield '`found` can be used only in an `if`.';
+    for (const test of listConjuncts(where))
+      if (test.kind === 'comparison' && test.left.kind === 'column' && isEqual(test.right, [test.left])) {
+        const { name } = test.left;
+        if (known?.has(name))
+          yield `This compares the column \`${name}\` with itself. Write \`${name} ${test.operator} :${name}\` to compare it with the flow's value.`;
+      }
     if (findTable(this.#design, table))
       yield* this.#checkColumns(table, listReferences('column', listOperands(where)));
     yield* this.#checkNames(known, listReferences('name', listOperands(where)));

@@ -83,15 +83,43 @@ const AWS_TERMS = [
 function translateAwsTerm({ line, unexpected }: NotationSyntaxError): NotationError | undefined {
   const { token, keywords = [] } = unexpected ?? {};
   const term = AWS_TERMS.find(({ words, keyword }) => isWord(token, ...words) && keywords.includes(keyword));
-  return term && { line, message: `The notation has no \`${token?.source}\`. ${term.advice}` };
+  return term && { line, message: `The notation has no \`${token?.source.trim()}\`. ${term.advice}` };
 }
 
-/** Rewords the syntax errors that come from indentation or AWS's terms. Statements that have lost theirs are one mistake. */
-export function explainSyntaxErrors(text: string, errors: readonly NotationSyntaxError[]): NotationError[] {
+const LOGICAL_OPERATORS = new Map([
+  ['&', 'and'],
+  ['|', 'or'],
+]);
+
+/** Corrects the habits of programming languages: `&&`, `||`, and a call without `call`. */
+function correctCodeSyntax(
+  { calls }: Brief,
+  { line, unexpected }: NotationSyntaxError,
+): NotationError | undefined {
+  const { token, keywords = [] } = unexpected ?? {};
+  const source = token?.source.trim() ?? '';
+  const symbol = source.charAt(0);
+  const operator = LOGICAL_OPERATORS.get(symbol);
+  if (operator && keywords.includes(operator))
+    return { line, message: `Write \`${operator}\` instead of \`${symbol.repeat(2)}\`.` };
+  return Object.hasOwn(calls, source) && keywords.includes('call')
+    ? { line, message: `Write \`call ${source}\`. A call takes its fields from the flow.` }
+    : undefined;
+}
+
+/** Rewords the syntax errors that come from indentation or other languages. Statements that have lost theirs are one mistake. */
+export function explainSyntaxErrors(
+  brief: Brief,
+  text: string,
+  errors: readonly NotationSyntaxError[],
+): NotationError[] {
   if (errors.length === 0) return [];
   const topLevel = splitIntoLines(text);
   const lines = flattenLines(topLevel);
-  const explained = errors.map((error) => translateAwsTerm(error) ?? explainContinuation(lines, error));
+  const explained = errors.map(
+    (error) =>
+      correctCodeSyntax(brief, error) ?? translateAwsTerm(error) ?? explainContinuation(lines, error),
+  );
   const triggers = topLevel.filter(({ tokens }) => isWord(tokens[0], ...FLOW_WORDS));
   const strayNumbers = new Set(
     topLevel

@@ -108,7 +108,7 @@ function readInitialRows(reader: TokenReader): Table['initialRows'] {
 }
 
 function acceptTableOption(reader: TokenReader, table: Draft<Table>): boolean {
-  if (reader.accept('key')) Object.assign(table, readKey(reader));
+  if (reader.accept('key') || reader.acceptSql('primary key')) Object.assign(table, readKey(reader));
   else if (reader.accept('unique'))
     table.uniqueKeys = [...table.uniqueKeys, { columns: readColumns(reader), where: readWhere(reader) }];
   else if (reader.accept('index'))

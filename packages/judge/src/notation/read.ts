@@ -103,7 +103,7 @@ export function readFlowDesign(
   // A line that could not be parsed may define a name, so unknown names are reported only once everything parses.
   const errors =
     [
-      explainHiddenCharacters(text, explainSyntaxErrors(text, parsed.errors)),
+      explainHiddenCharacters(text, explainSyntaxErrors(brief, text, parsed.errors)),
       expanded.errors,
       resolved.errors,
     ]

@@ -124,10 +124,13 @@ class Explainer {
   }
 
   #explainAbsence(query: Query): string {
-    const verb = query.outcome === 'refused' ? 'refused' : 'called';
-    return this.#evaluation.model.calls.has(query.table) && query.relation !== 'other'
-      ? `\`${query.table}\` was not ${verb}${this.#describeFilters(query)}`
-      : `there is no ${this.#describeRows(query, false)}`;
+    const call = this.#evaluation.model.calls.get(query.table);
+    if (!call || query.relation === 'other') return `there is no ${this.#describeRows(query, false)}`;
+    const filters = this.#describeFilters(query);
+    if (query.outcome === 'refused') return `\`${query.table}\` was not refused${filters}`;
+    return query.outcome !== 'attempted' && (call.canBeRefused || call.refusedIf)
+      ? `no \`${query.table}\` call succeeded${filters}`
+      : `\`${query.table}\` was not called${filters}`;
   }
 
   #explainPresence(query: Query, row: Row): string {
