@@ -91,6 +91,35 @@ on receipts:
 });
 
 it.each([
+  ['(status)', "status = 'paid'", 'wide-read'],
+  ['(status)', "status in ('paid', 'shipped')", 'wide-read'],
+  ['(status)', "status != 'pending'", 'wide-read'],
+  ['(status)', "status = 'paid' limit 100", 'wide-read'],
+  ['(paid_at)', 'paid_at is not null', 'wide-read'],
+  ["(paid_at) where status = 'paid'", "status = 'paid'", 'wide-read'],
+  ['(status, reader)', "status = 'paid'", undefined],
+  ['(reader)', "status = 'paid' limit 100", undefined],
+])(
+  'counts the rows that settle in a status, but not those that wait: %s for %s',
+  async (index, test, cause) => {
+    const { specification } = (await loadJudgedProblem('payments'))!;
+    const text = `db: postgres, 16 vCPUs, standby
+table sales in db, primary key (purchase_id), index (stage), index ${index}
+on buy:
+  insert into sales (:purchase_id, :reader, :book, status = 'pending', stage = 1) on conflict do nothing
+every 1 s, for each row in sales where stage = 1:
+  call charge idempotency key :purchase_id else delete from sales where purchase_id = :purchase_id; return
+  call unlock
+  update sales set status = 'paid', stage = 2, paid_at = now where purchase_id = :purchase_id
+on receipts:
+  select purchase_id from sales where reader = :reader and ${test}
+  return 0`;
+    const { verdict, causeKind } = judgeDesign({ ...specification, scenarios: [] }, text);
+    expect([verdict, causeKind]).toEqual([cause ? 'rejected' : 'accepted', cause]);
+  },
+);
+
+it.each([
   ['no `return :count` follows', RIGHT_DESIGN.replace('return :count', '')],
   ['has no `idempotency key`', RIGHT_DESIGN.replace(' idempotency key :purchase_id', '')],
   ['as in `postgres: postgres, standby`', RIGHT_DESIGN.replace(/^.*\n/, '').replace('in db', 'in postgres')],
@@ -109,4 +138,14 @@ it.each([
 it('replies with a final SQL query in a design that is otherwise in the short notation', async () => {
   const text = RIGHT_DESIGN.replace('select count(*)', 'SELECT COUNT(*)').replace('return :count', '');
   expect(judgeDesign((await loadJudgedProblem('payments'))!.specification, text).verdict).toBe('accepted');
+});
+
+it.each([
+  ['reader = :reader', 'reader = reader', 'Write `reader = :reader`'],
+  [' and status', ' && status', 'Write `and`'],
+  ['call unlock', 'unlock(:reader, :book)', 'Write `call unlock`'],
+  [' else return', '', 'no `charge` call succeeded'],
+])('names the mistake when `%s` becomes `%s`', async (right, wrong, advice) => {
+  const { specification } = (await loadJudgedProblem('payments'))!;
+  expect(JSON.stringify(judgeDesign(specification, RIGHT_DESIGN.replace(right, wrong)))).toContain(advice);
 });

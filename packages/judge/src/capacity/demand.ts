@@ -936,7 +936,9 @@ function findMaxRows(
       );
   return new Map(
     design.tables.flatMap(({ name, initialRows, loadedFrom }) => {
-      const isTransient = !visits.some(({ filledTables }) => filledTables.has(name));
+      const isTransient = !visits.some(({ rowHistories }) =>
+        rowHistories.get(name)?.some(({ final }) => final),
+      );
       const counts = steps.flatMap(({ statement, perSecond, traffic }) => {
         if (statement.verb !== 'insert' || statement.table !== name) return [];
         // Only an update in the same visit is certain to give a new row its TTL, but any other can extend it.
@@ -1003,9 +1005,9 @@ export function estimateDemand(
   const maxRows = findMaxRows(
     program,
     visits,
-    estimateFlows(new RowEstimator(specification, design, lineage)),
+    estimateFlows(new RowEstimator(specification, design, lineage, visits)),
   );
-  const rows = new RowEstimator(specification, design, lineage, maxRows);
+  const rows = new RowEstimator(specification, design, lineage, visits, maxRows);
   // A cache evicts what doesn't fit, so it needs no room of its own.
   const cacheNames = listAllCaches(design).map(({ name }) => name);
   return {

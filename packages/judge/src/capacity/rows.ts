@@ -5,20 +5,29 @@
 import { DAY_MS } from '@quorum/util';
 import { mapValues, sumBy } from 'es-toolkit';
 import { GENERATED, type Lineage } from '../lineage.ts';
-import { type AccessPath, findStatementPath, listApplicableIndexes } from '../notation/access.ts';
+import {
+  type AccessPath,
+  findStatementPath,
+  listApplicableIndexes,
+  listLookupColumns,
+  listPathBounds,
+} from '../notation/access.ts';
 import { COPY_NUMBER_COLUMN, findStore, getTable, listColumns } from '../notation/names.ts';
 import {
   type Condition,
   type Expression,
   type FlowDesign,
   getPartitionKey,
+  listConjuncts,
   listOperands,
   listReferences,
+  listTerms,
   type Table,
   type TableStatement,
 } from '../notation/syntax.ts';
-import type { Specification, Traffic } from '../problem/specification.ts';
+import type { Fields, Specification, Traffic } from '../problem/specification.ts';
 import { evaluate, isTrue } from '../races/values.ts';
+import type { VisitSample } from './sample.ts';
 
 const DEFAULT_FIELD_BYTES = 16;
 const SMALL_VALUE_BYTES = 8;
@@ -41,6 +50,7 @@ export class RowEstimator {
   readonly #specification: Specification;
   readonly #design: FlowDesign;
   readonly #lineage: Lineage;
+  readonly #visits: readonly VisitSample[];
   readonly #maxRows: ReadonlyMap<string, number>;
 
   /** @param maxRows Limits for the tables whose rows expire or are deleted. */
@@ -48,11 +58,13 @@ export class RowEstimator {
     specification: Specification,
     design: FlowDesign,
     lineage: Lineage,
+    visits: readonly VisitSample[],
     maxRows: ReadonlyMap<string, number> = new Map(),
   ) {
     this.#specification = specification;
     this.#design = design;
     this.#lineage = lineage;
+    this.#visits = visits;
     this.#maxRows = maxRows;
   }
 
@@ -201,15 +213,45 @@ export class RowEstimator {
     );
   }
 
-  #countExaminedPerKey(table: Table, { isUnique, equalities, range }: AccessPath, traffic: Traffic): number {
+  /**
+   * Returns the share (0 to 1) of a table's rows that pile up in the part of an index that constants select, such as
+   * `status = 'paid'`. It is 0 if some visit takes a row out of that part, because rows then only wait there.
+   */
+  #getSettledShare(table: Table, path: AccessPath, where: Condition | undefined): number {
+    const columns = listPathBounds(path).map(({ column }) => column);
+    const isBound = (term: Expression) => term.kind === 'column' && columns.includes(term.name);
+    const tests = listConjuncts(where).filter((test) => listTerms(listOperands(test)).some(isBound));
+    const terms = listTerms(tests.flatMap(listOperands));
+    if (!terms.every((term) => term.kind === 'literal' || isBound(term))) return 0;
+    const isSelected = (row: Fields | undefined) =>
+      row !== undefined && tests.every((test) => isTrue(test, { now: 0, names: {} }, row));
+    const rows = this.#visits.flatMap(({ rowHistories, traffic: { perSecond } }) =>
+      (rowHistories.get(table.name) ?? []).map((row) => ({ ...row, perSecond })),
+    );
+    if (rows.some(({ versions, final }) => versions.some(isSelected) && !isSelected(final))) return 0;
+    const selected = sumBy(rows, ({ final, perSecond }) => (isSelected(final) ? perSecond : 0));
+    return selected && selected / sumBy(rows, ({ final, perSecond }) => (final ? perSecond : 0));
+  }
+
+  #countExaminedPerKey(
+    table: Table,
+    path: AccessPath,
+    where: Condition | undefined,
+    traffic: Traffic,
+  ): number {
+    const { isUnique, equalities, range } = path;
     if (isUnique) return 1;
     const columns = equalities.map(({ column }) => column);
-    // An index on a status finds the rows that are waiting, and the problem can't say how few those are.
     const isStatus = (column: string) =>
       this.#listFields(table, [column]).length === 0 &&
       this.#lineage.listColumnOrigins(table.name, column).length > 1;
-    if (columns.length > 0 && columns.every(isStatus)) return 1;
     const total = this.countRows(table);
+    if (path.columns.length > 0 && columns.every(isStatus)) {
+      const lookups = equalities.reduce((product, { values }) => product * values.length, 1);
+      const settled = (total * this.#getSettledShare(table, path, where)) / lookups;
+      // Where rows only wait in a status, the problem can't say how few they are.
+      if (settled > 0 || columns.length > 0) return Math.max(1, settled);
+    }
     const givenFields = this.#listFields(table, columns);
     const evenShare = this.#maxRows.has(table.name)
       ? total / Math.max(1, ...givenFields.map((field) => this.#countValues(field)))
@@ -246,7 +288,7 @@ export class RowEstimator {
         ? Math.max(...counts)
         : counts.reduce((product, count) => product * count, 1);
     const keys = Math.max(1, path.isUnique ? Math.min(lookups, limit) : lookups);
-    const rowsPerKey = this.#countExaminedPerKey(table, path, traffic);
+    const rowsPerKey = this.#countExaminedPerKey(table, path, statement.where, traffic);
     const matched = Math.min(limit, keys * rowsPerKey * this.#getSelectivity(table, statement.where));
 
     const given = path.equalities.map(({ column }) => column);
@@ -254,7 +296,12 @@ export class RowEstimator {
     const isSorted = [table, ...listApplicableIndexes(table, statement.where)].some(
       ({ key }) => key.find((column) => !given.includes(column)) === order,
     );
-    const isFilteredScan = path.columns.length === 0 && statement.where !== undefined;
+    // An index that only constants narrow down is no better than a scan at finding one request's rows.
+    const isFilteredScan =
+      path.columns.length === 0
+        ? statement.where !== undefined
+        : listPathBounds(path).every(({ values }) => values.every(({ kind }) => kind === 'literal')) &&
+          listLookupColumns(statement.where).length > 0;
     const canStopEarly = !isFilteredScan && (order === undefined || isSorted);
     // Redis keeps the size of a set, and a sorted set can count a range without walking it, unless the rows
     // must also pass a condition on another column.

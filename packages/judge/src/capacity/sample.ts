@@ -1,7 +1,7 @@
 /** Runs one visit of each kind of traffic, to see which statements it causes. Nothing is guessed from the text. */
 
 import { getElementOrThrow } from '@quorum/util';
-import { uniqBy } from 'es-toolkit';
+import { groupBy, uniq, uniqBy } from 'es-toolkit';
 import { listManualCaches } from '../notation/manual-caches.ts';
 import type { Flow, Statement } from '../notation/syntax.ts';
 import { getReplyKey } from '../problem/history.ts';
@@ -13,7 +13,6 @@ import type { Move, State } from '../races/move.ts';
 import type { Program } from '../races/program.ts';
 import { finishRuns, getEndTime, getLastState, runScripts, runUntilQuiet } from '../races/sequential.ts';
 import type { SearchBudget } from '../races/state.ts';
-import { getTableName } from '../races/storage.ts';
 import { getContents, toRecord, type World } from '../races/world.ts';
 
 export interface FlowSample {
@@ -51,8 +50,24 @@ export interface VisitSample {
   readonly endlessTicks: readonly (readonly FlowSample[])[];
   /** The operations of the visit's requests that succeeded. */
   readonly servedOperations: readonly string[];
-  /** The tables that have rows at the end. */
-  readonly filledTables: ReadonlySet<string>;
+  /** The rows of each table. */
+  readonly rowHistories: ReadonlyMap<string, readonly RowHistory[]>;
+}
+
+interface RowHistory {
+  readonly versions: readonly Fields[];
+  /** The row when all is quiet, unless it is gone by then. */
+  readonly final: Fields | undefined;
+}
+
+function listRowHistories({ layout }: Machine, table: string, states: readonly State[]): RowHistory[] {
+  const snapshots = states.map(({ world }) => getContents(world, layout.getRows(table)).entries);
+  const finalRows = toRecord(snapshots.at(-1) ?? []);
+  const entriesByAddress = groupBy(uniq(uniq(snapshots).flat()), ({ cell }) => cell.key);
+  return Object.entries(entriesByAddress).map(([address, entries]) => ({
+    versions: entries.flatMap(({ value }) => value ?? []),
+    final: finalRows[address],
+  }));
 }
 
 function countEvents(program: Program, moves: readonly Move[]): FlowSample[] {
@@ -211,6 +226,7 @@ export function sampleVisit(program: Program, traffic: Traffic, budget: SearchBu
   const countVisit = (visitMoves: readonly Move[]) =>
     countEvents(program, visitMoves).flatMap((sample) => subtractSetup(sample, setupFlows));
   const ticks = uniqBy(machine.listTicks(end), ({ state }) => state.runs.at(-1)?.value.flow);
+  const states = [start, ...moves.map(({ state }) => state)];
   const { replies } = machine.getHistory(end.world).observations;
   return {
     traffic,
@@ -223,7 +239,9 @@ export function sampleVisit(program: Program, traffic: Traffic, budget: SearchBu
     flows: countVisit(moves),
     cacheOutcomes: sampleCacheOutcomes(machine, start, countVisit),
     endlessTicks: ticks.map(({ state }) => countEvents(program, finishRuns(machine, state))),
-    filledTables: new Set(Object.keys(machine.layout.describe(end.world).rows).map(getTableName)),
+    rowHistories: new Map(
+      program.design.tables.map(({ name }) => [name, listRowHistories(machine, name, states)]),
+    ),
   };
 }
 

@@ -2,7 +2,7 @@
 import { joinWithAnd, joinWithOr } from '@quorum/util';
 import { difference, uniq } from 'es-toolkit';
 import type { Catalog } from '../catalog.ts';
-import type { AccessPath } from '../notation/access.ts';
+import { type AccessPath, listLookupColumns, listPathBounds } from '../notation/access.ts';
 import { formatConflictTarget } from '../notation/format.ts';
 import { listOperands, listReferences, type Table, type TableStatement } from '../notation/syntax.ts';
 import { formatAmount } from '../rounding.ts';
@@ -57,11 +57,14 @@ export function findWideRead(
   const order = 'orderBy' in statement ? statement.orderBy?.column : undefined;
   const unsorted = order && limit && `no key or index has them in the order of \`${order}\``;
   if (path.columns.length === 0) {
-    const why = (filtered.length === 0 && unsorted) || explainScan(table, filtered);
+    // An index on a column that is compared with a constant would not find one request's rows.
+    const lookups = uniq(listLookupColumns(statement.where));
+    const why =
+      (filtered.length === 0 && unsorted) || explainScan(table, lookups.length > 0 ? lookups : filtered);
     const reason = `${quoteSource(statement)} scans all ${rows} each time, because ${why}.`;
     return { ...common, kind: filtered.length > 0 ? 'scan' : 'wide-read', reason };
   }
-  const used = [...path.equalities, ...(path.range ? [path.range] : [])].map(({ column }) => column);
+  const used = listPathBounds(path).map(({ column }) => column);
   const unused = difference(filtered, used);
   const why =
     unsorted ||

@@ -87,6 +87,10 @@ export interface AccessPath {
   readonly partition?: readonly ColumnBound[];
 }
 
+/** Lists the bounds by which a path narrows down the rows. */
+export const listPathBounds = ({ equalities, range }: AccessPath): readonly ColumnBound[] =>
+  range ? [...equalities, range] : equalities;
+
 /** Whether a row that passes one test must pass another. Like a query planner, this sees only the plain cases. */
 function impliesTest(known: Condition, wanted: Condition): boolean {
   if (isEqual(known, wanted)) return true;
