@@ -227,6 +227,9 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
       expect(await page.locator('dialog .component.active').count()).toBe(2);
       await expect.poll(() => countHiddenBoxes('dialog')).toBe(0);
       expect(await auditViewOn(device, page, 'player')).toEqual([]);
+      await user.click('Next step');
+      await expect.poll(() => label.textContent()).toBe('ok');
+      expect(await page.locator('dialog .active path[marker-start]:not([marker-end])').count()).toBe(1);
     }
     await page.context().close();
   }, 240_000);
