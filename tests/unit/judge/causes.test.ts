@@ -97,6 +97,9 @@ it.each([
   ['(status)', "status = 'paid' limit 100", 'wide-read'],
   ['(paid_at)', 'paid_at is not null', 'wide-read'],
   ["(paid_at) where status = 'paid'", "status = 'paid'", 'wide-read'],
+  ['(status)', "status in ('pending', 'paid')", 'wide-read'],
+  ["(paid_at) where status != 'void'", "status = 'pending'", 'wide-read'],
+  ["(paid_at) where status != 'pending'", "status != 'pending' and paid_at > now - 1 s", undefined],
   ['(status, reader)', "status = 'paid'", undefined],
   ['(reader)', "status = 'paid' limit 100", undefined],
 ])(

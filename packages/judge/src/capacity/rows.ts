@@ -215,12 +215,15 @@ export class RowEstimator {
 
   /**
    * Returns the share (0 to 1) of a table's rows that pile up in the part of an index that constants select, such as
-   * `status = 'paid'`. It is 0 if some visit takes a row out of that part, because rows then only wait there.
+   * `status = 'paid'`. A status doesn't count if some visit takes a row from it out of that part,
+   * because rows only wait in it.
    */
   #getSettledShare(table: Table, path: AccessPath, where: Condition | undefined): number {
     const columns = listPathBounds(path).map(({ column }) => column);
     const isBound = (term: Expression) => term.kind === 'column' && columns.includes(term.name);
-    const tests = listConjuncts(where).filter((test) => listTerms(listOperands(test)).some(isBound));
+    const tests = listConjuncts(path.indexWhere ?? where).filter((test) =>
+      listTerms(listOperands(test)).some(isBound),
+    );
     const terms = listTerms(tests.flatMap(listOperands));
     if (!terms.every((term) => term.kind === 'literal' || isBound(term))) return 0;
     const isSelected = (row: Fields | undefined) =>
@@ -228,8 +231,17 @@ export class RowEstimator {
     const rows = this.#visits.flatMap(({ rowHistories, traffic: { perSecond } }) =>
       (rowHistories.get(table.name) ?? []).map((row) => ({ ...row, perSecond })),
     );
-    if (rows.some(({ versions, final }) => versions.some(isSelected) && !isSelected(final))) return 0;
-    const selected = sumBy(rows, ({ final, perSecond }) => (isSelected(final) ? perSecond : 0));
+    // Times and IDs differ between visits, so only constants tell one status from another.
+    const origins = columns.flatMap((column) => this.#lineage.listColumnOrigins(table.name, column));
+    const getStatus = (row: Fields) => columns.map((column) => origins.indexOf(`'${row[column]}'`)).join();
+    const waiting = new Set(
+      rows.flatMap(({ versions, final }) =>
+        isSelected(final) ? [] : versions.filter(isSelected).map(getStatus),
+      ),
+    );
+    const selected = sumBy(rows, ({ final, perSecond }) =>
+      final && isSelected(final) && !waiting.has(getStatus(final)) ? perSecond : 0,
+    );
     return selected && selected / sumBy(rows, ({ final, perSecond }) => (final ? perSecond : 0));
   }
 

@@ -64,7 +64,7 @@ export function findWideRead(
     const reason = `${quoteSource(statement)} scans all ${rows} each time, because ${why}.`;
     return { ...common, kind: filtered.length > 0 ? 'scan' : 'wide-read', reason };
   }
-  const used = listPathBounds(path).map(({ column }) => column);
+  const used = (path.indexWhere ? [] : listPathBounds(path)).map(({ column }) => column);
   const unused = difference(filtered, used);
   const why =
     unsorted ||

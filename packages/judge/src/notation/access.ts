@@ -1,5 +1,5 @@
 /** Works out how a store finds the rows that a condition selects: by key, by index or by scanning. */
-import { isEqual, maxBy, union } from 'es-toolkit';
+import { isEqual, maxBy, partition as partitionBy, union } from 'es-toolkit';
 import { getTable } from './names.ts';
 import {
   type Condition,
@@ -81,6 +81,8 @@ export interface AccessPath {
   readonly equalities: readonly ColumnBound[];
   /** The next column, if the condition limits it to a range. */
   readonly range?: ColumnBound;
+  /** The condition of a partial index that is read in full, which then gives the bounds in place of the statement's. */
+  readonly indexWhere?: Condition;
   /** Each combination of the given values identifies at most one row. */
   readonly isUnique: boolean;
   /** The values of the columns of the table's partition key, if the condition gives them all. */
@@ -189,12 +191,19 @@ function choosePath(table: Table, allBounds: readonly ColumnBound[], where?: Con
         (one) => !one.partitionKeyLength || getPartitionKey(one).every((column) => findBound(column, false)),
       )
       .map(({ key }) => key);
-  // Even reading all of a partial index skips the other rows, as if its key started with the columns of its condition.
-  const indexes = listApplicableIndexes(table, where).map((index) =>
+  const [fullyRead, searched] = partitionBy(
+    listApplicableIndexes(table, where),
+    (index) =>
+      index.where !== undefined &&
+      !index.partitionKeyLength &&
+      !bounds.some(({ column }) => column === index.key[0]),
+  );
+  // A range in a partial index skips the other rows, as if its key started with the columns that its condition fixes.
+  const indexes = searched.map((index) =>
     index.where && !index.partitionKeyLength && !findBound(index.key[0], false)
       ? {
           key: union(
-            listBounds(index.where).map(({ column }) => column),
+            listEqualities(index.where).map(({ column }) => column),
             index.key,
           ),
         }
@@ -215,6 +224,18 @@ function choosePath(table: Table, allBounds: readonly ColumnBound[], where?: Con
       };
     },
   );
+  for (const { key, where: indexWhere } of fullyRead) {
+    const [[range], equalities] = partitionBy(listBounds(indexWhere), ({ isRange }) => isRange);
+    paths.push({
+      columns: key,
+      isPrimaryKey: false,
+      equalities,
+      range,
+      indexWhere,
+      isUnique: false,
+      partition,
+    });
+  }
   // A column that is compared with a constant, such as a status, has few values, so its index loses a tie.
   const isByConstant = ({ isPrimaryKey, equalities }: AccessPath) =>
     !isPrimaryKey && equalities.some(({ values }) => values.every(({ kind }) => kind === 'literal'));
