@@ -65,7 +65,7 @@ function listRowHistories({ layout }: Machine, table: string, states: readonly S
   const finalRows = toRecord(snapshots.at(-1) ?? []);
   const entriesByAddress = groupBy(uniq(uniq(snapshots).flat()), ({ cell }) => cell.key);
   return Object.entries(entriesByAddress).map(([address, entries]) => ({
-    versions: entries.flatMap(({ value }) => value ?? []),
+    versions: entries.flatMap(({ value }) => (value ? [value] : [])),
     final: finalRows[address],
   }));
 }
