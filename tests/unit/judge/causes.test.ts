@@ -35,6 +35,23 @@ it.each([
   expectCause(problem, name, kind, source),
 );
 
+it('counts the unclaimed rows of every pool when an index has only their status', () =>
+  expectCause('promo-codes', '2-one-row-per-use', 'wide-read', 'update tickets', (text) =>
+    text
+      .replace('(code, n)', '(n, code)')
+      .replace('(code, customer)', '(customer, code)')
+      .replace('(code, status)', '(status)'),
+  ));
+
+it('counts finished rows that share an indexed value with waiting ones', () =>
+  expectCause(
+    'food-delivery',
+    '1-unique-courier',
+    'wide-read',
+    'set late',
+    (text) => `${text}\nevery 10 s:\n  update orders set late = 1 where courier is null and status = 'open'`,
+  ));
+
 it('marks a store that has no standby', () =>
   expectCause('payments', '1-outbox', 'single-server', 'postgres', (text) => text.replace(', standby', '')));
 
@@ -100,6 +117,7 @@ it.each([
   ['(status)', "status in ('pending', 'paid')", 'wide-read'],
   ["(paid_at) where status != 'void'", "status = 'pending'", 'wide-read'],
   ["(paid_at) where status != 'pending'", "status != 'pending' and paid_at > now - 1 s", undefined],
+  ['(status), index (paid_at)', "status = 'paid' and paid_at > now - 1 s", undefined],
   ['(status, reader)', "status = 'paid'", undefined],
   ['(reader)', "status = 'paid' limit 100", undefined],
 ])(

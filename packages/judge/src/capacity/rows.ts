@@ -25,7 +25,7 @@ import {
   type Table,
   type TableStatement,
 } from '../notation/syntax.ts';
-import type { Fields, Specification, Traffic } from '../problem/specification.ts';
+import type { Fields, Specification, Traffic, Value } from '../problem/specification.ts';
 import { evaluate, isTrue } from '../races/values.ts';
 import type { VisitSample } from './sample.ts';
 
@@ -44,6 +44,17 @@ export interface RowEstimate {
   /** The rows that the store must look at, and those among them that match. */
   readonly examined: number;
   readonly matched: number;
+}
+
+/** Returns these columns of the rows in a pool (`starts with 100 rows`), if they are the same in every row. */
+function findPoolRow({ initialRows }: Table, columns: readonly string[]): Fields | undefined {
+  if (!initialRows?.copies) return undefined;
+  const row: Record<string, Value> = {};
+  for (const { column, value } of initialRows.values) {
+    if (value.kind === 'literal') row[column] = value.value;
+    else if (columns.includes(column)) return undefined;
+  }
+  return row;
 }
 
 export class RowEstimator {
@@ -216,7 +227,7 @@ export class RowEstimator {
   /**
    * Returns the share (0 to 1) of a table's rows that pile up in the part of an index that constants select, such as
    * `status = 'paid'`. A status doesn't count if some visit takes a row from it out of that part,
-   * because rows only wait in it.
+   * because rows only wait in it. A pool's first status does count, because the whole pool is stocked in advance.
    */
   #getSettledShare(table: Table, path: AccessPath, where: Condition | undefined): number {
     const columns = listPathBounds(path).map(({ column }) => column);
@@ -228,12 +239,18 @@ export class RowEstimator {
     if (!terms.every((term) => term.kind === 'literal' || isBound(term))) return 0;
     const isSelected = (row: Fields | undefined) =>
       row !== undefined && tests.every((test) => isTrue(test, { now: 0, names: {} }, row));
-    const rows = this.#visits.flatMap(({ rowHistories, traffic: { perSecond } }) =>
+    if (isSelected(findPoolRow(table, columns))) return 1;
+    const sampled = this.#visits.flatMap(({ rowHistories, traffic: { perSecond } }) =>
       (rowHistories.get(table.name) ?? []).map((row) => ({ ...row, perSecond })),
     );
+    // How often a row is read says nothing about how many there are like it.
+    const written = sampled.filter(({ isWritten }) => isWritten);
+    const rows = written.length > 0 ? written : sampled;
     // Times and IDs differ between visits, so only constants tell one status from another.
-    const origins = columns.flatMap((column) => this.#lineage.listColumnOrigins(table.name, column));
-    const getStatus = (row: Fields) => columns.map((column) => origins.indexOf(`'${row[column]}'`)).join();
+    const getStatus = (row: Fields) =>
+      listColumns(this.#design, table.name)
+        .map((column) => this.#lineage.listColumnOrigins(table.name, column).indexOf(`'${row[column]}'`))
+        .join();
     const waiting = new Set(
       rows.flatMap(({ versions, final }) =>
         isSelected(final) ? [] : versions.filter(isSelected).map(getStatus),
@@ -283,7 +300,11 @@ export class RowEstimator {
     countValues: (expression: Expression) => number,
   ): RowEstimate {
     const table = getTable(this.#design, statement.table);
-    const path = findStatementPath(table, statement);
+    const path = findStatementPath(
+      table,
+      statement,
+      (one) => this.#getSettledShare(table, one, statement.where) > 0,
+    );
     const limit = ('limit' in statement && statement.limit) || Infinity;
     const type = findStore(this.#design, table.name)?.type;
     // The query of a `for each row` has no outputs, and goes through every page.

@@ -56,16 +56,20 @@ export interface VisitSample {
 
 interface RowHistory {
   readonly versions: readonly Fields[];
+  /** Whether the row differs at some point from what the visit's setup left. */
+  readonly isWritten: boolean;
   /** The row when all is quiet, unless it is gone by then. */
   readonly final: Fields | undefined;
 }
 
 function listRowHistories({ layout }: Machine, table: string, states: readonly State[]): RowHistory[] {
   const snapshots = states.map(({ world }) => getContents(world, layout.getRows(table)).entries);
+  const firstRows = toRecord(snapshots[0] ?? []);
   const finalRows = toRecord(snapshots.at(-1) ?? []);
   const entriesByAddress = groupBy(uniq(uniq(snapshots).flat()), ({ cell }) => cell.key);
   return Object.entries(entriesByAddress).map(([address, entries]) => ({
     versions: entries.flatMap(({ value }) => (value ? [value] : [])),
+    isWritten: entries.length > 1 || !firstRows[address] || !finalRows[address],
     final: finalRows[address],
   }));
 }

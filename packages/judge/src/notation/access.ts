@@ -157,14 +157,21 @@ export const isGlobalIndex = (table: Table, { key, partitionKeyLength = 1 }: Ind
   partitionKeyLength > getPartitionKey(table).length ||
   getPartitionKey(table).some((column, position) => key[position] !== column);
 
-/** An insert goes straight to its key. */
-export const findStatementPath = (table: Table, statement: TableStatement): AccessPath =>
+/**
+ * An insert goes straight to its key.
+ * @param isCrowded Tells which paths lead to much of the table, as a planner's statistics would. They are the last resort.
+ */
+export const findStatementPath = (
+  table: Table,
+  statement: TableStatement,
+  isCrowded?: (path: AccessPath) => boolean,
+): AccessPath =>
   statement.verb === 'insert'
     ? choosePath(
         table,
         statement.values.map(({ column, value }) => ({ column, isRange: false, values: [value] })),
       )
-    : choosePath(table, listBounds(statement.where), statement.where);
+    : choosePath(table, listBounds(statement.where), statement.where, isCrowded);
 
 /** Whether a write to one row takes effect only if the row that is there allows it, or tells by its exit that there was none. */
 export function isConditionalWrite(design: FlowDesign, statement: Statement): boolean {
@@ -177,7 +184,12 @@ export function isConditionalWrite(design: FlowDesign, statement: Statement): bo
 }
 
 /** Chooses a whole key if the bounds give one, and otherwise the key or index with the longest usable prefix. */
-function choosePath(table: Table, allBounds: readonly ColumnBound[], where?: Condition): AccessPath {
+function choosePath(
+  table: Table,
+  allBounds: readonly ColumnBound[],
+  where?: Condition,
+  isCrowded?: (path: AccessPath) => boolean,
+): AccessPath {
   // A partial index serves an exclusion, so that counts as a range. On a column of the key, it leaves nearly every row.
   const bounds = allBounds.filter(({ column, isExclusion }) => !(isExclusion && table.key.includes(column)));
   const findBound = (column: string | undefined, isRange: boolean) =>
@@ -239,12 +251,11 @@ function choosePath(table: Table, allBounds: readonly ColumnBound[], where?: Con
   // A column that is compared with a constant, such as a status, has few values, so its index loses a tie.
   const isByConstant = ({ isPrimaryKey, equalities }: AccessPath) =>
     !isPrimaryKey && equalities.some(({ values }) => values.every(({ kind }) => kind === 'literal'));
-  const best = maxBy(paths, (path) =>
-    path.isUnique
-      ? Infinity
-      : path.equalities.length + (path.range ? 0.5 : 0) - (isByConstant(path) ? 0.25 : 0),
-  );
-  return best && (best.equalities.length > 0 || best.range)
-    ? best
-    : { columns: [], isPrimaryKey: false, equalities: [], isUnique: false, partition };
+  const usable = paths.filter((path) => listPathBounds(path).length > 0);
+  const best = maxBy(usable, (path) => {
+    if (path.isUnique) return Infinity;
+    if (isCrowded?.(path)) return 0;
+    return path.equalities.length + (path.range ? 0.5 : 0) - (isByConstant(path) ? 0.25 : 0);
+  });
+  return best ?? { columns: [], isPrimaryKey: false, equalities: [], isUnique: false, partition };
 }
