@@ -18,16 +18,15 @@ import {
   type Expression,
   type FlowDesign,
   getPartitionKey,
-  listConjuncts,
   listOperands,
   listReferences,
-  listTerms,
   type Table,
   type TableStatement,
 } from '../notation/syntax.ts';
-import type { Fields, Specification, Traffic, Value } from '../problem/specification.ts';
+import type { Specification, Traffic } from '../problem/specification.ts';
 import { evaluate, isTrue } from '../races/values.ts';
 import type { VisitSample } from './sample.ts';
+import { getSettledShare } from './settled-rows.ts';
 
 const DEFAULT_FIELD_BYTES = 16;
 const SMALL_VALUE_BYTES = 8;
@@ -44,17 +43,6 @@ export interface RowEstimate {
   /** The rows that the store must look at, and those among them that match. */
   readonly examined: number;
   readonly matched: number;
-}
-
-/** Returns these columns of the rows in a pool (`starts with 100 rows`), if they are the same in every row. */
-function findPoolRow({ initialRows }: Table, columns: readonly string[]): Fields | undefined {
-  if (!initialRows?.copies) return undefined;
-  const row: Record<string, Value> = {};
-  for (const { column, value } of initialRows.values) {
-    if (value.kind === 'literal') row[column] = value.value;
-    else if (columns.includes(column)) return undefined;
-  }
-  return row;
 }
 
 export class RowEstimator {
@@ -224,44 +212,6 @@ export class RowEstimator {
     );
   }
 
-  /**
-   * Returns the share (0 to 1) of a table's rows that pile up in the part of an index that constants select, such as
-   * `status = 'paid'`. A status doesn't count if some visit takes a row from it out of that part,
-   * because rows only wait in it. A pool's first status does count, because the whole pool is stocked in advance.
-   */
-  #getSettledShare(table: Table, path: AccessPath, where: Condition | undefined): number {
-    const columns = listPathBounds(path).map(({ column }) => column);
-    const isBound = (term: Expression) => term.kind === 'column' && columns.includes(term.name);
-    const tests = listConjuncts(path.indexWhere ?? where).filter((test) =>
-      listTerms(listOperands(test)).some(isBound),
-    );
-    const terms = listTerms(tests.flatMap(listOperands));
-    if (!terms.every((term) => term.kind === 'literal' || isBound(term))) return 0;
-    const isSelected = (row: Fields | undefined) =>
-      row !== undefined && tests.every((test) => isTrue(test, { now: 0, names: {} }, row));
-    if (isSelected(findPoolRow(table, columns))) return 1;
-    const sampled = this.#visits.flatMap(({ rowHistories, traffic: { perSecond } }) =>
-      (rowHistories.get(table.name) ?? []).map((row) => ({ ...row, perSecond })),
-    );
-    // How often a row is read says nothing about how many there are like it.
-    const written = sampled.filter(({ isWritten }) => isWritten);
-    const rows = written.length > 0 ? written : sampled;
-    // Times and IDs differ between visits, so only constants tell one status from another.
-    const getStatus = (row: Fields) =>
-      listColumns(this.#design, table.name)
-        .map((column) => this.#lineage.listColumnOrigins(table.name, column).indexOf(`'${row[column]}'`))
-        .join();
-    const waiting = new Set(
-      rows.flatMap(({ versions, final }) =>
-        isSelected(final) ? [] : versions.filter(isSelected).map(getStatus),
-      ),
-    );
-    const selected = sumBy(rows, ({ final, perSecond }) =>
-      final && isSelected(final) && !waiting.has(getStatus(final)) ? perSecond : 0,
-    );
-    return selected && selected / sumBy(rows, ({ final, perSecond }) => (final ? perSecond : 0));
-  }
-
   #countExaminedPerKey(
     table: Table,
     path: AccessPath,
@@ -277,7 +227,7 @@ export class RowEstimator {
     const total = this.countRows(table);
     if (path.columns.length > 0 && columns.every(isStatus)) {
       const lookups = equalities.reduce((product, { values }) => product * values.length, 1);
-      const settled = (total * this.#getSettledShare(table, path, where)) / lookups;
+      const settled = (total * getSettledShare(table, path, where, this.#visits, this.#lineage)) / lookups;
       // Where rows only wait in a status, the problem can't say how few they are.
       if (settled > 0 || columns.length > 0) return Math.max(1, settled);
     }
@@ -303,7 +253,7 @@ export class RowEstimator {
     const path = findStatementPath(
       table,
       statement,
-      (one) => this.#getSettledShare(table, one, statement.where) > 0,
+      (one) => getSettledShare(table, one, statement.where, this.#visits, this.#lineage) > 0,
     );
     const limit = ('limit' in statement && statement.limit) || Infinity;
     const type = findStore(this.#design, table.name)?.type;
