@@ -52,6 +52,19 @@ it('counts finished rows that share an indexed value with waiting ones', () =>
     (text) => `${text}\nevery 10 s:\n  update orders set late = 1 where courier is null and status = 'open'`,
   ));
 
+it('does not blame a timer for the age of cached columns that it never writes', async () => {
+  const { specification, designs } = (await loadJudgedProblem('online-auction'))!;
+  const text = designs
+    .find(({ name }) => name === '1-row-lock')!
+    .text.replace('key (auction),', 'key (auction), index (status, awarded_at),')
+    .replace(
+      'on change in auctions where',
+      'every 2 s, for each row in auctions where awarded_at is null and',
+    )
+    .replace('call award', 'call award\n  update auctions set awarded_at = now where auction = :auction');
+  expect(judgeDesign(specification, text).verdict).toBe('accepted');
+});
+
 it('marks a store that has no standby', () =>
   expectCause('payments', '1-outbox', 'single-server', 'postgres', (text) => text.replace(', standby', '')));
 
@@ -118,6 +131,9 @@ it.each([
   ["(paid_at) where status != 'void'", "status = 'pending'", 'wide-read'],
   ["(paid_at) where status != 'pending'", "status != 'pending' and paid_at > now - 1 s", undefined],
   ['(status), index (paid_at)', "status = 'paid' and paid_at > now - 1 s", undefined],
+  ['(paid_at)', "status = 'pending' and paid_at < now", 'wide-read'],
+  ["(paid_at) where status != 'paid'", "status = 'pending' and paid_at < now", undefined],
+  ['(status) where paid_at is null', "status = 'paid' and paid_at is null", undefined],
   ['(status, reader)', "status = 'paid'", undefined],
   ['(reader)', "status = 'paid' limit 100", undefined],
 ])(

@@ -1,6 +1,6 @@
 /** Looks up the parts of a design, and works out which columns and `:names` exist where. */
 import { requireDefined } from '@quorum/util';
-import { intersection, union } from 'es-toolkit';
+import { difference, intersection, union } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { endsFlow } from './branches.ts';
 import {
@@ -12,6 +12,8 @@ import {
   isTableStatement,
   LEASES_TABLE,
   listAssignments,
+  listOperands,
+  listReferences,
   type Statement,
   sendsNames,
   type Table,
@@ -160,3 +162,20 @@ export function findKnownNames(
 /** Whether anything increments a column of a table, in which case `split` divides its rows and not just its partitions. */
 export const hasCounter = (design: FlowDesign, table: string): boolean =>
   listStatements(design).some((one) => isTableStatement(one) && one.table === table && isIncrement(one));
+
+/** Lists the columns of a table that no statement on one of its caches returns, tests or sorts by. */
+export function listUncachedColumns(design: FlowDesign, table: string): string[] {
+  const isCache = (name: string) => name !== table && findTable(design, name)?.name === table;
+  if (design.flows.some(({ forEachRow }) => forEachRow && isCache(forEachRow.table))) return [];
+  const cached = listStatements(design).flatMap((statement) => {
+    if (!isTableStatement(statement) || !isCache(statement.table)) return [];
+    const tested = listReferences('column', listOperands(statement.where));
+    if (statement.verb !== 'select') return tested;
+    const { outputs, orderBy } = statement;
+    return [
+      ...tested,
+      ...[...outputs, orderBy, ...(orderBy?.thenBy ?? [])].flatMap((one) => one?.column ?? []),
+    ];
+  });
+  return difference(listColumns(design, table), cached);
+}

@@ -27,6 +27,7 @@ import {
   isOrdered,
   listNewNames,
   listStatements,
+  listUncachedColumns,
 } from '../notation/names.ts';
 import {
   type Component,
@@ -95,6 +96,8 @@ export interface Program {
   readonly stepBounds: ReadonlyMap<Instruction, StepBound>;
   /** How many statements set a deadline. */
   readonly deadlineCount: number;
+  /** For each table, the columns that nothing reads through a cache. */
+  readonly uncachedColumns: ReadonlyMap<string, readonly string[]>;
   /** The tables whose rows go away by themselves. */
   readonly expiringTables: ReadonlySet<string>;
   /** The tables in which the write with the highest timestamp wins, and not the last one. */
@@ -550,6 +553,7 @@ export function compileProgram(specification: Specification, design: FlowDesign)
     hasSnapshots: listStatements(design).some((one) => one.verb === 'transaction' && one.isolation),
     stepBounds: findStepBounds({ specification, flows }, timeOffsets),
     deadlineCount: countDeadlines(design) + Math.sign(bucketEnds.length),
+    uncachedColumns: new Map(design.tables.map(({ name }) => [name, listUncachedColumns(design, name)])),
     expiringTables: listExpiringTables(design),
     timestampedTables,
     ownClockReads,

@@ -2,7 +2,7 @@
 
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 
-import { isEqual, pick, zip } from 'es-toolkit';
+import { isEqual, omit, pick, zip } from 'es-toolkit';
 import { getSize } from '../catalog.ts';
 
 import { findContract, type WriteLoss } from '../contracts.ts';
@@ -1014,7 +1014,7 @@ export class Step implements Scope, CallLog {
   }
 
   #commit(writes: RowChanges): void {
-    const { design, laggingTables, timestampedTables } = this.#program;
+    const { design, laggingTables, timestampedTables, uncachedColumns } = this.#program;
     const { lagging, writeTimes } = this.#layout;
     const oldRows: Record<string, Fields | null> = {};
     let store: string | undefined;
@@ -1030,7 +1030,8 @@ export class Step implements Scope, CallLog {
       if (timestampedTables.has(table)) this.world.set(writeTimes, address, this.now);
       oldRows[address] = old;
       store = getTable(design, table).store;
-      this.#ageCaches(table);
+      const uncached = uncachedColumns.get(table) ?? [];
+      if (!row || !old || !isEqual(omit(row, uncached), omit(old, uncached))) this.#ageCaches(table);
       if (row) this.#publishChange(table, address, row);
     }
     // A commit stays in one store.
