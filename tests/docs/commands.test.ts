@@ -101,6 +101,9 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   '@study-group': '<!subteam^S1>',
   '<subcommand>': 'simulate --list',
   'ask FILE.tsv': 'ask ask.tsv',
+  'judge FOLDER': 'judge designs',
+  'PROBLEM DESIGN': 'payments content/problems/payments/accepted/1-outbox.design',
+  'PROBLEM FOLDER': 'usernames.problem designs',
   CODE: certificate.code,
   COMMAND: 'mock',
   'FILE.jsonl': 'rubric.jsonl',
@@ -110,6 +113,7 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   FOLDER: 'drawings',
   MEMBER: 'Ben',
   MINUTES: '30',
+  PROBLEM: 'promo-codes',
 };
 
 const fillPlaceholders = (text: string): string =>
@@ -156,9 +160,15 @@ describe('chat', () => {
     });
 });
 
+const [OWN_PROBLEM, , OWN_DESIGN] = readFileSync('docs/guide/own-problems.md', 'utf8')
+  .split(/^```.*\n/m)
+  .filter((_, index) => index % 2 === 1);
+
 /** The files that the shell commands name. */
 const INPUT_FILES: Readonly<Record<string, string | Uint8Array>> = {
   'ask.tsv': 'id\tquestion\texpect\n1\twhat is write skew?\tisolation\n',
+  'designs/usernames.design': OWN_DESIGN!,
+  'designs/usernames.problem': OWN_PROBLEM!,
   'drawings/shop.excalidraw': BOOKING_DRAWING,
   'history.edn': `{:process 0, :type :invoke, :f :txn, :value [[:r 1 nil] [:append 1 1]]}
     {:process 1, :type :invoke, :f :txn, :value [[:r 1 nil] [:append 1 2]]}
@@ -186,11 +196,12 @@ const INPUT_FILES: Readonly<Record<string, string | Uint8Array>> = {
     makes: ['ask-processor'],
   }),
   'shop.excalidraw': BOOKING_DRAWING,
+  'usernames.problem': OWN_PROBLEM!,
 };
 
 /** Creates a home folder with the input files, and a database in which Ada has joined the web app. */
 async function createHome(home: string): Promise<void> {
-  mkdirSync(join(home, 'drawings'), { recursive: true, mode: 0o700 });
+  for (const name of ['designs', 'drawings']) mkdirSync(join(home, name), { recursive: true, mode: 0o700 });
   for (const name of ['docs', 'content']) symlinkSync(join(root, name), join(home, name));
   for (const [name, content] of Object.entries(INPUT_FILES))
     writeFileSync(join(home, name), content, { mode: 0o700 });
@@ -205,7 +216,7 @@ const SHELL_FUNCTIONS = `
   npx() { command npx --prefix "$ROOT" --offline "$@"; }
   quorum() { node "$ROOT/bin/quorum.mjs" "$@"; }`;
 
-/** Runs a command in `home`. A server is stopped once it is ready, which counts as status 0. */
+/** Runs a command in `home`. A server or a watcher is stopped once it is ready, which counts as status 0. */
 async function runShellCommand(line: string, home: string) {
   const child = spawn('bash', ['-c', `${SHELL_FUNCTIONS}\n${line}`], {
     cwd: home,
@@ -225,7 +236,7 @@ async function runShellCommand(line: string, home: string) {
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (data) => {
       output += data;
-      if (isServing || !output.includes('ready at http')) return;
+      if (isServing || !/ready at http|Watching for changes/.test(output)) return;
       isServing = true;
       process.kill(-child.pid!, 'SIGTERM');
     });

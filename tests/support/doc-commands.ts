@@ -7,7 +7,7 @@ const CODE_BLOCK_OR_SPAN = /^ *```(\w*)\n(.*?)^ *```|`([^`\n]+)`/gms;
 const SHELL_COMMAND = /^(?:[A-Z_]+=\S+ )*(?:npm|npx|node|quorum|docker|git|curl) /;
 const CHAT_COMMAND = /^(?:\/[a-z]+(?: |$)|@quorum )/;
 /** These look like chat commands, but are addresses in the web app, or Slack's prefix on its own. */
-const NOT_A_COMMAND = /^\/(?:chat|designs|exam|exercises|interviews|placement|problems|quorum)$/;
+const NOT_A_COMMAND = /^\/(?:chat|designs|exam|exercises|interviews|mcp|placement|problems|puzzles|quorum)$/;
 
 /** The commands that `npm run task -- test:docs` doesn't run, with the reason and what runs them instead. */
 const EXCUSES: readonly (readonly [command: RegExp, reason: string])[] = [
@@ -27,6 +27,7 @@ const EXCUSES: readonly (readonly [command: RegExp, reason: string])[] = [
   ],
   [/^npm run build$/, 'It would replace the build that is being tested. Every test run starts with it.'],
   [/^npm run build:demo\b/, 'It builds a whole site. tests/e2e/web/demo.test.ts runs its script.'],
+  [/^npm run task -- test:inspector$/, 'It downloads the MCP inspector, and is a test of its own.'],
   [/quorum model install\b/, 'It downloads a model. .ci/run runs it.'],
   [/quorum lab etcd\b/, 'It needs etcd. `npm run task -- test:lab` runs the experiment.'],
   [/^(DISCORD|SLACK)_\w+=/, 'It needs a real token. tests/e2e runs the bot against emulated platforms.'],
