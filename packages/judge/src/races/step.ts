@@ -1014,7 +1014,7 @@ export class Step implements Scope, CallLog {
   }
 
   #commit(writes: RowChanges): void {
-    const { design, laggingTables, timestampedTables, uncachedColumns } = this.#program;
+    const { design, laggingTables, timestampedTables } = this.#program;
     const { lagging, writeTimes } = this.#layout;
     const oldRows: Record<string, Fields | null> = {};
     let store: string | undefined;
@@ -1030,8 +1030,7 @@ export class Step implements Scope, CallLog {
       if (timestampedTables.has(table)) this.world.set(writeTimes, address, this.now);
       oldRows[address] = old;
       store = getTable(design, table).store;
-      const uncached = uncachedColumns.get(table) ?? [];
-      if (!row || !old || !isEqual(omit(row, uncached), omit(old, uncached))) this.#ageCaches(table);
+      this.#ageCaches(table, old, row);
       if (row) this.#publishChange(table, address, row);
     }
     // A commit stays in one store.
@@ -1052,9 +1051,11 @@ export class Step implements Scope, CallLog {
   }
 
   /** This matters only to a scenario with a deadline. A batch or a timer could have made the change a whole period later. */
-  #ageCaches(source: string): void {
-    const { design } = this.#program;
+  #ageCaches(source: string, old?: Fields | null, row?: Fields | null): void {
+    const { design, uncachedColumns } = this.#program;
     if (this.#environment.situation.withinSeconds === undefined || design.caches.length === 0) return;
+    const uncached = uncachedColumns.get(source) ?? [];
+    if (old && row && isEqual(omit(old, uncached), omit(row, uncached))) return;
     const { trigger, batchSeconds = 0 } = this.#flow;
     // A cache can also be filled with the old rows until its source has finished a refresh. That begins a whole interval
     // later at worst, and all that we assume about its duration is that it isn't zero.
