@@ -54,6 +54,7 @@ import {
   listOperands,
   listReferences,
   listTerms,
+  listTestedColumns,
   raisesErrors,
   type Statement,
   type StatementOf,
@@ -191,8 +192,6 @@ const holdsForNulls = (condition: Condition): boolean =>
     ? condition.operands[condition.kind === 'and' ? 'every' : 'some'](holdsForNulls)
     : condition.kind === 'null' && !condition.isNegated;
 
-const listColumnsOf = (condition: Condition): string[] => listReferences('column', listOperands(condition));
-
 /** Whether a value reads no column, or only adds to its own or subtracts from it. */
 function isConstantOrIncrement({ column, value }: Assignment): boolean {
   const [read, other] = listReferences('column', [value]);
@@ -219,14 +218,15 @@ function recognizeStatement(
   );
   const order = 'orderBy' in statement ? statement.orderBy?.column : undefined;
   const comparisons = conditions.filter((one) => one.kind === 'comparison');
-  const isOnKey = (condition: Condition) => listColumnsOf(condition).some((one) => table.key.includes(one));
+  const isOnKey = (condition: Condition) =>
+    listTestedColumns(condition).some((one) => table.key.includes(one));
   const tests = listConjuncts(statement.where).filter((one) => !isOnKey(one));
   const isOneRow =
     path.isUnique &&
     path.equalities.every(({ values }) => values.length === 1) &&
     (verb === 'insert' ||
       !comparisons.some(
-        (one) => one.isIn && listColumnsOf(one).some((column) => path.columns.includes(column)),
+        (one) => one.isIn && listTestedColumns(one).some((column) => path.columns.includes(column)),
       ));
   const isGiven = (column: string) =>
     path.isPrimaryKey && path.equalities.some((one) => one.column === column);
@@ -234,7 +234,7 @@ function recognizeStatement(
   const isGenerated = (column: string) =>
     !isPartial && listAssignments(statement).some((one) => one.column === column && isId(one.value));
   const orderPosition = table.key.indexOf(order ?? '');
-  const ofTwoColumns = comparisons.filter((one) => listColumnsOf(one).length > 1);
+  const ofTwoColumns = comparisons.filter((one) => listTestedColumns(one).length > 1);
   return {
     'partial update': isPartial,
     'write to several rows': (verb === 'update' || verb === 'delete') && !(path.isPrimaryKey && isOneRow),

@@ -11,8 +11,7 @@ import {
   flattenStatements,
   isTableStatement,
   listAssignments,
-  listOperands,
-  listReferences,
+  listTestedColumns,
   type Table,
 } from '../notation/syntax.ts';
 import { describeRetention } from '../problem/brief.ts';
@@ -47,9 +46,7 @@ function isSweptByRequests(design: FlowDesign, table: string, days: number): boo
     if (one.verb !== 'delete' || one.table !== table) return false;
     // A condition on anything else, such as a status, can spare the rows that must be kept.
     const lookups = listLookupColumns(one.where);
-    const others = listReferences('column', listOperands(one.where)).filter(
-      (column) => !lookups.includes(column),
-    );
+    const others = listTestedColumns(one.where).filter((column) => !lookups.includes(column));
     return others.length === 1 && listAges(one.where).some((age) => age > 0 && age * 1000 < days * DAY_MS);
   });
 }

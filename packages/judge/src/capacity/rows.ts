@@ -18,8 +18,7 @@ import {
   type Expression,
   type FlowDesign,
   getPartitionKey,
-  listOperands,
-  listReferences,
+  listTestedColumns,
   type Table,
   type TableStatement,
 } from '../notation/syntax.ts';
@@ -291,7 +290,7 @@ export class RowEstimator {
     const isFreeCount =
       type === 'redis' &&
       statement.verb === 'select' &&
-      listReferences('column', listOperands(statement.where)).every(
+      listTestedColumns(statement.where).every(
         (column) => given.includes(column) || column === path.range?.column,
       ) &&
       statement.outputs.some(({ aggregate, isDistinct }) => aggregate === 'count' && !isDistinct);

@@ -8,8 +8,8 @@ import {
   type Expression,
   listConjuncts,
   listOperands,
-  listReferences,
   listTerms,
+  listTestedColumns,
   type Table,
 } from '../notation/syntax.ts';
 import { type Fields, START_TIME, type Value } from '../problem/specification.ts';
@@ -19,7 +19,6 @@ import type { VisitSample } from './sample.ts';
 /** After a day, a row's deadlines have passed, but it is not yet old enough to be purged. */
 const NEXT_DAY = { now: START_TIME + DAY_MS / 1000, names: {} };
 
-const listTestedColumns = (test: Condition) => listReferences('column', listOperands(test));
 const usesOnly = (test: Condition, ...kinds: Expression['kind'][]) =>
   listTerms(listOperands(test)).every(({ kind }) => kinds.includes(kind));
 const isConstantTest = (test: Condition) => usesOnly(test, 'column', 'literal');

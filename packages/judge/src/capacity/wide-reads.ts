@@ -4,7 +4,7 @@ import { difference, uniq } from 'es-toolkit';
 import type { Catalog } from '../catalog.ts';
 import { type AccessPath, listLookupColumns, listPathBounds } from '../notation/access.ts';
 import { formatConflictTarget } from '../notation/format.ts';
-import { listOperands, listReferences, type Table, type TableStatement } from '../notation/syntax.ts';
+import { listTestedColumns, type Table, type TableStatement } from '../notation/syntax.ts';
 import { formatAmount } from '../rounding.ts';
 import type { CounterexampleStep } from '../verdict.ts';
 import { type Cause, quoteSource } from './explanation.ts';
@@ -53,7 +53,7 @@ export function findWideRead(
     return undefined;
   const common = { line: statement.line, facts: [describeKeys(table)] };
   const rows = `${formatAmount(access.rows)} rows of \`${table.name}\``;
-  const filtered = uniq(listReferences('column', listOperands(statement.where)));
+  const filtered = uniq(listTestedColumns(statement.where));
   const order = 'orderBy' in statement ? statement.orderBy?.column : undefined;
   const unsorted = order && limit && `no key or index has them in the order of \`${order}\``;
   if (path.columns.length === 0) {

@@ -11,8 +11,8 @@ import {
   listAssignments,
   listConjuncts,
   listNonlinearParts,
-  listOperands,
   listReferences,
+  listTestedColumns,
   type Statement,
   type Table,
   type TableStatement,
@@ -146,7 +146,7 @@ export function listBreakableKeys(table: Table, statement: TableStatement): Uniq
     if (leavesIndex && hasOneOutcome) return false;
     // A null collides with nothing.
     if (assignments.some(({ column, value }) => columns.includes(column) && !isNull(value))) return true;
-    const tested = listReferences('column', listOperands(where));
+    const tested = listTestedColumns(where);
     const wasInIndex = statement.verb === 'update' && implies(statement.where, where);
     return !wasInIndex && assignments.some(({ column }) => tested.includes(column));
   });
@@ -179,7 +179,7 @@ export function isConditionalWrite(design: FlowDesign, statement: Statement): bo
     return typeof statement.onConflict !== 'object' || statement.where !== undefined;
   if (statement.verb !== 'delete') return statement.verb === 'update';
   const { key } = getTable(design, statement.table);
-  const columns = listReferences('column', listOperands(statement.where));
+  const columns = listTestedColumns(statement.where);
   return statement.exit !== undefined || columns.some((column) => !key.includes(column));
 }
 

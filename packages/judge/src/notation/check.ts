@@ -46,7 +46,9 @@ import {
   listIndexedColumns,
   listOperands,
   listReferences,
+  listSortKeys,
   listTerms,
+  listTestedColumns,
   type NotationError,
   RETRY_STATUS,
   receivesFrom,
@@ -264,8 +266,7 @@ class ReferenceChecker {
         if (known?.has(name))
           yield `This compares the column \`${name}\` with itself. Write \`${name} ${test.operator} :${name}\` to compare it with the flow's value.`;
       }
-    if (findTable(this.#design, table))
-      yield* this.#checkColumns(table, listReferences('column', listOperands(where)));
+    if (findTable(this.#design, table)) yield* this.#checkColumns(table, listTestedColumns(where));
     yield* this.#checkNames(known, listReferences('name', listOperands(where)));
   }
 
@@ -470,10 +471,7 @@ class ReferenceChecker {
       return yield `A cache fills itself on a miss. Write to \`${table.name}\`, and \`delete from ${name}\` to invalidate.`;
     yield* this.#checkWhere(name, statement.where, known);
     const outputs = statement.outputs.flatMap(({ column }) => column ?? []);
-    const order =
-      'orderBy' in statement && statement.orderBy
-        ? [statement.orderBy, ...(statement.orderBy.thenBy ?? [])]
-        : [];
+    const order = 'orderBy' in statement ? listSortKeys(statement.orderBy) : [];
     yield* this.#checkColumns(name, [
       ...listReferences('column', listExpressions(statement)),
       ...outputs,

@@ -12,8 +12,8 @@ import {
   isTableStatement,
   LEASES_TABLE,
   listAssignments,
-  listOperands,
-  listReferences,
+  listSortKeys,
+  listTestedColumns,
   type Statement,
   sendsNames,
   type Table,
@@ -169,13 +169,10 @@ export function listUncachedColumns(design: FlowDesign, table: string): string[]
   if (design.flows.some(({ forEachRow }) => forEachRow && isCache(forEachRow.table))) return [];
   const cached = listStatements(design).flatMap((statement) => {
     if (!isTableStatement(statement) || !isCache(statement.table)) return [];
-    const tested = listReferences('column', listOperands(statement.where));
+    const tested = listTestedColumns(statement.where);
     if (statement.verb !== 'select') return tested;
     const { outputs, orderBy } = statement;
-    return [
-      ...tested,
-      ...[...outputs, orderBy, ...(orderBy?.thenBy ?? [])].flatMap((one) => one?.column ?? []),
-    ];
+    return [...tested, ...[...outputs, ...listSortKeys(orderBy)].flatMap(({ column }) => column ?? [])];
   });
   return difference(listColumns(design, table), cached);
 }

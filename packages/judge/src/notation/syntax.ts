@@ -531,10 +531,17 @@ export const addsToColumn = (value: Expression, column: string): boolean =>
 export const listReferences = (kind: 'name' | 'column', expressions: readonly Expression[]): string[] =>
   listTerms(expressions).flatMap((term) => (term.kind === kind && 'name' in term ? [term.name] : []));
 
+export const listTestedColumns = (condition: Condition | undefined): string[] =>
+  listReferences('column', listOperands(condition));
+
+/** Lists the keys of an `order by`, starting with the most significant. */
+export const listSortKeys = (order: Order | undefined): Order[] =>
+  order ? [order, ...(order.thenBy ?? [])] : [];
+
 /** Lists the columns that decide whether a row is in a unique index, and with which values. */
 export const listIndexedColumns = ({ columns, where }: UniqueKey): string[] => [
   ...columns,
-  ...listReferences('column', listOperands(where)),
+  ...listTestedColumns(where),
 ];
 
 /** Whether a statement adds to a column or subtracts from it, as in `n = n + 1`. */

@@ -16,6 +16,7 @@ import {
   getPartitionKey,
   listOperands,
   listReferences,
+  listSortKeys,
   type Output,
   raisesErrors,
   type StatementOf,
@@ -132,7 +133,7 @@ function sortRows(rows: Fields[], statement: TableStatement): Fields[] {
   const order = 'orderBy' in statement ? statement.orderBy : undefined;
   if (order) {
     // Sorting is stable, so the least significant column goes first.
-    for (const { column, isDescending } of [order, ...(order.thenBy ?? [])].reverse())
+    for (const { column, isDescending } of listSortKeys(order).reverse())
       rows.sort(
         (a, b) => compareForSorting(a[column], b[column]) * (isDescending === order.isDescending ? 1 : -1),
       );
