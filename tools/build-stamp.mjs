@@ -1,6 +1,5 @@
 /** Decides whether dist/ is up to date. This runs before every command, so it uses only Node's built-in modules. */
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitWithError, findNode, PROJECT_ROOT } from './runtime.mjs';
@@ -10,6 +9,9 @@ export const STAMP_FILE = join(PROJECT_ROOT, 'dist/.stamp');
 
 const SOURCE_FOLDERS = ['src', 'packages', 'adapters', 'web', 'scenarios', 'content'];
 const SOURCE_EXTENSION = /\.(tsx?|json|css|html|svg)$/;
+/** These hold tests, golden traces, figures and listed designs. */
+const UNBUNDLED_FOLDER =
+  /^(packages\/[^/]+\/tests|scenarios\/[^/]+\/golden|content\/.+\/(figures|accepted|rejected|sized|follow-up[-\d]*))$/;
 const OTHER_INPUTS = [
   'docs/reference/problem-format.md',
   'tools/build.mjs',
@@ -22,21 +24,27 @@ const OTHER_INPUTS = [
 
 /** Lists the files that can end up in a bundle, relative to the project root. Lessons and other prose are read at run time. */
 export function listSources() {
-  return SOURCE_FOLDERS.flatMap((folder) =>
-    readdirSync(join(PROJECT_ROOT, folder), { recursive: true })
-      .filter((file) => SOURCE_EXTENSION.test(file))
-      .map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
-  ).sort();
+  const files = [];
+  const folders = [...SOURCE_FOLDERS];
+  // Node's own recursive listing takes several times as long, and cannot skip a folder.
+  for (const folder of folders)
+    for (const entry of readdirSync(`${PROJECT_ROOT}/${folder}`, { withFileTypes: true })) {
+      const path = `${folder}/${entry.name}`;
+      if (!entry.isDirectory()) {
+        if (SOURCE_EXTENSION.test(entry.name)) files.push(path);
+      } else if (!UNBUNDLED_FOLDER.test(path)) folders.push(path);
+    }
+  return files;
 }
 
-/** Hashes the name, size and modification time of every input, so that adding, deleting or reverting a file also counts. */
+/** Lists the name, size and modification time of every input, so that adding, deleting or reverting a file also counts. */
 export function computeFingerprint() {
-  const hash = createHash('sha256');
-  for (const file of [...listSources(), ...OTHER_INPUTS]) {
-    const stats = statSync(join(PROJECT_ROOT, file), { throwIfNoEntry: false });
-    hash.update(`${file} ${stats?.size} ${stats?.mtimeMs}\n`);
-  }
-  return hash.digest('hex');
+  return [...listSources(), ...OTHER_INPUTS]
+    .map((file) => {
+      const stats = statSync(`${PROJECT_ROOT}/${file}`, { throwIfNoEntry: false });
+      return `${file} ${stats?.size} ${stats?.mtimeMs}\n`;
+    })
+    .join('');
 }
 
 /** A production install (`--omit=dev`) has no bundler, so it trusts the dist/ that was shipped with it. */

@@ -5,6 +5,7 @@
  *   node tools/build.mjs              Build everything.
  *   node tools/build.mjs --if-stale   Build only if a source has changed since the last successful build.
  */
+import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
@@ -86,7 +87,9 @@ async function bundleServer(esbuild, outdir) {
     write: false,
     logLevel: 'warning',
   });
-  writeFolder(outdir, outputFiles);
+  // src/infra/disk-cache.ts ignores whatever another build has cached.
+  const buildId = hash('sha256', outputFiles.map((file) => file.hash).join());
+  writeFolder(outdir, [...outputFiles, { path: path.join(outdir, 'build-id'), contents: buildId }]);
 }
 
 // The charts are compiled by importing their TypeScript source.

@@ -26,7 +26,7 @@ import { createInterviewerModel } from '../infra/llm/interviewer-model.ts';
 import { createTokenBudget, type TokenCaps } from '../infra/llm/token-budget.ts';
 import { timelineViewRenderJob } from '../infra/render/jobs.ts';
 import { startWorkers } from '../infra/start-workers.ts';
-import { ConfigError } from '../lib/config.ts';
+import { ConfigError } from '../lib/config-error.ts';
 import type { AppServices, FeatureServices } from './services.ts';
 import { openStore } from './store/index.ts';
 

@@ -17,7 +17,7 @@ import { createDailyScheduler, type DailyScheduler } from '../features/daily/ind
 import { createCertificateHttpHandler, openCertificateKeyStore } from '../features/exam/index.ts';
 import { startEmbeddingModel } from '../infra/embeddings/index.ts';
 import { openSpeechRecognizer } from '../infra/speech/index.ts';
-import { checkImageRendering } from '../infra/start-workers.ts';
+import { checkImageRenderingOnce } from '../infra/start-workers.ts';
 import {
   type AppConfig,
   getDataFolder,
@@ -98,7 +98,7 @@ export async function startApp(
     getInterviewerModelSettings(config),
     getModelTurnSettings(config),
   );
-  const [{ bot, services, commands, cluster }] = await Promise.all([loadingCore, checkImageRendering()]);
+  const [{ bot, services, commands, cluster }] = await Promise.all([loadingCore, checkImageRenderingOnce()]);
   const { store, scenarios } = services;
   const isOverloaded = startCpuOverloadDetector();
   const inbox = withAdmissionControl(

@@ -7,7 +7,7 @@ import { isPostgresUrl } from '../infra/db/index.ts';
 import { toSqlitePath } from '../infra/db/open.ts';
 import { SqliteProcessLock } from '../infra/db/sqlite/process-lock.ts';
 import { formatInstallationProblem, type InstallationCheck } from '../infra/ops/health.ts';
-import { ConfigError } from '../lib/config.ts';
+import { ConfigError } from '../lib/config-error.ts';
 import type { Store } from './store/index.ts';
 
 export const createPoolerCheck = (postgresUrl: string): InstallationCheck => ({

@@ -4,8 +4,7 @@ import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { CommanderError, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { capitalize, findClosestMatch, InvalidInputError } from '@quorum/util';
-import { assertSupportedNodeVersion, ConfigError } from '../lib/config.ts';
-import { setOwnerOnlyUmask } from '../lib/file-permissions.ts';
+import { ConfigError } from '../lib/config-error.ts';
 
 /** A guarantee, target or grade failed. */
 export const EXIT_FAILURE = 1;
@@ -25,7 +24,8 @@ export async function runCliProgram(
   throwOnUsageErrors(program);
   try {
     assertSupportedNodeVersion(process.versions.node);
-    setOwnerOnlyUmask();
+    // This makes every new file private, including those of libraries, threads and child processes.
+    process.umask(0o077);
     await program.parseAsync(args, { from: 'user' });
   } catch (error) {
     // Commander throws after printing the help, because it isn't allowed to exit.
@@ -35,6 +35,14 @@ export async function runCliProgram(
     process.stderr.write(`${error.message.replaceAll('\n', ' ')}\n`);
     process.exitCode = EXIT_BAD_INPUT;
   }
+}
+
+/** Before Node 22, better-sqlite3 13 crashes without a message. The npm scripts use a newer one (see tools/node). */
+function assertSupportedNodeVersion(version: string): void {
+  if (Number.parseInt(version, 10) < 22)
+    throw new ConfigError(
+      `Quorum needs Node 22 or later, but this is ${version}. Run \`npm start\`, which uses the bundled Node, or use node_modules/.bin/node.`,
+    );
 }
 
 /** Makes a command and its subcommands throw `UsageError` for a parse error, instead of printing it and exiting. */

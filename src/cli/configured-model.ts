@@ -1,6 +1,7 @@
 import { type LocalEmbeddingModel, openEmbeddingModel } from '../infra/embeddings/index.ts';
 import { ModelSetupError } from '../infra/local-models/installation.ts';
-import { ConfigError, getEmbeddingModelFolder, readConfig } from '../lib/config.ts';
+import { getEmbeddingModelFolder, readConfig } from '../lib/config.ts';
+import { ConfigError } from '../lib/config-error.ts';
 
 /** An evaluation must not fall back to keywords just because the machine is busy. */
 const BATCH_TIMEOUT_MS = 600_000;

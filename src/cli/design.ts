@@ -1,26 +1,21 @@
+/** Declares the subcommands of `quorum design`. Each imports its engine only when it runs. */
+
 import type { Command } from '@commander-js/extra-typings';
 import { createBrief, createStarter, formatJudgeNotationHelp } from '@quorum/judge/notation';
+import { PROBLEM_TEMPLATE } from '@quorum/judge/problem-text';
 import { getProblemCatalog } from '../content/problems/index.ts';
-import { addComponents, formatImportedBox } from '../drawings/components.ts';
-import { importDrawing } from '../drawings/drawing.ts';
-import { convertSvgToPng } from '../infra/render/render.ts';
-import { parseAndCheckDesign } from '../load-simulator/analysis/evaluate.ts';
-import { DESIGN_FAULT_TYPES, parseDesignFault } from '../load-simulator/analysis/fault-input.ts';
-import { formatDesignReport } from '../load-simulator/analysis/report-text.ts';
-import { simulateAndBuildDesignView } from '../load-simulator/diagram/figure.ts';
-import { renderDesignSvg } from '../load-simulator/diagram/svg.ts';
+import { DESIGN_FAULT_TYPES } from '../load-simulator/analysis/fault-input.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,
   createIntegerOption,
-  EXIT_FAILURE,
   enterCallerDirectory,
   parseChoice,
   UsageError,
   writeOutput,
 } from './command-line.ts';
-import { requireTarget } from './design-input.ts';
-import { addJudgeCommands } from './design-judge.ts';
+import { formatBrief, formatProblemList, requireProblemText } from './design-brief.ts';
+import { type OutputOptions, requireTarget, writeParagraphs } from './design-input.ts';
 import { readInputFile } from './input-file.ts';
 
 const DETAILS = `
@@ -37,6 +32,18 @@ const ADVICE_BY_REMOVED_SUBCOMMAND = {
 };
 
 const FORMATS = ['text', 'json', 'svg', 'png'] as const;
+
+const PROBLEM_DESCRIPTION = 'a problem or tutorial, such as payments, or a .problem file';
+const FOLLOW_UP_DESCRIPTION = 'use the first follow-up; for another, write PROBLEM:follow-up-2';
+
+const FOLDER_HELP = `
+With only a folder, each .design file in it is judged against the nearest .problem file, beside it or above it.
+If there are several, the design's name must start with its problem's. Designs under rejected/ must be rejected.`;
+
+const createTimeLimitOption = (subject: string) =>
+  createIntegerOption('--time-limit <seconds>', `how long ${subject} may take`, 1, 86_400).default(60);
+
+const loadJudgeCommands = () => import('./design-judge.ts');
 
 /** Adds the options that all `design` subcommands share. */
 function defineOptions(command: Command) {
@@ -63,8 +70,6 @@ function defineOptions(command: Command) {
     .addOption(createDeprecatedAlias('--list'));
 }
 
-type Options = ReturnType<ReturnType<typeof defineOptions>['opts']>;
-
 export function configureCliCommand(command: Command): void {
   const design = defineOptions(command)
     .configureHelp({ showGlobalOptions: true })
@@ -79,16 +84,20 @@ export function configureCliCommand(command: Command): void {
       '--fault <fault:component:seconds>',
       `a fault as a question states it, such as kill:orders or traffic (${DESIGN_FAULT_TYPES.join(', ')})`,
     )
-    .action((file, { fault }) => runAndReport(readSource(file), fault, design.opts()));
+    .action(async (file, { fault }) => {
+      const { runAndReport } = await import('./design-run.ts');
+      await runAndReport(readSource(file), fault, design.opts());
+    });
   design
     .command('import')
     .description('Print a design with the components of an Excalidraw, draw.io or Mermaid drawing')
     .argument('<drawing>', 'a file, or - for standard input')
     .option('--problem <problem>', "add the components to this problem's starter")
     .addOption(createIntegerOption('--page <n>', 'the page of a draw.io file', 1, 1000).default(1))
-    .action(async (file, { page, problem }) =>
-      writeOutput(await convertDrawing(readSource(file), page - 1, problem), design.opts().out),
-    );
+    .action(async (file, { page, problem }) => {
+      const { convertDrawing } = await import('./design-import.ts');
+      writeOutput(await convertDrawing(readSource(file), page - 1, problem), design.opts().out);
+    });
   design
     .command('help')
     .description('Explain the design notation')
@@ -117,37 +126,101 @@ export function configureCliCommand(command: Command): void {
   });
 }
 
-async function runAndReport(
-  text: string,
-  fault: string | undefined,
-  { seed, seconds, format, out, light }: Options,
-): Promise<void> {
-  const faults = fault === undefined ? [] : [parseDesignFault(parseAndCheckDesign(text).design, fault)];
-  const runConfig = { text, seed, faults, ...(seconds !== undefined && { seconds }) };
-  const { view, report } = simulateAndBuildDesignView(runConfig);
-  if (format === 'svg' || format === 'png') {
-    const svg = await renderDesignSvg(view, light ? 'light' : 'dark');
-    writeOutput(format === 'svg' ? svg : (await convertSvgToPng(svg)).bytes, out);
-  } else if (format === 'json') writeOutput(JSON.stringify([report], null, 1), out);
-  else writeOutput(formatDesignReport(report), out);
-  if (report.verdict?.isMet === false) process.exitCode = EXIT_FAILURE;
-}
-
-/** Returns a drawing's components as a design. What became of each box goes to stderr, so that stdout is only the design. */
-async function convertDrawing(
-  drawing: string,
-  pageIndex: number,
-  problem: string | undefined,
-): Promise<string> {
-  const starter =
-    problem === undefined
-      ? "# Add tables and flows here. Import with --problem to start from a problem's operations."
-      : createStarter(createBrief((await requireTarget(problem)).specification));
-  const { boxes: proposed, pageNotice } = importDrawing(drawing, pageIndex);
-  const { text, boxes } = addComponents(starter, proposed);
-  if (pageNotice) process.stderr.write(`${pageNotice} Choose another with --page.\n`);
-  process.stderr.write(`Imported as:\n${boxes.map((box) => `  ${formatImportedBox(box)}\n`).join('')}`);
-  return text;
+/** @param getOptions Returns the options of `quorum design`, once they have been parsed. */
+function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => OutputOptions): void {
+  design
+    .command('judge')
+    .description('Judge a design for a problem: accept it, or show a counterexample')
+    .usage('[options] <problem> <file> | [problem] <folder>')
+    .argument('<problem>', PROBLEM_DESCRIPTION)
+    .argument('[file]', 'the design, a folder of designs, or - for standard input')
+    .option('--follow-up', FOLLOW_UP_DESCRIPTION)
+    .option('--deep', 'after Accepted, also search with a third client and with a second fault')
+    .addOption(createTimeLimitOption('each Deep check'))
+    .option('--watch', 'judge again whenever a file changes')
+    .addHelpText('after', FOLDER_HELP)
+    .action(async (name, file, flags) =>
+      (await loadJudgeCommands()).runJudgeCommand(name, file, { ...getOptions(), ...flags }),
+    );
+  design
+    .command('template')
+    .description('Print the text to start your own problem from')
+    .argument('[problem]', 'a built-in problem to copy (default: a template with load and no rules)')
+    .action(async (name) =>
+      writeOutput(name === undefined ? PROBLEM_TEMPLATE : await requireProblemText(name), getOptions().out),
+    );
+  design
+    .command('check-problem')
+    .description("List a problem's errors and warnings, and with a design, what its rules catch and miss")
+    .argument('<problem>', PROBLEM_DESCRIPTION)
+    .argument('[file]', 'a design that should be accepted, or - for standard input')
+    .option('--follow-up', FOLLOW_UP_DESCRIPTION)
+    .addOption(createTimeLimitOption('judging the weakened designs'))
+    .action(async (name, file, flags) =>
+      (await loadJudgeCommands()).reportProblem(name, file, { ...getOptions(), ...flags }),
+    );
+  design
+    .command('stress')
+    .description('Show a design at more traffic, or with components killed')
+    .argument('<problem>', PROBLEM_DESCRIPTION)
+    .argument('<file>', 'the design, or - for standard input')
+    .option('--traffic <multiple>', "a multiple of the problem's peak, from 1x to 100x", '1x')
+    .option(
+      '--kill <name>',
+      'a component that loses one server, or a third party that is down (repeatable)',
+      (name, earlier: string[] = []) => [...earlier, ...name.split(',')],
+    )
+    .option('--follow-up', FOLLOW_UP_DESCRIPTION)
+    .action(async (name, file, { traffic, kill = [], followUp }) => {
+      const { specification } = await requireTarget(name, followUp);
+      await (await loadJudgeCommands()).reportStress(
+        specification,
+        file,
+        { traffic, killed: kill },
+        getOptions(),
+      );
+    });
+  design
+    .command('explain')
+    .description('Say in plain English what a design does, without judging it')
+    .argument('<problem>', PROBLEM_DESCRIPTION)
+    .argument('<file>', 'the design, or - for standard input')
+    .option('--follow-up', FOLLOW_UP_DESCRIPTION)
+    .action(async (name, file, { followUp }) => {
+      const { specification } = await requireTarget(name, followUp);
+      (await loadJudgeCommands()).reportReadback(specification, file, getOptions());
+    });
+  design
+    .command('starter')
+    .description('Print the text to start a problem from')
+    .argument('<problem>', PROBLEM_DESCRIPTION)
+    .option('--follow-up', FOLLOW_UP_DESCRIPTION)
+    .action(async (name, { followUp }) => {
+      const { specification } = await requireTarget(name, followUp);
+      writeOutput(createStarter(createBrief(specification)), getOptions().out);
+    });
+  design
+    .command('brief')
+    .description("Print a problem's operations and requirements")
+    .argument('[problem]', `${PROBLEM_DESCRIPTION} (default: list them)`)
+    .option('--follow-up', FOLLOW_UP_DESCRIPTION)
+    .action(async (name, { followUp }) =>
+      writeParagraphs(
+        [name === undefined ? await formatProblemList() : formatBrief(await requireTarget(name, followUp))],
+        getOptions().out,
+      ),
+    );
+  design
+    .command('hint')
+    .description('Print one hint for a problem')
+    .argument('<problem>', PROBLEM_DESCRIPTION)
+    .argument('[number]', 'which hint', '1')
+    .option('--follow-up', FOLLOW_UP_DESCRIPTION)
+    .option('--design <file>', 'judge this design, and give only the hints for its rejection')
+    .action(async (name, numberText, { followUp, design: file }) => {
+      const { specification } = await requireTarget(name, followUp);
+      (await loadJudgeCommands()).reportHint(specification, numberText, file, getOptions());
+    });
 }
 
 /** @throws UsageError if the file cannot be read. */

@@ -11,8 +11,6 @@ import {
 } from '@quorum/sim';
 import { DEFAULT_MODEL_CHECK_BOUNDS, exploreStateSpace } from '@quorum/sim/exploration';
 import { loadScenarios } from '../infra/content-loader.ts';
-import { renderTimelineGif } from '../infra/render/gif.ts';
-import { renderTimeline } from '../infra/render/render.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,
@@ -233,9 +231,14 @@ async function renderImage(
   { light, mark: marks }: Options,
 ): Promise<string | Uint8Array> {
   const theme = light ? 'light' : 'dark';
-  if (format !== 'gif') return renderTimeline(run, { format, theme, marks, ...(against && { against }) });
+  if (format !== 'gif') {
+    // Loading the renderer takes longer than most simulations do.
+    const { renderTimeline } = await import('../infra/render/render.ts');
+    return renderTimeline(run, { format, theme, marks, ...(against && { against }) });
+  }
   if (against)
     throw new UsageError('An animation can show only one run. Use --format svg or png to compare two.');
+  const { renderTimelineGif } = await import('../infra/render/gif.ts');
   return (await renderTimelineGif(run, { theme })).bytes;
 }
 

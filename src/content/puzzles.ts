@@ -1,5 +1,5 @@
 /** Loads the design review puzzles in `content/puzzles/`. `docs/contributing/puzzles.md` describes the files. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { type BugKind, PUZZLE_LEVELS, type Puzzle } from '@quorum/judge/puzzle-play';
 import { DESIGN_MISTAKES } from '@quorum/judge/verdict';
@@ -7,20 +7,17 @@ import { requireDefined } from '@quorum/util';
 import { once, sortBy } from 'es-toolkit';
 import { z } from 'zod';
 import { projectRoot } from '../infra/content-loader.ts';
-import { parseYamlContent } from './yaml.ts';
+import { readYamlFile } from './yaml.ts';
 
 const FOLDER = 'content/puzzles';
 const KINDS_FILE = 'kinds';
 const MAX_DESIGN_LINES = 12;
 
-function readYaml<Schema extends z.ZodType>(name: string, schema: Schema): z.output<Schema> {
-  const file = `${FOLDER}/${name}.yaml`;
-  return parseYamlContent(readFileSync(join(projectRoot, file), 'utf8'), schema, file);
-}
+const getPath = (name: string) => join(projectRoot, FOLDER, `${name}.yaml`);
 
 export const listBugKinds = once((): readonly BugKind[] =>
-  readYaml(
-    KINDS_FILE,
+  readYamlFile(
+    getPath(KINDS_FILE),
     z.array(
       z.strictObject({
         id: z.string(),
@@ -62,7 +59,10 @@ const getPuzzleSchema = once(() => {
 });
 
 /** @throws ContentFileError if the puzzle's file is malformed. */
-export const readPuzzle = (id: string): Puzzle => ({ id, ...readYaml(id, getPuzzleSchema()) });
+export const readPuzzle = (id: string): Puzzle => ({
+  id,
+  ...readYamlFile(getPath(id), getPuzzleSchema(), listBugKinds()),
+});
 
 /** Lists the IDs without reading the puzzles. */
 export const listPuzzleIds = once((): readonly string[] =>

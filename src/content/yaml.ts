@@ -1,7 +1,27 @@
+import { readFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import { getElementOrThrow } from '@quorum/util';
 import { isNode, LineCounter, parseDocument } from 'yaml';
 import type { z } from 'zod';
+import { projectRoot } from '../infra/content-loader.ts';
+import { diskCache } from '../infra/disk-cache.ts';
 import { ContentFileError } from './body.ts';
+
+/**
+ * Reads and validates a YAML file, or takes the result from the cache if the file is unchanged.
+ *
+ * @param schemaInputs Any other content from which the schema was built.
+ * @throws ContentFileError with the line and path of the first invalid value.
+ */
+export function readYamlFile<Schema extends z.ZodType>(
+  path: string,
+  schema: Schema,
+  schemaInputs?: unknown,
+): z.output<Schema> {
+  const source = readFileSync(path, 'utf8');
+  const file = relative(projectRoot, path);
+  return diskCache.getOrCompute(file, [source, schemaInputs], () => parseYamlContent(source, schema, file));
+}
 
 /**
  * Parses YAML content and validates it against a schema.

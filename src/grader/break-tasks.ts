@@ -3,7 +3,7 @@
  * until the learner injects the right faults. A task has several variants, which differ in the run's seed,
  * so that one learner's moves are not another's solution.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Scenario, ScenarioRegistry } from '@quorum/sim';
 import { createRandomStream, createRunConfig, shuffleList } from '@quorum/sim';
@@ -11,7 +11,7 @@ import type { FaultPuzzle } from '@quorum/sim/exploration';
 import { FAULT_OPTION_KINDS, type FaultOption } from '@quorum/sim/exploration';
 import { findClosestMatch, getElementOrThrow, InvalidInputError } from '@quorum/util';
 import { z } from 'zod';
-import { parseYamlContent } from '../content/yaml.ts';
+import { readYamlFile } from '../content/yaml.ts';
 import { projectRoot } from '../infra/content-loader.ts';
 
 /** The best possible solution, as found by `npm run bench -- par`. */
@@ -119,11 +119,9 @@ export const formatBreakItMoves = (moves: readonly FaultOption[]): string =>
 function loadTasks(scenario: Scenario): BreakItTask[] {
   const file = join(projectRoot, 'scenarios', scenario.id, 'break.yaml');
   if (!existsSync(file)) return [];
-  const tasks = parseYamlContent(readFileSync(file, 'utf8'), z.array(breakTaskSchema), file);
+  const tasks = readYamlFile(file, z.array(breakTaskSchema));
   const variantsFile = getBreakItVariantsPath(scenario.id);
-  const otherVariants = existsSync(variantsFile)
-    ? parseYamlContent(readFileSync(variantsFile, 'utf8'), variantFileSchema, variantsFile)
-    : {};
+  const otherVariants = existsSync(variantsFile) ? readYamlFile(variantsFile, variantFileSchema) : {};
   return tasks.map(({ preset, seed, settings, ...task }) => {
     const mutant = scenario.mutants[task.mutant];
     if (!mutant)

@@ -2,8 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Scenario } from '@quorum/sim';
-import { createScenarioRegistry, type ScenarioRegistry } from '@quorum/sim';
+import { createScenarioRegistry, type Scenario, type ScenarioRegistry } from '@quorum/sim';
 
 /**
  * Content is discovered rather than registered, so adding a folder under `scenarios/` or a feature's

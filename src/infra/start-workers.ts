@@ -1,7 +1,10 @@
 import { execFile } from 'node:child_process';
+import { statSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { projectRoot } from './content-loader.ts';
-import { configureFonts } from './render/fonts.ts';
+import { diskCache } from './disk-cache.ts';
+import { configureFonts, getFontFiles } from './render/fonts.ts';
 import { createWorkerPool, type WorkerPool, type WorkerPoolLimits } from './workers/pool.ts';
 
 /**
@@ -36,4 +39,17 @@ export function checkImageRendering(): Promise<void> {
       else resolve();
     });
   });
+}
+
+/** Like `checkImageRendering`, but it skips the check if that has passed with the same build, fonts and image library. */
+export async function checkImageRenderingOnce(): Promise<void> {
+  const files = [
+    configureFonts(),
+    ...Object.values(getFontFiles()),
+    createRequire(import.meta.url).resolve('sharp'),
+  ];
+  const versions = files.map((file) => [file, statSync(file, { throwIfNoEntry: false })?.ctimeMs]);
+  if (diskCache.get('font check', versions)) return;
+  await checkImageRendering();
+  diskCache.set('font check', versions, true);
 }

@@ -1,6 +1,7 @@
 import { dirname, resolve } from 'node:path';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { z } from 'zod';
+import { ConfigError } from './config-error.ts';
 
 /**
  * The environment is read and validated once. A missing or malformed value stops startup with one line that
@@ -98,21 +99,6 @@ const environmentSchema = z.object({
 });
 
 export type AppConfig = z.infer<typeof environmentSchema>;
-
-/** A configuration problem that prevents startup. The message is a single line. */
-export class ConfigError extends Error {}
-
-/**
- * Rejects Node.js versions before 22, on which better-sqlite3 13 crashes without a message. The npm scripts
- * put a newer version first on the path (see tools/node).
- * @throws ConfigError if the version is too old.
- */
-export function assertSupportedNodeVersion(version: string): void {
-  if (Number.parseInt(version, 10) < 22)
-    throw new ConfigError(
-      `Quorum needs Node 22 or later, but this is ${version}. Run \`npm start\`, which uses the bundled Node, or use node_modules/.bin/node.`,
-    );
-}
 
 /**
  * Validates environment variables and applies their defaults.

@@ -6,12 +6,6 @@ import { getDataFolder } from './config.ts';
 const GROUP_AND_OTHER_BITS = 0o077;
 
 /**
- * Makes all files created from now on private, including those of libraries, threads and child processes.
- * Call it in the main thread.
- */
-export const setOwnerOnlyUmask = (): void => void process.umask(GROUP_AND_OTHER_BITS);
-
-/**
  * Removes group and other permissions from the existing database, the keys, and their folder if it is
  * `./data`. Any other folder could be a home directory or `/tmp`, so only the bot's own files in it are
  * changed.

@@ -6,6 +6,7 @@ import type { Scenario, ScenarioRegistry } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
 import { z } from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { diskCache } from '../../infra/disk-cache.ts';
 import { type Frequency, frequencySchema } from '../frequency.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import type { Question, QuestionBank, QuestionTopic } from '../questions/index.ts';
@@ -149,14 +150,8 @@ function loadFundamentals(scenarios: ScenarioRegistry) {
   return names
     .sort()
     .map((name) => {
-      const file = `content/lessons/${name}`;
-      const { data, lines, endLineIndex } = parseFrontMatter(
-        readFileSync(join(folder, name), 'utf8'),
-        file,
-        fundamentalsHeaderSchema,
-        'a lesson',
-      );
-      const pages = parseLessonPages(lines.slice(endLineIndex + 1).join('\n'), file);
+      const source = readFileSync(join(folder, name), 'utf8');
+      const { data, pages } = parseLesson(source, `content/lessons/${name}`, fundamentalsHeaderSchema);
       const scenario = scenarios.ids.find((id) => id === data.scenario);
       return {
         ...data,
@@ -175,14 +170,19 @@ function readLesson(path: string, metadata: Omit<Lesson, 'pages' | 'frequency' |
   const file = join(projectRoot, path);
   if (!existsSync(file)) return [];
   const source = readFileSync(file, 'utf8');
-  const { data, lines, endLineIndex } = parseFrontMatter(
+  const { data, pages } = parseLesson(
     source.startsWith('---') ? source : `---\n---\n${source}`,
     path,
     lessonHeaderSchema,
-    'a lesson',
   );
-  const pages = parseLessonPages(lines.slice(endLineIndex + 1).join('\n'), path);
   return pages.length === 0 ? [] : [{ ...metadata, ...data, pages }];
+}
+
+function parseLesson<Schema extends z.ZodObject>(source: string, file: string, headerSchema: Schema) {
+  return diskCache.getOrCompute(file, source, () => {
+    const { data, lines, endLineIndex } = parseFrontMatter(source, file, headerSchema, 'a lesson');
+    return { data, pages: parseLessonPages(lines.slice(endLineIndex + 1).join('\n'), file) };
+  });
 }
 
 /**

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { diskCache } from '../../infra/disk-cache.ts';
 import { parseYamlContent } from '../yaml.ts';
 import type { Curriculum, Lesson } from './curriculum.ts';
 import type { LessonPage } from './pages.ts';
@@ -56,16 +57,13 @@ export function loadGlossary(curriculum: Curriculum): Glossary {
     .filter((name) => name.endsWith('.yaml'))
     .flatMap((name) => {
       const file = `content/glossary/${name}`;
-      const { terms } = parseYamlContent(
-        readFileSync(join(projectRoot, file), 'utf8'),
-        glossaryFileSchema,
-        file,
-      );
+      const source = readFileSync(join(projectRoot, file), 'utf8');
       const lessonId = basename(name, '.yaml');
       const lesson = curriculum.get(lessonId);
-      const findPage = createPageFinder(lesson?.pages ?? []);
-      return terms.map((entry): GlossaryEntry => {
-        const page = findPage([entry.term, ...entry.synonyms]);
+      const pages = lesson?.pages ?? [];
+      const terms = diskCache.getOrCompute(file, [source, pages], () => parseTerms(source, file, pages));
+      return terms.map(({ pageIndex, ...entry }): GlossaryEntry => {
+        const page = pages[pageIndex];
         return { ...entry, lessonId, location: lesson && page && { lesson, page } };
       });
     });
@@ -81,6 +79,15 @@ export function loadGlossary(curriculum: Curriculum): Glossary {
         ),
       ),
   };
+}
+
+/** A term's `pageIndex` is -1 if no page mentions it. */
+function parseTerms(source: string, file: string, pages: readonly LessonPage[]) {
+  const findPage = createPageFinder(pages);
+  return parseYamlContent(source, glossaryFileSchema, file).terms.map((entry) => {
+    const page = findPage([entry.term, ...entry.synonyms]);
+    return { ...entry, pageIndex: page ? pages.indexOf(page) : -1 };
+  });
 }
 
 /** Lessons put a term in bold where they define it, so such a page wins over one that only mentions it. */

@@ -3,8 +3,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { findClosestMatch, splitIntoLowercaseWords } from '@quorum/util';
-import type { z } from 'zod';
+import { memoize } from 'es-toolkit';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { diskCache } from '../../infra/disk-cache.ts';
 import { ContentFileError } from '../body.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import { parseYamlContent } from '../yaml.ts';
@@ -39,38 +40,38 @@ export function loadProblemCatalog(folder = join(projectRoot, 'content/problems'
     if (existsSync(join(folder, path))) return join(folder, path);
     throw new ContentFileError(`content/problems/${path}`, 1, 'this file is missing');
   };
-  const readFile = (path: string) => readFileSync(requireFile(path), 'utf8');
+  function parseFile<T>(path: string, parse: (source: string, file: string) => T, otherInputs?: unknown): T {
+    const source = readFileSync(requireFile(path), 'utf8');
+    const file = `content/problems/${path}`;
+    return diskCache.getOrCompute(file, [source, otherInputs], () => parse(source, file));
+  }
   const getCommonQuestions = memoize(() =>
-    parseYamlContent(
-      readFile('common-questions.yaml'),
-      commonQuestionsSchema,
-      'content/problems/common-questions.yaml',
+    parseFile('common-questions.yaml', (source, file) =>
+      parseYamlContent(source, commonQuestionsSchema, file),
     ),
   );
 
   function loadProblem(id: string): Problem {
-    const open = (name: string) => [readFile(`${id}/${name}`), `content/problems/${id}/${name}`] as const;
-    const readYaml = <Schema extends z.ZodType>(name: string, schema: Schema) =>
-      parseYamlContent(readFile(`${id}/${name}`), schema, `content/problems/${id}/${name}`);
-    const { data, lines, endLineIndex } = parseFrontMatter(
-      ...open('problem.md'),
-      problemHeaderSchema,
-      'a problem',
-    );
+    const statement = parseFile(`${id}/problem.md`, parseStatement);
     // These are parsed on first use, but an unfinished problem must not be offered.
     for (const name of ['facts.yaml', 'rubric.yaml', 'answer.md']) requireFile(`${id}/${name}`);
     const getFactSheet = memoize(() =>
-      buildFactSheet(readYaml('facts.yaml', factSheetSchema), getCommonQuestions()),
+      buildFactSheet(
+        parseFile(`${id}/facts.yaml`, (source, file) => parseYamlContent(source, factSheetSchema, file)),
+        getCommonQuestions(),
+      ),
     );
-    const getRubric = memoize(() => readYaml('rubric.yaml', createRubricSchema(getFactSheet())));
-    const getModelAnswer = memoize(() => parseModelAnswer(...open('answer.md')));
+    const getRubric = memoize(() =>
+      parseFile(
+        `${id}/rubric.yaml`,
+        (source, file) => parseYamlContent(source, createRubricSchema(getFactSheet()), file),
+        getFactSheet(),
+      ),
+    );
+    const getModelAnswer = memoize(() => parseFile(`${id}/answer.md`, parseModelAnswer));
     return {
       id,
-      ...data,
-      prompt: lines
-        .slice(endLineIndex + 1)
-        .join('\n')
-        .trim(),
+      ...statement,
       get factSheet() {
         return getFactSheet();
       },
@@ -112,17 +113,18 @@ export function loadProblemCatalog(folder = join(projectRoot, 'content/problems'
   };
 }
 
+function parseStatement(source: string, file: string) {
+  const { data, lines, endLineIndex } = parseFrontMatter(source, file, problemHeaderSchema, 'a problem');
+  const prompt = lines.slice(endLineIndex + 1).join('\n');
+  return { ...data, prompt: prompt.trim() };
+}
+
 /** Returns a problem's rubric. Other requests run before and after each file that its first use has to parse. */
 export async function loadRubric(problem: Problem): Promise<Problem['rubric']> {
   await setImmediate();
   void problem.factSheet;
   await setImmediate();
   return setImmediate(problem.rubric);
-}
-
-function memoize<T>(compute: () => T): () => T {
-  let value: T | undefined;
-  return () => (value ??= compute());
 }
 
 /** Returns the project's catalog, which is loaded on first use. */

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findClosestMatch, InvalidInputError } from '@quorum/util';
+import { diskCache } from '../../infra/disk-cache.ts';
 import { ContentFileError } from '../body.ts';
 import { parseQuestion } from './parse.ts';
 import type { Question } from './question.ts';
@@ -31,37 +32,44 @@ export interface QuestionBank {
  * rather than thrown.
  */
 export async function loadQuestionBank(folder: string): Promise<QuestionBank> {
+  const parsed = listSubfolders(folder).map((topic) => {
+    const files = readdirSync(join(folder, topic))
+      .filter((name) => name.endsWith('.md'))
+      .sort()
+      .map((name) => ({ name, source: readFileSync(join(folder, topic, name), 'utf8') }));
+    return diskCache.getOrCompute(`questions/${topic}`, files, () => parseTopic(topic, files));
+  });
+  return createQuestionBank(
+    parsed.flatMap(({ questions }) => questions),
+    parsed.flatMap(({ topic, questions }) => (questions.length > 0 ? topic : [])),
+    parsed.flatMap(({ errors }) => errors),
+  );
+}
+
+function parseTopic(id: string, files: readonly { name: string; source: string }[]) {
   const questions: Question[] = [];
-  const topics: QuestionTopic[] = [];
-  const problems: string[] = [];
-  for (const topic of listSubfolders(folder)) {
-    let title: string | undefined;
-    let count = 0;
-    for (const name of readdirSync(join(folder, topic)).sort()) {
-      if (!name.endsWith('.md')) continue;
-      const file = `questions/${topic}/${name}`;
-      const source = readFileSync(join(folder, topic, name), 'utf8');
-      if (name === 'README.md') {
-        title = /^#\s+(.+)$/m.exec(source)?.[1]?.trim();
-        continue;
-      }
-      try {
-        // Parsed strings are slices of the file and chains of fragments, which take far more memory than copies.
-        const question = structuredClone(parseQuestion(source, file));
-        if (question.id !== name.slice(0, -'.md'.length))
-          throw new ContentFileError(file, 1, `the id \`${question.id}\` must match the file name`);
-        if (question.topic !== topic)
-          throw new ContentFileError(file, 1, `the topic \`${question.topic}\` must match the folder name`);
-        questions.push(question);
-        count++;
-      } catch (error) {
-        if (!(error instanceof ContentFileError)) throw error;
-        problems.push(error.message);
-      }
+  const errors: string[] = [];
+  let title: string | undefined;
+  for (const { name, source } of files) {
+    if (name === 'README.md') {
+      title = /^#\s+(.+)$/m.exec(source)?.[1]?.trim();
+      continue;
     }
-    if (count > 0) topics.push({ id: topic, title: title ?? formatTopicId(topic) });
+    const file = `questions/${id}/${name}`;
+    try {
+      // Parsed strings are slices of the file and chains of fragments, which take far more memory than copies.
+      const question = structuredClone(parseQuestion(source, file));
+      if (question.id !== name.slice(0, -'.md'.length))
+        throw new ContentFileError(file, 1, `the id \`${question.id}\` must match the file name`);
+      if (question.topic !== id)
+        throw new ContentFileError(file, 1, `the topic \`${question.topic}\` must match the folder name`);
+      questions.push(question);
+    } catch (error) {
+      if (!(error instanceof ContentFileError)) throw error;
+      errors.push(error.message);
+    }
   }
-  return createQuestionBank(questions, topics, problems);
+  return { topic: { id, title: title ?? formatTopicId(id) }, questions, errors };
 }
 
 export function createQuestionBank(

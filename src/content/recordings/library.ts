@@ -6,7 +6,8 @@ import type { ScenarioRegistry } from '@quorum/sim';
 import { stringifyRunSettings } from '@quorum/sim';
 import { z } from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
-import { parseYamlContent } from '../yaml.ts';
+import { diskCache } from '../../infra/disk-cache.ts';
+import { parseYamlContent, readYamlFile } from '../yaml.ts';
 import type { RecordingSummary } from './api.ts';
 
 const variantSchema = z.strictObject({
@@ -38,7 +39,6 @@ export interface ShippedRecording extends z.output<typeof variantSchema> {
 }
 
 const FOLDER = 'content/recordings';
-const readContentFile = (name: string) => readFileSync(join(projectRoot, FOLDER, name), 'utf8');
 
 interface RecordingLibrary {
   /** An experiment's variants are in the order of its file. */
@@ -63,16 +63,19 @@ export function loadRecordingLibrary(): RecordingLibrary {
   return library;
 }
 
-export const readRecordingText = (id: string): string => readContentFile(`${id}.jsonl`);
+export const readRecordingText = (id: string): string =>
+  readFileSync(join(projectRoot, FOLDER, `${id}.jsonl`), 'utf8');
 
 function readExperiment(experiment: string): ShippedRecording[] {
-  const name = `${experiment}.yaml`;
-  const { variants } = parseYamlContent(readContentFile(name), experimentSchema, `${FOLDER}/${name}`);
+  const { variants } = readYamlFile(join(projectRoot, FOLDER, `${experiment}.yaml`), experimentSchema);
   return variants.map((variant) => {
     const id = `${experiment}-${variant.name}`;
     const [firstLine = ''] = readRecordingText(id).split('\n', 1);
+    const file = `${FOLDER}/${id}.jsonl`;
     // JSON is also YAML, and this leaves the history parsers and checkers out of the main thread.
-    const { metadata } = parseYamlContent(firstLine, firstLineSchema, `${FOLDER}/${id}.jsonl`);
+    const { metadata } = diskCache.getOrCompute(file, firstLine, () =>
+      parseYamlContent(firstLine, firstLineSchema, file),
+    );
     return { ...variant, id, experiment, product: metadata.product };
   });
 }
