@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { HistoryOperation } from '@quorum/sim/checkers';
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from '@quorum/sim/testing';
-import { z } from 'zod';
+import * as z from 'zod';
 import { checkHistory, parseHistoryFile } from '../src/history-files/index.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from '@commander-js/extra-typings';
-import { z } from 'zod';
+import * as z from 'zod';
 import { EXIT_FAILURE, runCliProgram, UsageError, writeOutput } from '../src/cli/command-line.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
 

@@ -1,6 +1,6 @@
 /** Converts tool arguments into chat events. */
 import { randomUUID } from 'node:crypto';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Attachment } from '../../src/chat/attachments.ts';
 import type { ChannelRef, ChatEvent, ChatUser, Form } from '../../src/chat/index.ts';
 import { UserError } from '../../src/chat/user-error.ts';

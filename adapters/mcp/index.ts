@@ -9,7 +9,7 @@
 import { McpServer, type ServerContext, type Transport } from '@modelcontextprotocol/server';
 import { StdioServerTransport, serveStdio } from '@modelcontextprotocol/server/stdio';
 import { mapValues } from 'es-toolkit/object';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { AppLogger, AssistantEndpointSpec, Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
 import { text } from '../../src/chat/index.ts';
 import { throttleLatest } from '../../src/chat/throttle.ts';

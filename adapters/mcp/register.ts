@@ -2,7 +2,7 @@
  * Derives MCP tools from the command definitions. Every schema is strict. Otherwise a misspelled `sed: 7`
  * would be dropped silently, and the assistant would report a different run as seed 7.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import type { CommandOptionSpec, CommandSpec } from '../../src/chat/adapter.ts';
 import type { Form, FormField } from '../../src/chat/index.ts';
 import { formatFieldHint } from '../../src/chat/platforms.ts';

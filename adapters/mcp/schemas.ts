@@ -1,7 +1,7 @@
 /** Fits tool schemas to language models: simplifies what they are shown, and reads what they send as it was meant. */
 import { mapValues } from 'es-toolkit/object';
 import { isPlainObject } from 'es-toolkit/predicate';
-import { z } from 'zod';
+import * as z from 'zod';
 
 type JsonSchema = z.core.JSONSchema.JSONSchema;
 

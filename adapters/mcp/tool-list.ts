@@ -1,6 +1,6 @@
 /** Decides which tools a client is shown. Saved prompts and cached lists still name the others, so they keep working. */
 import type { CallToolResult, McpServer, ServerContext, Tool } from '@modelcontextprotocol/server';
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { acceptLooseArguments, toPortableSchema } from './schemas.ts';
 
 /** The tools of version 1.0 whose work `command` and `press` now do. */

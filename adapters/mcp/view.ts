@@ -5,7 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { McpServer } from '@modelcontextprotocol/server';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Bot } from '../../src/chat/adapter.ts';
 import type { ChatEvent } from '../../src/chat/index.ts';
 import { runWithPlayableListener } from '../../src/chat/request-context.ts';

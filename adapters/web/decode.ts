@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { AttachmentsByField, ChannelRef, ChatEvent, ChatUser, NamedUser } from '../../src/chat/index.ts';
 import { getWebEventIdPrefix } from '../../src/chat/web-store.ts';
 import { MAX_FORM_FIELD_LENGTH, MAX_FORM_FIELDS, MAX_MESSAGE_LENGTH, MAX_SELECT_VALUES } from './limits.ts';

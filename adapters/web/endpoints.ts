@@ -1,7 +1,7 @@
 /** Serves `POST /api/call/<command>/<name>`, the JSON API of the web app's views. */
 import type { Context } from 'hono';
 import { stream } from 'hono/streaming';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { EndpointFailure, EndpointRequest, EndpointResult } from '../../src/chat/endpoints.ts';
 import { getDirectMessageChannelName, getWebEventIdPrefix } from '../../src/chat/web-store.ts';
 import { loadConversation } from './chat-service.ts';

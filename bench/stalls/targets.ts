@@ -1,7 +1,7 @@
 /** Finds every place that takes text, from the definitions of the commands and by pressing the buttons they show. */
 
 import { requireDefined } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { decodeSlackText } from '../../adapters/slack/mrkdwn.ts';
 import { MAX_FORM_FIELD_LENGTH } from '../../adapters/web/limits.ts';
 import type { CommandOptionSpec } from '../../src/chat/adapter.ts';

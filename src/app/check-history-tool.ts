@@ -1,5 +1,5 @@
 import { ISOLATION_LEVELS } from '@quorum/sim/checkers';
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll, defineCommand } from '../bot/command.ts';
 import { reply, text } from '../chat/index.ts';
 import {

@@ -4,7 +4,7 @@
  * The arguments are the fields of a zod object, written in the order in which it declares them. Ids live on in messages
  * that are already posted, so never reorder or remove a field, and add new ones only at the end, as optional.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** Discord's limit for a component's custom id, which is the lowest of all platforms. */
 const MAX_ACTION_ID_LENGTH = 100;

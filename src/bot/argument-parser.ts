@@ -1,5 +1,5 @@
 import { findClosestMatch, formatThousands, getElementOrThrow } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { CommandOptionSpec, CommandSpec } from '../chat/adapter.ts';
 import { describeAcceptedFiles, type FileConstraints } from '../chat/attachments.ts';
 import { type Command, type CommandInputSchema, UserError } from './command.ts';

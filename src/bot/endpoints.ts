@@ -1,7 +1,7 @@
 /** Runs the endpoints of the web app's JSON API. See `src/chat/endpoints.ts` for their types. */
 import { hash } from 'node:crypto';
 import { InvalidInputError } from '@quorum/util';
-import type { z } from 'zod';
+import type * as z from 'zod';
 import type { AppLogger } from '../chat/adapter.ts';
 import type { ApiContract, EndpointRequest, EndpointResult } from '../chat/endpoints.ts';
 import { type ChatEvent, getAccountKey, getChatEventKey, toPlainText } from '../chat/index.ts';

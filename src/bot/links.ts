@@ -4,7 +4,7 @@
  * the command includes them in its `actions.ts` and handles them.
  */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Button, buttons, type ChannelRef, type MessageBlock } from '../chat/index.ts';
 import { defineActions, integerArg, noArgs, traceEventIndexArg, uniquenessTagArg } from './action-id.ts';
 import type { RequestContext } from './command.ts';

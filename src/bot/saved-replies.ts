@@ -1,7 +1,7 @@
 /** Adds the Details and Share buttons to replies, and handles them. `visibility.ts` decides which one a reply gets. */
 import { hash } from 'node:crypto';
 import { DAY_MS } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { disambiguateName, escapeDisplayName } from '../chat/display-names.ts';
 import {
   type Button,

@@ -1,5 +1,5 @@
 /** How often interviews need a lesson, a problem or a Leadership Principle. It is its author's judgment. */
-import { z } from 'zod';
+import * as z from 'zod';
 
 const FREQUENCIES = ['rarely', 'sometimes', 'often', 'usually', 'always'] as const;
 const wordSchema = z.enum(FREQUENCIES);

@@ -2,7 +2,7 @@
 
 import { findClosestMatch, getElementOrThrow } from '@quorum/util';
 import { isMap, LineCounter, parseDocument } from 'yaml';
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { ContentFileError } from './body.ts';
 
 export interface FrontMatter<T> {

@@ -5,7 +5,7 @@ import { type BugKind, PUZZLE_LEVELS, type Puzzle } from '@quorum/judge/puzzle-p
 import { DESIGN_MISTAKES } from '@quorum/judge/verdict';
 import { requireDefined } from '@quorum/util';
 import { once, sortBy } from 'es-toolkit';
-import { z } from 'zod';
+import * as z from 'zod';
 import { projectRoot } from '../infra/content-loader.ts';
 import { readYamlFile } from './yaml.ts';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { getElementOrThrow } from '@quorum/util';
 import { isNode, LineCounter, parseDocument } from 'yaml';
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { projectRoot } from '../infra/content-loader.ts';
 import { diskCache } from '../infra/disk-cache.ts';
 import { ContentFileError } from './body.ts';

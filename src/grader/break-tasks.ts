@@ -10,7 +10,7 @@ import { createRandomStream, createRunConfig, shuffleList } from '@quorum/sim';
 import type { FaultPuzzle } from '@quorum/sim/exploration';
 import { FAULT_OPTION_KINDS, type FaultOption } from '@quorum/sim/exploration';
 import { findClosestMatch, getElementOrThrow, InvalidInputError } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { readYamlFile } from '../content/yaml.ts';
 import { projectRoot } from '../infra/content-loader.ts';
 

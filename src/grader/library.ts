@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { findClosestMatch, getElementOrThrow, getOrThrow, InvalidInputError } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { ContentFileError } from '../content/body.ts';
 import { parseFrontMatter } from '../content/front-matter.ts';
 import { codeRoot, projectRoot } from '../infra/content-loader.ts';

@@ -3,7 +3,7 @@
 import type { TraceEvent } from '@quorum/sim';
 import { createScenarioEventHelpers } from '@quorum/sim';
 import { getElementOrThrow, truncate } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type SubmissionNodeAction, SubmittedProgramError } from './program.ts';
 
 /** The report that an exercise's brief defines. */

@@ -1,6 +1,6 @@
 import type { AnyProtocol } from '@quorum/sim';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { SubmittedProgramError } from './program.ts';
 
 /**

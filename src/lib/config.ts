@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { ConfigError } from './config-error.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Command } from '../../src/bot/command.ts';
 import { allowAll, defineCommand } from '../../src/bot/command.ts';
 import type { BotStore } from '../../src/bot/services.ts';

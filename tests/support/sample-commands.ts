@@ -1,7 +1,7 @@
 /** Two small commands for tests of the router. */
 
 import { InvalidInputError } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { bindActionHandlers } from '../../src/bot/action-handlers.ts';
 import { defineActions, integerArg, noArgs } from '../../src/bot/action-id.ts';
 import {

@@ -1,6 +1,6 @@
 /** Descriptions that can be written down as a rejected design or as an accepted one, and a model that translates them. */
 import { readFileSync } from 'node:fs';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type ScriptedTurn, startScriptedModelServer } from './llm-server.ts';
 
 function createCase(problem: string, fileName: string, words: Record<string, string>) {

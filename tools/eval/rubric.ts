@@ -1,5 +1,5 @@
 /** Measures how well the interviewer recognizes the rubric points that labeled messages make. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { UsageError, writeOutput } from '../../src/cli/command-line.ts';
 import { INTERVIEW_STAGE_IDS, type RubricPoint } from '../../src/content/problems/index.ts';
 import { createInterviewState } from '../../src/features/interview/interview.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { judgeDesign } from '@quorum/judge';
 import { createBrief } from '@quorum/judge/notation';
 import { median } from 'es-toolkit';
-import { z } from 'zod';
+import * as z from 'zod';
 import { PERFECT_CANDIDATE, playInterview } from '../../bench/candidates.ts';
 import { UsageError } from '../../src/cli/command-line.ts';
 import { requireJudgedTarget } from '../../src/content/problems/judged-targets.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { z } from 'zod';
+import * as z from 'zod';
 import { projectRoot } from '../../src/infra/content-loader.ts';
 
 /** Each entry of `mutants` starts with a mutant's id, and the rest of it is for the reader. */

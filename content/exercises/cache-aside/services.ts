@@ -9,7 +9,7 @@ import {
   setStateLabel,
   US_PER_MS,
 } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { formatSubmissionValue } from '../../../src/grader/scenario-helpers.ts';
 import { withMessageValidation } from '../../../src/grader/service.ts';
 

@@ -15,7 +15,7 @@ import { ThroughputAllowance } from '@quorum/sim/aws/allowance';
 import { DYNAMODB_CAPACITY_LIMITS } from '@quorum/sim/aws/dynamodb';
 import { computeDynamoDbReadUnits } from '@quorum/sim/aws/units';
 import { getElementOrThrow } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { SubmittedProgramError } from '../../../src/grader/program.ts';
 import { withMessageValidation } from '../../../src/grader/service.ts';
 

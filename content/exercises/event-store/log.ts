@@ -1,6 +1,6 @@
 import { createScenarioEventHelpers, type Protocol, recordSample, send, setStateLabel } from '@quorum/sim';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { withMessageValidation } from '../../../src/grader/service.ts';
 
 export const ACCOUNT_STREAMS = ['alice', 'bob'] as const;

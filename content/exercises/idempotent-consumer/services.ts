@@ -6,7 +6,7 @@ import {
   setStateLabel,
   US_PER_MS,
 } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { SqsParams } from '../../../scenarios/sqs/params.ts';
 import { createSqsQueueProtocol, DEFAULT_SQS_QUEUE_RULES } from '../../../scenarios/sqs/queue.ts';
 import type { SqsQueueState } from '../../../scenarios/sqs/queue-state.ts';

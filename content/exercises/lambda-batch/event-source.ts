@@ -11,7 +11,7 @@ import {
   shuffleList,
   US_PER_MS,
 } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { FAULTS_END_US, ORDER_COUNT, type Params } from './params.ts';
 
 /** AWS recommends at least six times the function's timeout. */

@@ -6,7 +6,7 @@ import {
   setStateLabel,
   US_PER_MS,
 } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { withMessageValidation } from '../../../src/grader/service.ts';
 import { FAULTS_END_US, ORDER_COUNT, type Params } from './params.ts';
 

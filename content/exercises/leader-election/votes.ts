@@ -1,6 +1,6 @@
 import type { CorrectnessProperty } from '@quorum/sim';
 import { formatVirtualTime } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { matchNodeReport } from '../../../src/grader/node-reports.ts';
 import { getTerm, type SubmissionStates } from '../../../src/grader/submission-adapter.ts';
 

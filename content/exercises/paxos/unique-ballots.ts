@@ -1,6 +1,6 @@
 import type { CorrectnessProperty } from '@quorum/sim';
 import { formatVirtualTime } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { matchNodeReport, opaqueFieldSchema } from '../../../src/grader/node-reports.ts';
 
 export const ballotReport = {

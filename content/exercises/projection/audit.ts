@@ -1,7 +1,7 @@
 import type { LiveSimulationState, StatesByRole, TraceEvent, TraceEventOfKind } from '@quorum/sim';
 import { US_PER_MS } from '@quorum/sim';
 import { formatUsAsMs, getOrThrow, requireDefined } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type {
   ExerciseRuleMonitor,
   ExerciseRuleName,

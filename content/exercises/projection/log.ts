@@ -8,7 +8,7 @@ import {
   setStateLabel,
   US_PER_MS,
 } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { withMessageValidation } from '../../../src/grader/service.ts';
 
 export const PROJECTION_ACCOUNT_NAMES = ['alice', 'bob'] as const;

@@ -2,7 +2,7 @@
 
 import type { CorrectnessProperty, ViolationMessage } from '@quorum/sim';
 import { formatVirtualTime } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { matchApplyEvent } from '../../../src/grader/applied-entries.ts';
 import { matchNodeReport } from '../../../src/grader/node-reports.ts';
 

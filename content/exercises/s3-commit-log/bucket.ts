@@ -9,7 +9,7 @@ import {
   setStateLabel,
   US_PER_MS,
 } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { withMessageValidation } from '../../../src/grader/service.ts';
 
 export const FAULTS_END_MS = 3000;

@@ -1,5 +1,5 @@
 import { createScenarioEventHelpers, saveToDisk } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CORRECT_SAGA_LEDGER_RULES } from '../../../scenarios/saga/ledger.ts';
 import { LAST_SAGA_STEP, type SagaCommand } from '../../../scenarios/saga/plan.ts';
 import { createOrchestratedServiceProtocol } from '../../../scenarios/saga/service.ts';

@@ -2,7 +2,7 @@ import type { StatesByRole } from '@quorum/sim';
 import { createScenarioEventHelpers, type NodeContext, send, setStateLabel, US_PER_MS } from '@quorum/sim';
 import { KINESIS_LIMITS } from '@quorum/sim/aws/kinesis';
 import { KinesisShardWriteLimiter } from '@quorum/sim/aws/shard-limit';
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   createLeaseTableProtocol,
   DEFAULT_LEASE_TABLE_RULES,

@@ -13,7 +13,7 @@ import {
   setStateLabel,
   US_PER_MS,
 } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { COORDINATOR_NODE_ID } from '../../../scenarios/two-phase-commit/protocol.ts';
 import { withMessageValidation } from '../../../src/grader/service.ts';
 

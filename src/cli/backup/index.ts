@@ -5,7 +5,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { deriveKeyFromSecret } from '../../chat/keys.ts';
 import { isPostgresUrl } from '../../infra/db/index.ts';
 import { toSqlitePath } from '../../infra/db/open.ts';

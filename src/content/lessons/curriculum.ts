@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { DESIGN_MISTAKES, type DesignMistake } from '@quorum/judge/verdict';
 import type { Scenario, ScenarioRegistry } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { diskCache } from '../../infra/disk-cache.ts';
 import { type Frequency, frequencySchema } from '../frequency.ts';

@@ -1,7 +1,7 @@
 /** The glossary. `content/glossary/<lesson>.yaml` defines the terms that the lesson with that id teaches. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { diskCache } from '../../infra/disk-cache.ts';
 import { parseYamlContent } from '../yaml.ts';

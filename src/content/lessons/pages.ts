@@ -1,6 +1,6 @@
 /** Parses a lesson's Markdown into pages. `docs/contributing/lessons.md` describes the format. */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { type AuthoredFigure, FIGURE_LINE, parseFigureLine } from '../figures.ts';
 import { adaptMarkdownForChat } from '../markdown.ts';
 import type { QuestionDesignSpec } from '../questions/index.ts';

@@ -1,5 +1,5 @@
 /** A problem's `facts.yaml`: everything that the interviewer knows and will tell a candidate who asks. */
-import { z } from 'zod';
+import * as z from 'zod';
 
 /**
  * The topics that candidates ask about in any problem, so every fact sheet must cover all of them.

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { frequencySchema } from '../frequency.ts';
 import type { FactSheet } from './fact-sheet.ts';
 import type { ModelAnswer } from './model-answer.ts';

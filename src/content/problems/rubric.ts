@@ -1,5 +1,5 @@
 /** A problem's `rubric.yaml`: what a good answer covers, and how the interviewer verifies each point. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { type FactSheet, QUANTITY_UNITS } from './fact-sheet.ts';
 import { listFormulaFigures } from './formula.ts';
 

@@ -5,7 +5,7 @@
  */
 
 import { requireDefined } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { ContentFileBody, ContentFileError } from '../body.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import type { QuestionLevel } from './kind.ts';

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ScenarioRegistry } from '@quorum/sim';
 import { stringifyRunSettings } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { diskCache } from '../../infra/disk-cache.ts';
 import { parseYamlContent, readYamlFile } from '../yaml.ts';

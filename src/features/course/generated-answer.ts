@@ -2,7 +2,7 @@
 
 import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { LessonPassage } from './passages.ts';
 

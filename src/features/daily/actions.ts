@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { type ActionArgs, defineAction, defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
 
 /** `slotRef` is the post's id. In older messages, a hyphen and a token follow it, and they are ignored. */

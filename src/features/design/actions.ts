@@ -1,5 +1,5 @@
 import { TEST_NAMES } from '@quorum/judge/verdict';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineActions, integerArg, noArgs, uniquenessTagArg } from '../../bot/action-id.ts';
 import { crossFeatureActions, judgedProblemArgs } from '../../bot/links.ts';
 import { TRAFFIC_FACTORS } from '../../load-simulator/model/run-config.ts';

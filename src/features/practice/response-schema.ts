@@ -1,5 +1,5 @@
 /** Validates a `QuizResponse` from the web app. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { OPTION_LETTERS } from '../../content/questions/index.ts';
 
 export const gradeSchema = z.literal([1, 2, 3, 4]);

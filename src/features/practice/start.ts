@@ -1,7 +1,7 @@
 /** Starts the sessions that a learner asks for, and explains why when there is nothing to ask. */
 
 import { formatTimeUntil } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { UserError } from '../../bot/command.ts';
 import type { QuizItem } from './learning.ts';
 import type { PracticeContext } from './services.ts';

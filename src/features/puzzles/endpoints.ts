@@ -1,6 +1,6 @@
 /** Implements `PuzzlesApi`. */
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll } from '../../bot/command.ts';
 import { defineEndpoints } from '../../bot/endpoints.ts';
 import type { PuzzlesApi } from './api.ts';

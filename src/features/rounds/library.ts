@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidInputError } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { ContentFileError } from '../../content/body.ts';
 import { parseFrontMatter } from '../../content/front-matter.ts';
 import { projectRoot } from '../../infra/content-loader.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineActions, integerArg } from '../../bot/action-id.ts';
 
 const weekArgs = z.object({ weekId: integerArg });

@@ -1,5 +1,5 @@
 import { getElementOrThrow, tryParseJson } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { MAX_ACTIONS_AND_NOTES, SANDBOX_MESSAGE_CODE_TABLE } from '../javascript/codes.ts';
 import { MAX_STACK_FRAMES, SubmittedProgramError } from '../program.ts';
 

@@ -1,5 +1,5 @@
 /** The message format and error codes, following Maelstrom's doc/protocol.md. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { SubmittedProgramError } from '../program.ts';
 
 export type MaelstromBody = Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 import type { OperationValue } from '@quorum/sim';
 import type { HistoryOperation, IsolationLevel, TransactionAnomaly } from '@quorum/sim/checkers';
-import type { z } from 'zod';
+import type * as z from 'zod';
 import type { MaelstromSettings } from './settings.ts';
 import { formatJsonExcerpt, type MaelstromBody } from './wire.ts';
 

@@ -12,7 +12,7 @@ import {
   setStateLabel,
   US_PER_MS,
 } from '@quorum/sim';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ChurnModel } from '../churn.ts';
 import { withMessageValidation } from '../service.ts';
 

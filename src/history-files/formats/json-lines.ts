@@ -8,7 +8,7 @@ import {
   type HistoryOperation,
 } from '@quorum/sim/checkers';
 import { findClosestMatch, getElementOrThrow, getOrThrow, InvalidInputError } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { RecordedFault, RecordedRole, Recording, RecordingMetadata } from '../recording.ts';
 import { assertRoomForOperation, iterateLines, MAX_DEPTH, rejectLine, type SourceLine } from './lines.ts';
 import { canonicalize, compareDecimalStrings, ExactNumber, parseJsonKeepingLongNumbers } from './numbers.ts';

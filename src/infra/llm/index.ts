@@ -6,7 +6,7 @@
  * This file asks for one JSON answer, and `interviewer-model.ts` holds a conversation with tool calls.
  * `response-parser.ts` extracts the answer from the various response shapes that servers send.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import { type ChatCompletionRequest, isRequestRejected, requestChatCompletion } from './chat-completions.ts';
 import { createCircuitBreaker } from './circuit-breaker.ts';
 import { parseLlmJsonReply } from './response-parser.ts';

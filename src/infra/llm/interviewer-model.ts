@@ -4,7 +4,7 @@
  */
 
 import { InvalidInputError, truncateAtWord } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   type ChatCompletionRequest,
   type ChatMessage,

@@ -3,7 +3,7 @@
  */
 
 import { getElementOrThrow } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { LanguageModel } from './index.ts';
 
 /** The input is limited because small models lose track of the beginning anyway. */

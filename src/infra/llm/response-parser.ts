@@ -3,7 +3,7 @@
  * after the model's thinking), in a tool call's arguments, or in the reasoning field (LM Studio). The first
  * object that matches the schema wins.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ToolCall } from './chat-completions.ts';
 
 /** These limits keep a response that consists only of braces from blocking the process. */

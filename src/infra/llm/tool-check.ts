@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { InterviewerModel } from './interviewer-model.ts';
 
 export type ToolCheckResult = 'passed' | 'no-reply' | 'no-call' | 'looping' | 'result-ignored';

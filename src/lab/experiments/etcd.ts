@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { getElementOrThrow } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Experiment } from '../experiment.ts';
 import type { Lab } from '../lab.ts';
 import { LOOPBACK } from '../ports.ts';

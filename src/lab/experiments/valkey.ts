@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { getElementOrThrow } from '@quorum/util';
 import { Redis as Valkey } from 'iovalkey';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Experiment } from '../experiment.ts';
 import type { Lab } from '../lab.ts';
 import { LOOPBACK } from '../ports.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Tool } from '@modelcontextprotocol/client';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { acceptLooseArguments } from '../../../adapters/mcp/schemas.ts';
 import { consistencyCheckMcpTool } from '../../../src/app/check-history-tool.ts';
 import { allCommands } from '../../support/group.ts';

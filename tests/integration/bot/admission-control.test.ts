@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import { startCpuOverloadDetector } from '../../../src/app/event-loop-lag.ts';
 import type { AppServices } from '../../../src/app/services.ts';

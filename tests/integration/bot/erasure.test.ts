@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { expect, it } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll, defineCommand } from '../../../src/bot/command.ts';
 import { createBot } from '../../../src/bot/index.ts';
 import { type ClusterCoordination, createSingleProcessCluster } from '../../../src/chat/cluster.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import { createInteractionHandler } from '../../../adapters/discord/interaction.ts';
 import { POSSIBLE_DUPLICATE_NOTICE } from '../../../adapters/slack/answer.ts';

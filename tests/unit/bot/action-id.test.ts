@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineActions, integerArg, noArgs, splitActionId } from '../../../src/bot/action-id.ts';
 import { getProblemCatalog } from '../../../src/content/problems/index.ts';
 import { settingsActions } from '../../../src/features/account/actions.ts';

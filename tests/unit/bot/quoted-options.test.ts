@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { parseArgumentLine, validateCommandOptions } from '../../../src/bot/argument-parser.ts';
 
 const createInput = (meta: Record<string, boolean>) =>

@@ -1,6 +1,6 @@
 /** The MCP tool that gives an assistant everything that it needs to write a design down. */
 import { formatJudgeNotationHelp } from '@quorum/judge/notation';
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll, type Endpoint } from '../../../bot/command.ts';
 import { code, heading, type Reply, text } from '../../../chat/index.ts';
 import { parseTargetName } from '../../../content/problems/judged-targets.ts';

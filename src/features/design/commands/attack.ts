@@ -1,7 +1,7 @@
 /** The buttons and the endpoint of Try to break it yourself. A button carries all the moves, so pressing it twice does no harm. */
 import { AUTOPLAY_NOTE, MAX_ATTACK_MOVES } from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionArgs, integerArg } from '../../../bot/action-id.ts';
 import { type ActionInteraction, allowAll } from '../../../bot/command.ts';

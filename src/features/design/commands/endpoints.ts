@@ -1,5 +1,5 @@
 /** Implements `SavedDesignsApi`. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { describeDesignFault } from '../../../load-simulator/model/fault-description.ts';

@@ -1,5 +1,5 @@
 import { NOTATION_HELP } from '@quorum/judge/notation';
-import { z } from 'zod';
+import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../bot/command.ts';

@@ -2,7 +2,7 @@
 
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { TEST_NAMES, type Verdict } from '@quorum/judge/verdict';
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { encodeImage } from '../../../infra/render/index.ts';

@@ -1,5 +1,5 @@
 /** Implements `OwnProblemsApi`. The endpoints share their logic with `/design problem`. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import type { OwnProblemsApi } from '../api.ts';

@@ -1,6 +1,6 @@
 /** `/design problem`, its buttons and its form. `own-problem-replies.ts` has the replies. */
 import { MAX_PROBLEM_CHARS, PROBLEM_TEMPLATE } from '@quorum/judge/problem-text';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import {

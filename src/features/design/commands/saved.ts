@@ -1,5 +1,5 @@
 /** `/design saved`, which keeps the designs and drafts from before every design belonged to a problem readable. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll, defineSubcommand, UserError } from '../../../bot/command.ts';
 import {
   code,

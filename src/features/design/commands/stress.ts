@@ -9,7 +9,7 @@ import {
   TRAFFIC_STOPS,
 } from '@quorum/judge/stress-report';
 import { xor } from 'es-toolkit';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { allowAll, defineSubcommand, UserError } from '../../../bot/command.ts';

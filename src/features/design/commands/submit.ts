@@ -2,7 +2,7 @@
 
 import { extractDesign, MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { formatThousands, InvalidInputError } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionArgs, integerArg } from '../../../bot/action-id.ts';
 import {

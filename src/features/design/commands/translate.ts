@@ -1,7 +1,7 @@
 /** The form and buttons for describing a design in words, and the web app's endpoints for the same. */
 
 import { truncateAtWord } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { allowAll, getFormFieldValue } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';

@@ -1,6 +1,6 @@
 /** What a translator is told, and what it sends back. A translator is an MCP assistant or the operator's language model. */
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
-import { z } from 'zod';
+import * as z from 'zod';
 
 export const MIN_QUOTE_WORDS = 4;
 export const MAX_QUOTE_LENGTH = 600;

@@ -3,7 +3,7 @@
  * chose, and no account or score.
  */
 import { randomBytes } from 'node:crypto';
-import { z } from 'zod';
+import * as z from 'zod';
 import { UserError } from '../../../chat/user-error.ts';
 import type { CertificateRecord } from '../records.ts';
 import type { CertificateKeyStore } from './keys.ts';

@@ -5,7 +5,7 @@
 import { gzipSync } from 'node:zlib';
 import { requireDefined } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { CertificateRepository } from '../store/certificates.ts';
 import { type CertificateKeyStore, getDidFingerprint } from './keys.ts';
 import { CREDENTIALS_CONTEXT_URL, formatIsoTimestampToSecond, signJsonLdDocument } from './proof.ts';

@@ -1,7 +1,7 @@
 /** Implements `ExamApi` with the same attempts, clock, grading and certificates as the exam in chat. */
 
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
-import { z } from 'zod';
+import * as z from 'zod';
 import { assertFullAccountAccess } from '../../../bot/access.ts';
 import { type AuthorizationPolicy, allowAll, PermissionError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { adminsOnlyPolicy } from '../../../bot/access.ts';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { Command, Subcommand } from '../../../bot/command.ts';

@@ -1,7 +1,7 @@
 /** The endpoints of the web app's exercise workspace. */
 
 import { requireDefined, truncate } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { API_CHEAT_SHEET, API_REFERENCE } from '../../../grader/api-reference.ts';

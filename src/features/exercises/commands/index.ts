@@ -1,5 +1,5 @@
 import { requireDefined } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import type { Command } from '../../../bot/command.ts';

@@ -1,5 +1,5 @@
 import { findClosestMatch, joinWithOr } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { formatCommandUsage, getCommandOptionSpecs } from '../../../bot/argument-parser.ts';
 import { allowAll, type Command, defineCommand, type Subcommand, UserError } from '../../../bot/command.ts';
 import { canOpenInBrowser, createFirstStepButtons } from '../../../bot/links.ts';

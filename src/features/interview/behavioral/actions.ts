@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineActions, integerArg } from '../../../bot/action-id.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { ROUND_CONTROLS } from './state-machine.ts';

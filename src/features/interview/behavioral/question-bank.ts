@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findClosestMatch } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { frequencySchema } from '../../../content/frequency.ts';
 import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { parseYamlContent } from '../../../content/yaml.ts';

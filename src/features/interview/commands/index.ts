@@ -1,5 +1,5 @@
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
-import { z } from 'zod';
+import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';

@@ -6,7 +6,7 @@
 
 import { formatVerdict } from '@quorum/judge/report';
 import { InvalidInputError } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Problem } from '../../../content/problems/index.ts';
 import { getOpenCheck } from '../conversation/grade-answer.ts';
 import { countWords } from '../conversation/intents.ts';

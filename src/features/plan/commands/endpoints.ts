@@ -1,5 +1,5 @@
 /** Implements `PlanApi`. Every endpoint acts on the requester's own records. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { toQuizItemArgs } from '../../practice/index.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import { allowAll, type Command, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';

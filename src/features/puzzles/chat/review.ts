@@ -1,6 +1,6 @@
 /** `/design review` and its buttons. */
 import { PUZZLE_LEVELS, type PuzzleLevel } from '@quorum/judge/puzzle-play';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { integerArg } from '../../../bot/action-id.ts';
 import {

@@ -1,6 +1,6 @@
 /** `/round`. `start.ts` opens a round, and `interactions.ts` handles its buttons. */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';

@@ -8,7 +8,7 @@ import {
   validateAndResolveRunConfig,
 } from '@quorum/sim';
 import { withInjectedFault } from '@quorum/sim/exploration';
-import { z } from 'zod';
+import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { tokenizeArguments } from '../../../bot/argument-parser.ts';

@@ -2,7 +2,7 @@
 
 import { createRunConfig } from '@quorum/sim';
 import { truncateAtWord } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { buttons, footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { assertCanReadChannel } from '../../../bot/access.ts';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import { integerArg } from '../../../bot/action-id.ts';

@@ -1,7 +1,7 @@
 /** The organizer's subcommands. */
 
 import { getElementOrThrow } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { canManageChannel } from '../../../bot/access.ts';
 import {
   type AuthorizationPolicy,

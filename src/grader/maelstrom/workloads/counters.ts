@@ -1,7 +1,7 @@
 /** The `g-counter` and `pn-counter` workloads, which differ only in whether a delta can be negative. */
 
 import { sum } from 'es-toolkit/math';
-import { z } from 'zod';
+import * as z from 'zod';
 import { ackOnlyReplySchema } from '../wire.ts';
 import {
   createFailedFinalReadViolation,

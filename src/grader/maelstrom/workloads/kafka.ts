@@ -1,5 +1,5 @@
 import { formatCountWithNoun, getElementOrThrow, getOrThrow, requireDefined } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { MaelstromSettings } from '../settings.ts';
 import { ackOnlyReplySchema, createNullableListSchema } from '../wire.ts';
 import type { MaelstromWorkload, WorkloadCall, WorkloadClient, WorkloadSession } from '../workload.ts';

@@ -1,5 +1,5 @@
 import { checkLinearizability, createSequentialSpec } from '@quorum/sim/checkers';
-import { z } from 'zod';
+import * as z from 'zod';
 import { SubmittedProgramError } from '../../program.ts';
 import { ackOnlyReplySchema } from '../wire.ts';
 import {

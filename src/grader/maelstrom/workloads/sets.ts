@@ -1,7 +1,7 @@
 /** The `broadcast` and `g-set` workloads. Both replicate a grow-only set, with different message formats. */
 
 import { formatCountWithNoun } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { MaelstromSettings } from '../settings.ts';
 import { ackOnlyReplySchema, createNullableListSchema, formatJsonExcerpt } from '../wire.ts';
 import {

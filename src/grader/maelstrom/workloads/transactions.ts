@@ -12,7 +12,7 @@ import {
   type TransactionModel,
 } from '@quorum/sim/checkers';
 import { getElementOrThrow } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { SubmittedProgramError } from '../../program.ts';
 import type { MaelstromSettings } from '../settings.ts';
 import {

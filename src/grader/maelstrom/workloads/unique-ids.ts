@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { formatJsonExcerpt, requiredValueSchema, toCanonicalJson, truncateForTerminal } from '../wire.ts';
 import {
   createWorkloadViolation,

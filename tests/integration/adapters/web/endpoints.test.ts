@@ -1,7 +1,7 @@
 /** Tests the JSON API over HTTP, with a command whose endpoints exercise every outcome. */
 import { once } from 'node:events';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { ENDPOINT_RATE_LIMIT, NETWORK_ENDPOINT_RATE_LIMIT } from '../../../../adapters/web/limits.ts';
 import { allowAll, type Command, PermissionError } from '../../../../src/bot/command.ts';
 import { defineEndpoints } from '../../../../src/bot/endpoints.ts';

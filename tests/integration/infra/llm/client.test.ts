@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { createLanguageModelClient } from '../../../../src/infra/llm/index.ts';
 import {

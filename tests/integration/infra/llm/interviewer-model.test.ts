@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DAY_MS } from '@quorum/util';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { diagnoseLanguageModel } from '../../../../src/cli/doctor/models.ts';
 import type { ModelTurnRequest } from '../../../../src/infra/llm/interviewer-model.ts';

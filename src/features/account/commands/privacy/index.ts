@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { formatCountWithNoun } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { z } from 'zod';
+import * as z from 'zod';
 import { assertFullAccountAccess } from '../../../../bot/access.ts';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';

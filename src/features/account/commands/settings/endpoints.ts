@@ -1,5 +1,5 @@
 /** Implements `AccountApi`. Every endpoint acts on the requester's own account. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { clearFormDrafts, refreshFormDraft } from '../../../../bot/form-drafts.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { adminsOnlyPolicy } from '../../../../bot/access.ts';
 import { defineSubcommand, UserError } from '../../../../bot/command.ts';
 import { HOME_CHANNEL_TOPIC } from '../../../../bot/visibility.ts';

@@ -1,7 +1,7 @@
 /** Settings for a learner's routine: when their day ends, their days off and their daily review limit. */
 
 import { truncateAtWord } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   type ActionInteraction,
   getFormFieldValue,

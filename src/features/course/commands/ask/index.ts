@@ -1,5 +1,5 @@
 import { stripMarkdown, truncateAtWord } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommand, getFormFieldValue, UserError } from '../../../../bot/command.ts';

@@ -1,5 +1,5 @@
 import { stripMarkdown } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { TRAFFIC_FACTORS } from '../../../../load-simulator/model/run-config.ts';

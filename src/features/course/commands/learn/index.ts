@@ -1,5 +1,5 @@
 import { findClosestMatch, stripMarkdown } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../../bot/command.ts';
 import {

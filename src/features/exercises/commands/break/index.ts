@@ -4,7 +4,7 @@
  */
 
 import { findViolationCausedByMutant } from '@quorum/sim/exploration';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../../bot/action-id.ts';
 import type { Subcommand } from '../../../../bot/command.ts';

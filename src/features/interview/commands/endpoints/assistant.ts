@@ -5,7 +5,7 @@
  */
 
 import { formatJudgeNotationHelp } from '@quorum/judge/notation';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Endpoint, PermissionError, UserError } from '../../../../bot/command.ts';
 import { type MessageBlock, toPlainText } from '../../../../chat/index.ts';
 import { sanitizeTurnText } from '../../../../infra/llm/interviewer-model.ts';

@@ -1,7 +1,7 @@
 /** The web app's endpoints for problems and interviews. `api.ts` documents them. */
 
 import { formatThousands } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type AuthorizationPolicy, allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { MAX_DESIGN_TEXT_LENGTH } from '../../../../load-simulator/text/parse.ts';

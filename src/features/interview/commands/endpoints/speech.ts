@@ -1,6 +1,6 @@
 /** Transcribes spoken answers. The text only goes back to the browser, where the speaker checks it and sends it. */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { UserError } from '../../../../bot/command.ts';
 import { BYTES_PER_SAMPLE, decodePcm, MAX_CLIP_SECONDS, SAMPLE_RATE_HZ } from '../../../../lib/audio.ts';
 import type { InterviewContext } from '../../services.ts';

@@ -1,5 +1,5 @@
 /** The MCP tool that takes a translation. It serves practice too, but lives here because interviews build on designs. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Endpoint, UserError } from '../../../../bot/command.ts';
 import { footnote, type MessageBlock } from '../../../../chat/index.ts';
 import { getProblemCatalog } from '../../../../content/problems/index.ts';

@@ -1,5 +1,5 @@
 import { DAY_MS } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommand, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';

@@ -1,5 +1,5 @@
 import { getElementOrThrow } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import { allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';

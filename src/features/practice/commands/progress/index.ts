@@ -1,5 +1,5 @@
 import { getElementOrThrow } from '@quorum/util';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';

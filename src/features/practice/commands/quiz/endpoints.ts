@@ -1,5 +1,5 @@
 /** Implements `QuizApi` with the same sessions, scoring and scheduling as the quiz's buttons. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { type AuthorizationPolicy, allowAll, PermissionError, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import {
