@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { requireDefined } from '@quorum/util';
 import { projectRoot } from '../src/infra/content-loader.ts';
 import { resolveSubcommand } from '../tools/checkout.ts';
 
@@ -43,6 +44,10 @@ export class BenchmarkBotProcess {
     );
     await bot.#waitUntilReady();
     return bot;
+  }
+
+  get pid(): number {
+    return requireDefined(this.#child.pid, 'the server’s process ID');
   }
 
   /** Returns the resident set size, including shared memory. Like the next two methods, this works only on Linux. */

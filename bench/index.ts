@@ -165,6 +165,15 @@ program
   });
 
 program
+  .command('startup')
+  .description('Compares the CPU time that the server and two commands take to start with another checkout.')
+  .argument('<folder>', 'the other checkout, already built')
+  .action(async (folder) => {
+    const { compareStartup } = await import('./startup.ts');
+    reportAndExit(await compareStartup(folder), program.opts().json);
+  });
+
+program
   .command('test-time')
   .description('Runs `npm test` in another checkout and in this one, and compares their CPU time.')
   .argument('<folder>', 'the other checkout, with its packages installed')

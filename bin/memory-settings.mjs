@@ -24,17 +24,13 @@ const HEAP_GROWTH_FLAG = '--heap-growing-percent=40';
  * thread, and overrides a worker's own `maxYoungGenerationSizeMb`.
  */
 export function getMemoryFlags(subcommand) {
-  const flags = [HEAP_GROWTH_FLAG];
   // A small young generation keeps each thread's memory use low. src/infra/workers/memory.ts calls `gc` after a burst.
-  if (subcommand === 'start' || subcommand === 'mcp') flags.push('--max-semi-space-size=4', '--expose-gc');
+  if (subcommand === 'start' || subcommand === 'mcp')
+    return [HEAP_GROWTH_FLAG, '--max-semi-space-size=4', '--expose-gc'];
   // Grading allocates so fast that it takes 75% more CPU time with the server's size.
-  if (subcommand === 'grade') flags.push('--max-semi-space-size=16');
-  // In a small container, V8's default heap limit is too low for a race search, which `design` runs in its main thread.
-  if (
-    subcommand === 'design' &&
-    process.constrainedMemory() > 0 &&
-    process.constrainedMemory() < 800 * 2 ** 20
-  )
-    flags.push('--max-old-space-size=400');
-  return flags;
+  if (subcommand === 'grade') return [HEAP_GROWTH_FLAG, '--max-semi-space-size=16'];
+  const isSmallContainer = process.constrainedMemory() > 0 && process.constrainedMemory() < 800 * 2 ** 20;
+  if (!isSmallContainer) return [];
+  // V8's default heap limit is then too low for a race search, which `design` runs in its main thread.
+  return subcommand === 'design' ? [HEAP_GROWTH_FLAG, '--max-old-space-size=400'] : [HEAP_GROWTH_FLAG];
 }

@@ -4,7 +4,9 @@
  * over to src/main.ts, running on a recent enough Node. The subcommands are listed in src/cli/program.ts.
  */
 import { existsSync, mkdirSync } from 'node:fs';
+import module from 'node:module';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { execNode, exitWithError, findNode, IS_INSTALLED_PACKAGE, PROJECT_ROOT } from '../tools/runtime.mjs';
 import { getMemoryFlags, MALLOC_SETTINGS } from './memory-settings.mjs';
 import { getUserDataFolder } from './user-data-folder.mjs';
@@ -47,11 +49,14 @@ try {
     );
 }
 
-await execNode([...getMemoryFlags(subcommand), MAIN_SCRIPT, ...args], {
-  ...MALLOC_SETTINGS,
-  // Node runs without the cache if it cannot write to this folder.
-  NODE_COMPILE_CACHE: join(cacheFolder, 'quorum-code'),
-  ...process.env,
-  QUORUM_CACHE_DIR: cacheFolder,
-  QUORUM_CALLER_DIR: callerDirectory,
-});
+process.env.QUORUM_CACHE_DIR = cacheFolder;
+process.env.QUORUM_CALLER_DIR = callerDirectory;
+// Node runs without the cache if it cannot write to this folder.
+process.env.NODE_COMPILE_CACHE ??= join(cacheFolder, 'quorum-code');
+
+// Starting Node again is a large part of a short command's time, so it happens only for flags or a newer version.
+const flags = getMemoryFlags(subcommand);
+if (flags.length > 0 || findNode() !== process.execPath)
+  await execNode([...flags, MAIN_SCRIPT, ...args], { ...MALLOC_SETTINGS, ...process.env });
+module.enableCompileCache();
+await import(pathToFileURL(MAIN_SCRIPT).href);

@@ -4,7 +4,7 @@ import type { Command } from '@commander-js/extra-typings';
 import { createBrief, createStarter, formatJudgeNotationHelp } from '@quorum/judge/notation';
 import { PROBLEM_TEMPLATE } from '@quorum/judge/problem-text';
 import { getProblemCatalog } from '../content/problems/index.ts';
-import { DESIGN_FAULT_TYPES } from '../load-simulator/analysis/fault-input.ts';
+import { DESIGN_FAULT_TYPES } from '../load-simulator/analysis/fault-types.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,

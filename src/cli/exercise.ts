@@ -1,7 +1,7 @@
 import { existsSync, lstatSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
-import { MAX_SUBMISSION_CHARACTERS } from '../grader/javascript/transpile.ts';
+import { MAX_SUBMISSION_CHARACTERS } from '../grader/language.ts';
 import { loadExercise } from '../grader/library.ts';
 import type { SourceFile } from '../grader/source-files.ts';
 import { projectRoot } from '../infra/content-loader.ts';

@@ -6,7 +6,8 @@ import { getFailingRun } from '../grader/grade.ts';
 import { createGradingService, type GradingProgress } from '../grader/index.ts';
 import type { SubmittedCode } from '../grader/language.ts';
 import { type CodingExercise, formatBrief, listExerciseIds, loadExercise } from '../grader/library.ts';
-import { isPublishedSolution, PUBLISHED_SOLUTION_NOTICE } from '../grader/published.ts';
+import { isPublishedSolution } from '../grader/published.ts';
+import { PUBLISHED_SOLUTION_NOTICE } from '../grader/published-notice.ts';
 import { assertStageExists, MAX_SEED } from '../grader/run-plan.ts';
 import {
   formatSelfTestTable,

@@ -1,12 +1,8 @@
 /** Finds the files of a solution, given its project folder or its main file. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import {
-  listImportCandidates,
-  listRelativeImports,
-  MAX_SUBMISSION_CHARACTERS,
-} from '../grader/javascript/transpile.ts';
-import { detectSubmissionLanguage } from '../grader/language.ts';
+import { listImportCandidates, listRelativeImports } from '../grader/javascript/transpile.ts';
+import { detectSubmissionLanguage, MAX_SUBMISSION_CHARACTERS } from '../grader/language.ts';
 import { bundleSourceFiles, MAX_SOURCE_FILES, type SourceFile } from '../grader/source-files.ts';
 import { describeReadError, UsageError } from './command-line.ts';
 

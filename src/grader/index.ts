@@ -32,5 +32,5 @@ export {
   type GradingListeners,
   type GradingService,
 } from './grading.ts';
-export { MAX_SUBMISSION_CHARACTERS } from './javascript/transpile.ts';
+export { MAX_SUBMISSION_CHARACTERS } from './language.ts';
 export { type CodingExercise, listExerciseIds, loadExercise } from './library.ts';

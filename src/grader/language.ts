@@ -1,6 +1,9 @@
 /** `typescript` includes JavaScript. `other` is a standalone program that speaks the JSON-lines protocol. */
 export type SubmissionLanguage = 'typescript' | 'java' | 'other';
 
+/** For comparison, a large Raft solution has 30,000 characters. */
+export const MAX_SUBMISSION_CHARACTERS = 500_000;
+
 /** The code or command to grade. */
 export interface SubmittedCode {
   /** The contents of the file, or a bundle of several (see source-files.ts). It is empty if `command` is set. */

@@ -10,9 +10,6 @@ import { loadJavaExerciseFiles } from './java/files.ts';
 import type { SubmittedCode } from './language.ts';
 import type { CodingExercise } from './library.ts';
 
-export const PUBLISHED_SOLUTION_NOTICE =
-  'This matches one of Quorum’s published solutions apart from small changes, so it isn’t recorded as an attempt and doesn’t count toward leaderboards or the exam.';
-
 export interface PublishedSolutionMatch {
   /** The published solution, such as `reference` or `right/dots`. */
   readonly name: string;

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { createScenarioRegistry, type Scenario, type ScenarioRegistry } from '@quorum/sim';
+import type { Scenario, ScenarioRegistry } from '@quorum/sim';
 
 /**
  * Content is discovered rather than registered, so adding a folder under `scenarios/` or a feature's
@@ -38,6 +38,8 @@ export function loadScenarios(): Promise<ScenarioRegistry> {
         throw new Error(`scenarios/${id}/scenario.ts has the id ${loaded.id}; it must be ${id}`);
       scenarios.push(loaded);
     }
+    // Every command imports this module, and most don't need the simulator.
+    const { createScenarioRegistry } = await import('@quorum/sim');
     return createScenarioRegistry(scenarios);
   })();
   return scenariosPromise;

@@ -61,7 +61,8 @@ export function loadGlossary(curriculum: Curriculum): Glossary {
       const lessonId = basename(name, '.yaml');
       const lesson = curriculum.get(lessonId);
       const pages = lesson?.pages ?? [];
-      const terms = diskCache.getOrCompute(file, [source, pages], () => parseTerms(source, file, pages));
+      const inputs = [source, pages.map(({ title, markdown }) => [title, markdown])];
+      const terms = diskCache.getOrCompute(file, inputs, () => parseTerms(source, file, pages));
       return terms.map(({ pageIndex, ...entry }): GlossaryEntry => {
         const page = pages[pageIndex];
         return { ...entry, lessonId, location: lesson && page && { lesson, page } };

@@ -1,10 +1,8 @@
 import { posix } from 'node:path';
 import { transform } from 'sucrase';
+import { MAX_SUBMISSION_CHARACTERS } from '../language.ts';
 import { SubmittedProgramError } from '../program.ts';
 import { splitSourceFiles, validateSourceFiles } from '../source-files.ts';
-
-/** For comparison, a large Raft solution has 30,000 characters. */
-export const MAX_SUBMISSION_CHARACTERS = 500_000;
 
 /**
  * Converts TypeScript or JavaScript to what the sandbox runs, by removing types and rewriting imports and

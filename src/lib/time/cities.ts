@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { getElementOrThrow } from '@quorum/util';
+import { memoize } from 'es-toolkit';
 
 export interface City {
   readonly name: string;
@@ -65,13 +66,14 @@ function getCityIndex(): ReadonlyMap<string, readonly City[]> {
     readonly timezone: string | null;
   }[];
   const index = new Map<string, City[]>();
+  const normalizeCountry = memoize(normalizeName);
   for (const { city: name, province, country, pop: population, timezone } of rows.sort(
     (a, b) => b.pop - a.pop,
   )) {
     if (timezone === null) continue;
     const region = [province, country].filter((part) => part && part !== name).join(', ');
     const key = normalizeName(name);
-    const city = { name, country: normalizeName(country), region, timezone, population };
+    const city = { name, country: normalizeCountry(country), region, timezone, population };
     // Most names belong to one city, and `push` would reserve room for 16 more.
     index.set(key, (index.get(key) ?? []).concat(city));
   }

@@ -4,19 +4,8 @@ import { componentKinds } from '../model/kinds/index.ts';
 import { listFailureDomains } from '../model/regions.ts';
 import { formatZoneOrRegion } from '../model/wording.ts';
 import { MAX_FAULT_SECONDS } from '../text/stated-faults.ts';
+import { DESIGN_FAULT_TYPES } from './fault-types.ts';
 import { chooseSimulationSeconds } from './trial.ts';
-
-/** The faults that a lesson, a question or `quorum design run --fault` can inject. */
-export const DESIGN_FAULT_TYPES = [
-  'kill',
-  'kill-one',
-  'slow',
-  'errors',
-  'cold-cache',
-  'poison',
-  'traffic',
-  'lose-zone',
-] as const;
 
 /**
  * Parses a fault such as `slow:bank` or `traffic::30`, which gives its type, its component and its seconds. It

@@ -13,7 +13,7 @@ import {
   type SubmissionGrade,
 } from '../../../grader/index.ts';
 import { loadJavaExerciseFiles } from '../../../grader/java/files.ts';
-import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published.ts';
+import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published-notice.ts';
 import { buildGradeReport } from '../../../grader/report.ts';
 import type { GradeReport } from '../../../grader/report-types.ts';
 import { assertStageExists, MAX_SEED } from '../../../grader/run-plan.ts';

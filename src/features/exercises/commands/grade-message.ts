@@ -26,7 +26,7 @@ import type {
   RenderedGradingViolation,
   SubmissionGrade,
 } from '../../../grader/index.ts';
-import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published.ts';
+import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published-notice.ts';
 import { buildGradeReport, describeViolation } from '../../../grader/report.ts';
 import type { GradeReport, GradingProblem } from '../../../grader/report-types.ts';
 import { formatRunTrace, type RunTraceLine } from '../../../grader/run-trace.ts';
