@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
-import { dirname, relative, resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { longestTestsReporter } from './tests/support/longest-tests-reporter.ts';
 
 /** Starts the slow end-to-end tests first, so that short files fill the gaps at the end. */
 class SlowFirstSequencer extends BaseSequencer {
@@ -19,38 +19,38 @@ function canRunOnPostgres(file: string): boolean {
   );
 }
 
-const toProjectPath = (file: string) => relative('.', file).replaceAll('\\', '/');
+/** Vitest would import such a file only to skip all of its tests. */
+const isSlowFile = (file: string) => /^\/\/ @module-tag slow$/m.test(readFileSync(file, 'utf8'));
 
-/** Whether a test has a sweep, which means that it imports a tests/support/sweep.ts, directly or through other test code. */
-function hasSweep(testFile: string): boolean {
-  const files = new Set([resolve(testFile)]);
-  for (const file of files)
-    for (const path of readFileSync(file, 'utf8').match(/(?<=^(?:import .*|\}) from ')\.[^']+/gm) ?? []) {
-      const imported = resolve(dirname(file), path);
-      if (/^(packages\/[^/]+\/)?tests\//.test(toProjectPath(imported))) files.add(imported);
-    }
-  return [...files].some((file) => toProjectPath(file).endsWith('tests/support/sweep.ts'));
+const TEST_FILES = '{packages/*/tests,tests}/**/*.test.ts';
+
+/** docs/contributing/testing.md describes the tiers. */
+function selectTests(mode: string) {
+  switch (mode) {
+    case 'full':
+      return { include: [TEST_FILES], env: { TEST_SWEEPS: 'full' } };
+    case 'postgres':
+      return {
+        include: globSync(TEST_FILES).filter(canRunOnPostgres),
+        env: { TEST_ENGINE: 'postgres', PG_URL: '' },
+      };
+    default:
+      return {
+        include: [TEST_FILES],
+        exclude: globSync(TEST_FILES).filter(isSlowFile),
+        tagsFilter: ['!slow'],
+        reporters: ['default', longestTestsReporter],
+      };
+  }
 }
 
-/** The modes that run some of the test files again with different settings. */
-const RERUN_MODES: Record<string, { includes(file: string): boolean; env: Record<string, string> }> = {
-  full: { includes: hasSweep, env: { TEST_SWEEPS: 'full' } },
-  postgres: { includes: canRunOnPostgres, env: { TEST_ENGINE: 'postgres', PG_URL: '' } },
-};
-
 export default defineConfig(({ mode }) => {
-  // The experiments on real servers and the documented commands take minutes, so they run only in their own modes.
-  const pattern =
-    mode === 'lab' || mode === 'docs'
-      ? `tests/${mode}/**/*.test.ts`
-      : '{packages/*/tests,tests/{unit,integration,e2e}}/**/*.test.ts';
-  const rerun = RERUN_MODES[mode];
   return {
     test: {
       // The folders are not separate projects, because Vitest would start new workers for each, which would load and
       // optimize the same code again.
-      include: rerun ? globSync(pattern).filter(rerun.includes) : [pattern],
-      env: rerun?.env ?? {},
+      ...selectTests(mode),
+      tags: [{ name: 'slow', description: 'Runs in `npm run test:full`, but not in `npm test`.' }],
       // Test files share a process and its loaded modules, so a test must clean up its globals, servers and settings.
       isolate: false,
       globalSetup: 'tests/support/global-setup.ts',

@@ -25,7 +25,8 @@ const design = readFileSync('content/problems/ticket-sales/rejected/1-check-then
   .replace(/^#.*\n/gm, '')
   .replace(/(?<=on hold:\n).*\n.*/, CHECK_THEN_WRITE);
 
-const workspace = await startWorkspace();
+// With arguments, even none, the workspace has a browser of its own, which closes with it.
+const workspace = await startWorkspace({}, []);
 try {
   const page = await workspace.openPage('Ada', '/problems/ticket-sales?tab=design', {
     viewport: VIEWPORT,

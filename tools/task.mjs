@@ -7,42 +7,21 @@ import { execNode } from './runtime.mjs';
 const runScript = (file) => ['tools/run.mjs', file];
 const runTests = (...args) => [...runScript('node_modules/vitest/vitest.mjs'), 'run', ...args];
 
-/** Without this, a file of long tests runs only the part that fits into `npm test`. */
-const WHOLE_SUITE = { TEST_SUITE: 'whole' };
-
-/** `args` are Node's arguments, and `env` is added to the environment. */
+/** `args` are Node's arguments. */
 const TASKS = {
   'test:postgres': {
     summary: 'Run the command tests on Postgres instead of SQLite',
     args: runTests('--mode', 'postgres'),
   },
-  'test:cluster': {
-    summary: 'Kill, freeze and disconnect two real processes',
-    args: runTests('/cluster/', '--maxWorkers=1'),
-    env: WHOLE_SUITE,
-  },
   'test:page': {
     summary: 'Test the web app in a browser, with two processes behind a TLS proxy',
     args: runScript('tests/e2e/load-balancer/index.ts'),
-  },
-  'test:exam': {
-    summary: 'Take complete exams on each platform, with a crash in the middle',
-    args: runTests('tests/e2e/features/exam.test.ts'),
-    env: WHOLE_SUITE,
-  },
-  'test:lab': {
-    summary: 'Run the experiments of `quorum lab` on real servers',
-    args: runTests('--mode', 'lab', '--reporter=verbose'),
-  },
-  'test:docs': {
-    summary: 'Run the commands in the documentation',
-    args: runTests('--mode', 'docs', '--reporter=verbose'),
   },
   'test:inspector': {
     summary: 'Run the official MCP inspector over both transports and protocol revisions',
     args: runScript('tools/inspect-mcp.ts'),
   },
-  coverage: { summary: 'Measure test coverage', args: runTests('--coverage') },
+  coverage: { summary: 'Measure test coverage', args: runTests('--mode', 'full', '--coverage') },
   soak: { summary: 'Run every scenario over many seeds', args: runScript('tools/soak.ts') },
   mutation: {
     summary: "Count the generated bugs that an exercise's grader catches",
@@ -111,8 +90,7 @@ const [name, ...taskArgs] = process.argv.slice(2);
 if (name === undefined || name === '--help' || name === '-h') {
   console.log(formatUsage());
 } else if (Object.hasOwn(TASKS, name)) {
-  const { args, env } = TASKS[name];
-  await execNode([...args, ...taskArgs], { ...process.env, ...env });
+  await execNode([...TASKS[name].args, ...taskArgs]);
 } else {
   console.error(`Unknown task \`${name}\`.\n\n${formatUsage()}`);
   process.exitCode = 2;

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /**
  * Runs every command that the README and the guides tell users to type, and fails if one is refused. A verdict such as
  * Rejected is not a refusal. tests/support/doc-commands.ts finds the commands, and lists those that can't run here.

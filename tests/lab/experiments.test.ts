@@ -1,4 +1,6 @@
-/** Runs every experiment of `quorum lab` on the real servers. This is `npm run task -- test:lab`. */
+// @module-tag slow
+
+/** Runs every experiment of `quorum lab` on the real servers. */
 
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** PostgreSQL's shared memory outlives a process that is killed carelessly, so each stage is interrupted for real. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, w
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { difference, once } from 'es-toolkit';
 import { type Browser, chromium, firefox, type Page, type Route } from 'playwright-core';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..');
@@ -83,6 +84,21 @@ export async function launchBrowser(extraArgs: readonly string[] = []): Promise<
     ],
     ...(!customPath && { env: createBrowserEnv(home) }),
   });
+}
+
+/** Playwright closes this browser when Vitest stops the worker. */
+const getSharedBrowser = once(() => launchBrowser());
+
+/** Lends out the browser that a worker's test files share. `close` closes the contexts that were opened meanwhile. */
+export async function borrowBrowser(): Promise<{ browser: Browser; close(): Promise<void> }> {
+  const browser = await getSharedBrowser();
+  const earlierContexts = browser.contexts();
+  return {
+    browser,
+    async close() {
+      for (const context of difference(browser.contexts(), earlierContexts)) await context.close();
+    },
+  };
 }
 
 /** Launches a stock Firefox over WebDriver BiDi. Its pages always have the light theme. */

@@ -1,4 +1,4 @@
-/** Finds the shell and chat commands that the documentation tells users to type. `npm run task -- test:docs` runs them. */
+/** Finds the shell and chat commands that the documentation tells users to type. `npm run test:full -- tests/docs` runs them. */
 import { globSync, readFileSync } from 'node:fs';
 
 const PAGES = ['README.md', 'docs/{guide,setup}/*.md', 'docs/reference/{cli,commands}.md'];
@@ -9,12 +9,12 @@ const CHAT_COMMAND = /^(?:\/[a-z]+(?: |$)|@quorum )/;
 /** These look like chat commands, but are addresses in the web app, or Slack's prefix on its own. */
 const NOT_A_COMMAND = /^\/(?:chat|designs|exam|exercises|interviews|mcp|placement|problems|puzzles|quorum)$/;
 
-/** The commands that `npm run task -- test:docs` doesn't run, with the reason and what runs them instead. */
+/** The commands that `npm run test:full -- tests/docs` doesn't run, with the reason and what runs them instead. */
 const EXCUSES: readonly (readonly [command: RegExp, reason: string])[] = [
   [/^npm ci$/, 'It downloads packages. .ci/run runs it.'],
   [/^npm (test|run test:full)$/, 'It is a test suite. .ci/run runs it.'],
   [
-    /^npm run (task -- test:lab|bench -- \w+)$/,
+    /^npm run (test:full -- tests\/lab|bench -- \w+)$/,
     'It is a script of its own, which needs servers or a local model.',
   ],
   [
@@ -29,7 +29,7 @@ const EXCUSES: readonly (readonly [command: RegExp, reason: string])[] = [
   [/^npm run build:demo\b/, 'It builds a whole site. tests/e2e/web/demo.test.ts runs its script.'],
   [/^npm run task -- test:inspector$/, 'It downloads the MCP inspector, and is a test of its own.'],
   [/quorum model install\b/, 'It downloads a model. .ci/run runs it.'],
-  [/quorum lab etcd\b/, 'It needs etcd. `npm run task -- test:lab` runs the experiment.'],
+  [/quorum lab etcd\b/, 'It needs etcd. `npm run test:full -- tests/lab` runs the experiment.'],
   [/^(DISCORD|SLACK)_\w+=/, 'It needs a real token. tests/e2e runs the bot against emulated platforms.'],
   [/^export MODEL_URL=/, 'It needs a language model. The tests use a scripted server instead.'],
   [/^\/invite @quorum$/, "It is Slack's own command."],

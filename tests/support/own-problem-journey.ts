@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { auditView, auditViewState, chooseCompletion } from './workspace.ts';
+import { auditView, chooseCompletion } from './workspace.ts';
 
 const PROBLEM = `problem "Seat holds"
 field seat: 60,000 values
@@ -83,7 +83,7 @@ export async function reviseProblem(page: Page): Promise<void> {
   await writeText(page, 'Problem text', revised);
   await page.getByRole('tab', { name: 'Reference' }).click();
   await waitForHeading(page, 'The problem format');
-  expect.soft(await auditViewState(page, 'problem-reference')).toEqual([]);
+  expect.soft(await auditView(page, 'problem-reference')).toEqual([]);
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     click(page, 'Download as a .problem file'),
@@ -97,7 +97,7 @@ export async function reviseProblem(page: Page): Promise<void> {
   expect(await page.locator('main :is(img[src=x], a[href*="example.com"])').count()).toBe(0);
   await page.getByRole('tab', { name: 'Templates' }).click();
   await page.getByRole('combobox', { name: 'Template' }).waitFor();
-  expect.soft(await auditViewState(page, 'problem-templates')).toEqual([]);
+  expect.soft(await auditView(page, 'problem-templates')).toEqual([]);
   await click(page, 'Copy to a new problem');
   await waitForHeading(page, 'Operations');
   await click(page, 'Delete');
@@ -105,7 +105,7 @@ export async function reviseProblem(page: Page): Promise<void> {
   await expect
     .poll(async () => (await page.locator('.own-problems strong').allTextContents()).sort())
     .toEqual(['Seat holds', 'Untitled problem']);
-  expect.soft(await auditViewState(page, 'own-problems')).toEqual([]);
+  expect.soft(await auditView(page, 'own-problems')).toEqual([]);
 
   await follow(page, 'Seat holds Unproven');
   await page.getByText('The problem has changed since this verdict.').waitFor();

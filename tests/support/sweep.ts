@@ -1,7 +1,6 @@
 /**
  * A sweep repeats one check over many seeds or inputs. `npm test` runs a fixed sample of each sweep, and
- * `npm run test:full` reruns every test file that depends on this module, with whole sweeps. Both must pass the same
- * assertions.
+ * `npm run test:full` runs all of it. Both must pass the same assertions.
  */
 export const IS_FULL_SWEEP = process.env.TEST_SWEEPS === 'full';
 

@@ -2,10 +2,10 @@ import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-c
 import type { Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
 import { createKeyedQueue } from '../../src/chat/ordering.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../contracts/adapter.ts';
-import { launchBrowser, WEB_CLIENT_FOLDER } from './browser.ts';
+import { borrowBrowser, WEB_CLIENT_FOLDER } from './browser.ts';
 import { startTestWebApp, type TestWebAppOptions } from './web-server.ts';
 
-/** A browser that is shared by the tests in one file. */
+/** The worker's shared browser, and a way to serve it the web app. */
 export interface BrowserFixture {
   readonly browser: Browser;
   serve(bot: Bot, options?: TestWebAppOptions): ReturnType<typeof startTestWebApp>;
@@ -13,11 +13,9 @@ export interface BrowserFixture {
 }
 
 export async function createBrowserFixture(): Promise<BrowserFixture> {
-  const browser = await launchBrowser();
   return {
-    browser,
+    ...(await borrowBrowser()),
     serve: (bot, options) => startTestWebApp({ bot, clientDirectory: WEB_CLIENT_FOLDER, ...options }),
-    close: () => browser.close(),
   };
 }
 

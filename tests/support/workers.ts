@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ScenarioRegistry } from '@quorum/sim';
 import { chooseRunsToCompare, extendRunPastReaction, generateRunQuestion, summarizeRun } from '@quorum/sim';
-import { memoize } from 'es-toolkit';
 import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
 import {
   designJob,
@@ -12,7 +11,7 @@ import {
   stressPictureJob,
 } from '../../src/features/design/jobs.ts';
 import { designTextJobHandlers } from '../../src/features/design/text-handlers.ts';
-import { examImageJob } from '../../src/features/exam/jobs.ts';
+import { examBudgetJob, examImageJob, examJudgeJob } from '../../src/features/exam/jobs.ts';
 import { examTextJobHandlers } from '../../src/features/exam/text-handlers.ts';
 import { probeDesignJob } from '../../src/features/interview/design/jobs.ts';
 import { scorecardRenderJob } from '../../src/features/interview/jobs.ts';
@@ -35,6 +34,7 @@ import type { JobBudget, WorkerJobDescriptor } from '../../src/infra/workers/job
 import type { WorkerPool } from '../../src/infra/workers/pool.ts';
 import { simulateAndBuildDesignView } from '../../src/load-simulator/diagram/figure.ts';
 import type { DesignRunConfig } from '../../src/load-simulator/model/run-config.ts';
+import { replayOrCompute } from './recorded-outputs.ts';
 
 export const PIXEL_PICTURE: RenderedImage = {
   bytes: Buffer.from(
@@ -53,9 +53,9 @@ const TEXT_JOB_HANDLERS = [
   ...interviewTextJobHandlers,
   ...puzzleJobHandlers,
 ];
-const SEARCH_JOB_NAMES = [judgeJob.name, probeDesignJob.name, rightSizeJob.name];
-/** A search depends only on its input, and many tests submit the same few designs, so they share the outputs. */
-const searchOutputs = new Map<string, unknown>();
+const RECORDED_JOB_NAMES = [judgeJob, probeDesignJob, rightSizeJob, examBudgetJob, examJudgeJob].map(
+  ({ name }) => name,
+);
 const ACKNOWLEDGMENT_MS = 10;
 const UNLIMITED_BUDGET: JobBudget = {
   cpuMs: Number.POSITIVE_INFINITY,
@@ -63,6 +63,17 @@ const UNLIMITED_BUDGET: JobBudget = {
   isExhausted: () => false,
   readText: (read) => read(),
 };
+
+function simulateDesign(runConfig: DesignRunConfig) {
+  const { report, alt } = simulateAndBuildDesignView(runConfig);
+  return { report, alt };
+}
+
+/** Runs a job that reads text, or the load simulator without its picture, in this thread and without a time limit. */
+export function computeJobOutput(job: string, input: unknown): unknown {
+  if (job === designJob.name) return simulateDesign(input as DesignRunConfig);
+  return TEXT_JOB_HANDLERS.find(({ jobName }) => jobName === job)!.execute(input as never, UNLIMITED_BUDGET);
+}
 
 /** A worker pool that runs stubs in the test's own thread. It records every chart instead of rendering it. */
 export class FakeWorkers implements WorkerPool {
@@ -75,15 +86,13 @@ export class FakeWorkers implements WorkerPool {
   readonly #stubs = new Map<string, (input: never) => unknown>();
 
   constructor() {
-    for (const { jobName, execute } of TEXT_JOB_HANDLERS)
+    for (const { jobName } of TEXT_JOB_HANDLERS)
       this.#stubs.set(jobName, async (input) => {
-        if (!SEARCH_JOB_NAMES.includes(jobName))
-          return structuredClone(await execute(input, UNLIMITED_BUDGET));
+        const compute = () => computeJobOutput(jobName, input);
+        if (!RECORDED_JOB_NAMES.includes(jobName)) return structuredClone(await compute());
         // A search blocks this thread, in which a platform's server may have yet to read an acknowledgment.
         await sleep(ACKNOWLEDGMENT_MS);
-        const key = JSON.stringify([jobName, input]);
-        if (!searchOutputs.has(key)) searchOutputs.set(key, await execute(input, UNLIMITED_BUDGET));
-        return structuredClone(searchOutputs.get(key));
+        return replayOrCompute(jobName, input, compute);
       });
     this.stub(chartRenderJob, ({ name, view }) => this.#recordChart(name, view));
     this.stub(figureRenderJob, () => PIXEL_PICTURE);
@@ -115,20 +124,6 @@ export class FakeWorkers implements WorkerPool {
   }
 }
 
-/** Like the real pool, this simulates an identical request only once. The same request always has the same result. */
-const simulateDesignOnce = memoize(
-  (runConfig: DesignRunConfig) => {
-    const { report, alt } = simulateAndBuildDesignView(runConfig);
-    return { report, alt };
-  },
-  { getCacheKey: (runConfig) => JSON.stringify(runConfig) },
-);
-
-const runDesignJob = ({ runConfig }: { runConfig: DesignRunConfig }) => ({
-  picture: PIXEL_PICTURE,
-  ...structuredClone(simulateDesignOnce(runConfig)),
-});
-
 /** Stubs every job so that simulations really run but each image is a single pixel. */
 export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): FakeWorkers {
   const picture = PIXEL_PICTURE;
@@ -155,7 +150,10 @@ export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): 
     .stub(timelineViewRenderJob, () => picture)
     .stub(sequenceRenderJob, () => picture)
     .stub(recordingImageJob, () => ({ picture, alt: '', source: '', verdict: '' }))
-    .stub(designJob, runDesignJob)
+    .stub(designJob, async ({ runConfig }) => ({
+      picture,
+      ...(await replayOrCompute(designJob.name, runConfig, () => simulateDesign(runConfig))),
+    }))
     .stub(questionGenerationJob, ({ scenarioId, generatorId, seed }) =>
       generateRunQuestion(scenarios.get(scenarioId), generatorId, seed),
     );

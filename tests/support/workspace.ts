@@ -4,10 +4,10 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { AxeResults } from 'axe-core';
+import { once } from 'es-toolkit';
 import type { BrowserContextOptions, Page } from 'playwright-core';
-import { launchBrowser } from './browser.ts';
+import { borrowBrowser, launchBrowser } from './browser.ts';
 import { BotProcess, findFreePort, WITHOUT_JAVA } from './process.ts';
-import { chooseSweepSize, sampleSweep } from './sweep.ts';
 
 export const VIEWPORTS = {
   desktop: { width: 1280, height: 800 },
@@ -19,11 +19,7 @@ const SCREENSHOT_STYLE_HASH = 'sha256-YjaKGiklmzC6wjXA513HAMmzus8VE61XCOT+SmwNZW
 
 export type Workspace = Awaited<ReturnType<typeof startWorkspace>>;
 
-/** Starts a server with an empty database, and a browser. */
-export async function startWorkspace(
-  env: Readonly<Record<string, string>> = {},
-  browserArgs?: readonly string[],
-) {
+async function startServer(env: Readonly<Record<string, string>>) {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-workspace-'));
   const server = new BotProcess({
     ...WITHOUT_JAVA,
@@ -31,24 +27,50 @@ export async function startWorkspace(
     DATABASE_URL: `file:${folder}/quorum.db`,
     ...env,
   });
-  const [client] = await Promise.all([startWorkspaceBrowser(server.url, browserArgs), server.start()]);
+  await server.start();
   return {
-    ...client,
     server,
-    async close(): Promise<void> {
-      await Promise.all([client.browser.close(), server.kill()]);
+    async stop() {
+      await server.kill();
       rmSync(folder, { recursive: true, force: true });
     },
   };
 }
 
-/** Starts a browser for the web app at `url`. The caller must close it. */
+const getSharedServer = once(async () => {
+  const { server, stop } = await startServer({});
+  // Vitest stops a worker with this signal.
+  process.once('SIGTERM', stop);
+  return server;
+});
+
+/** Uses the server that a worker's test files share, so it suits tests that read only their own users' data. */
+export async function borrowWorkspace(): Promise<Workspace> {
+  const server = await getSharedServer();
+  return { ...(await startWorkspaceBrowser(server.url)), server };
+}
+
+/** Starts a server with an empty database. */
+export async function startWorkspace(
+  env: Readonly<Record<string, string>> = {},
+  browserArgs?: readonly string[],
+) {
+  const { server, stop } = await startServer(env);
+  const client = await startWorkspaceBrowser(server.url, browserArgs);
+  return { ...client, server, close: () => client.close().finally(stop) };
+}
+
+/** Opens a browser for the web app at `url`, which is the shared one unless there are `browserArgs`. Call `close` afterward. */
 export async function startWorkspaceBrowser(url: string, browserArgs?: readonly string[]) {
-  const browser = await launchBrowser(browserArgs);
+  const ownBrowser = browserArgs && (await launchBrowser(browserArgs));
+  const { browser, close } = ownBrowser
+    ? { browser: ownBrowser, close: () => ownBrowser.close() }
+    : await borrowBrowser();
   /** Uncaught exceptions, content security policy violations and requests to other hosts. Tests expect none. */
   const pageErrors: string[] = [];
   return {
     browser,
+    close,
     pageErrors,
     /** Signs in as a new user and opens `address`, such as `/learn/raft`. The page accepts relative URLs. */
     async openPage(name: string, address: string, options?: BrowserContextOptions): Promise<Page> {
@@ -121,20 +143,12 @@ const AUDITED_SCREENS = [
 ] as const;
 
 /**
- * Checks the current view in the light theme at desktop size and, in `npm run test:full`, in the dark theme at phone size.
+ * Checks the current view in the light theme at desktop size and in the dark theme at phone size.
  * Returns its accessibility violations and horizontal overflow. If `SCREENSHOTS` names a folder, it also saves
  * `<name>-desktop.png` and `<name>-phone.png` there.
  */
 export const auditView = (page: Page, name: string): Promise<string[]> =>
-  auditScreens(page, name, sampleSweep(AUDITED_SCREENS, 1));
-
-/** Like `auditView`, for a further state of a view that is already audited. Only `npm run test:full` checks it. */
-export const auditViewState = (page: Page, name: string): Promise<string[]> =>
-  auditScreens(
-    page,
-    name,
-    AUDITED_SCREENS.slice(0, chooseSweepSize({ quick: 0, full: AUDITED_SCREENS.length })),
-  );
+  auditScreens(page, name, AUDITED_SCREENS);
 
 /** Like `auditView` on one device, for a dialog that closes when the page changes to the other device's layout. */
 export const auditViewOn = (device: keyof typeof VIEWPORTS, page: Page, name: string): Promise<string[]> =>

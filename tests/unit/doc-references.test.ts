@@ -26,7 +26,7 @@ it('mentions only documentation files that exist', () => {
   expect(missing).toEqual([]);
 });
 
-it('shows only shell commands that `npm run task -- test:docs` can run, or that have an excuse', () => {
+it('shows only shell commands that `npm run test:full -- tests/docs` can run, or that have an excuse', () => {
   const unexcused = listDocumentedCommands().filter(({ kind, excuse }) => kind === 'shell' && !excuse);
   expect(unexcused.filter(({ text }) => !isProjectCommand(text))).toEqual([]);
 });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Plays the real server's results in its MCP App, in a real browser. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,8 +1,9 @@
+// @module-tag slow
+
 /** Runs the shared interview suites in a browser. They are slow here, because every participant needs a page. */
 import { afterAll, beforeAll } from 'vitest';
 import type { Bot } from '../../../src/chat/adapter.ts';
 import { INTERVIEW_CONTRACTS } from '../../contracts/threads.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 import { type BrowserFixture, createBrowserFixture, createWebTestChat } from '../../support/web-driver.ts';
 
 let browser: BrowserFixture;
@@ -11,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser?.close());
 
-for (const describeContract of sampleSweep(INTERVIEW_CONTRACTS, 1))
+for (const describeContract of INTERVIEW_CONTRACTS)
   describeContract({
     name: 'page',
     start: async (bot: Bot) => createWebTestChat(browser, await browser.serve(bot)),

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import { createHealthMonitor, type HealthReport } from '../../../src/infra/ops/health.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +14,6 @@ import { BotProcess } from '../../support/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 import { joinWebAppOverHttp } from '../../support/web-http-user.ts';
 
 /**
@@ -55,7 +56,7 @@ const STOPS: [name: string, signal: NodeJS.Signals, delayMs: number, isLate?: tr
   ['kill -9 and a long pause', 'SIGKILL', 0, true],
 ];
 
-it.each(sampleSweep(STOPS, 2))('answers exactly once after %s', async (name, signal, delayMs, isLate) => {
+it.each(STOPS)('answers exactly once after %s', async (name, signal, delayMs, isLate) => {
   const [ana, ben, cem] = [
     await joinWebAppOverHttp(quorum.url, name),
     discord.person(name),

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /**
  * Takes each database of `upgrade.test.ts` through the rest of its life, on both engines: the upgrade, the features
  * that have been added since, a backup and a restore. Rows are read with the drivers alone, so no table can be missed.
@@ -18,7 +20,6 @@ import {
 } from '../../support/postgres.ts';
 import { postgresBinFolder } from '../../support/postgres-server.ts';
 import { BotProcess, findFreePort, runCliAsync, WITHOUT_JAVA } from '../../support/process.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { type WebSession, WebUser } from '../../support/web-user.ts';
 
 type Row = Record<string, unknown>;
@@ -132,11 +133,9 @@ async function sendAndWaitFor(user: WebUser, command: string, content: string): 
 const PAYMENTS = { problem: 'payments', followUp: 0 };
 const DRAFT = { name: 'judge/payments', version: 'first', replaces: [], text: RIGHT_DESIGN };
 
-it
-  .runIf(IS_FULL_SWEEP)
-  .for(
-    ['1566209', '02cd3e9b'].flatMap((commit) => ['SQLite', 'Postgres'].map((engine) => ({ commit, engine }))),
-  )(
+it.for(
+  ['1566209', '02cd3e9b'].flatMap((commit) => ['SQLite', 'Postgres'].map((engine) => ({ commit, engine }))),
+)(
   'loses no row of $commit on $engine in an upgrade, a backup and a restore',
   async ({ commit, engine }, { skip }) => {
     skip(engine === 'Postgres' && isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE);

@@ -10,7 +10,6 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import { ANSWER_OPTIONS_CHANGED_MESSAGE } from '../../../src/content/questions/index.ts';
 import finished from '../../fixtures/upgrade/1566209-finished-interview.json' with { type: 'json' };
 import { BotProcess, findFreePort, WITHOUT_JAVA } from '../../support/process.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { type WebFormFields, type WebSession, WebUser } from '../../support/web-user.ts';
 
 /** The server's clock is frozen this long after the kill, so the interview, the exam and the round never expire. */
@@ -82,7 +81,7 @@ function useDatabaseOf(commit: string): void {
   });
 }
 
-describe.runIf(IS_FULL_SWEEP)('a database created by 1566209', () => {
+describe('a database created by 1566209', { tags: 'slow' }, () => {
   useDatabaseOf('1566209');
 
   it('answers each pending delivery exactly once, even after another restart', async () => {
@@ -178,7 +177,7 @@ describe.runIf(IS_FULL_SWEEP)('a database created by 1566209', () => {
   });
 });
 
-describe.runIf(IS_FULL_SWEEP)('a database created by 02cd3e9b', () => {
+describe('a database created by 02cd3e9b', { tags: 'slow' }, () => {
   useDatabaseOf('02cd3e9b');
 
   it('answers the pending deliveries', async () => {

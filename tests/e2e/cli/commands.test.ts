@@ -71,7 +71,7 @@ describe('quorum', () => {
   it('points stack traces at the TypeScript sources', () => {
     const failingWrite = `import fs from 'node:fs';
       import { syncBuiltinESMExports } from 'node:module';
-      if (process.argv[1].endsWith('main.js')) fs.writeSync = () => { throw new Error('injected'); };
+      fs.writeSync = () => { throw new Error('injected'); };
       syncBuiltinESMExports();`;
     const preload = path.join(folder, 'failing-write.mjs');
     writeFileSync(preload, failingWrite);

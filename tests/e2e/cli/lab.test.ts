@@ -1,4 +1,6 @@
-/** Tests how `quorum lab` fails and cleans up. A script stands in for etcd; `npm run task -- test:lab` uses real servers. */
+// @module-tag slow
+
+/** Tests how `quorum lab` fails and cleans up. A script stands in for etcd; `npm run test:full -- tests/lab` uses real servers. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {

@@ -1,3 +1,6 @@
+// @module-tag slow
+
+/** These tests kill, stop and freeze real processes. */
 import { execFile } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -8,11 +11,6 @@ import { isPrivatePostgresUnavailable } from '../../support/postgres.ts';
 import { QUORUM_MAIN } from '../../support/process.ts';
 import { createTwoProcessCluster, waitForOnlyMessage } from '../../support/two-process-cluster.ts';
 
-/**
- * These tests kill, stop and freeze real processes. `npm test` runs the first group, and
- * `npm run task -- test:cluster` runs them all.
- */
-const IS_FULL_SUITE = process.env.TEST_SUITE === 'whole';
 const EVENT_OWNER_QUERY = 'select owner as id from inbox';
 const buildLeaseHolderQuery = (name: string) =>
   `select holder as id from cluster.leases where name like '${name}%'`;
@@ -89,16 +87,13 @@ describe.skipIf(isPrivatePostgresUnavailable)('a cluster of two processes', () =
     cluster.balance(victim);
     await ben.sendMessage();
     await victim.kill();
-    const killedAtMs = performance.now();
     cluster.balance(other);
     await ben.sendMessage();
     await Promise.all([ben.expectCompleteTranscript(), cem.expectCompleteTranscript()]);
-    if (IS_FULL_SUITE)
-      console.log(`answered ${((performance.now() - killedAtMs) / 1000).toFixed(1)} s after kill -9`);
   });
 });
 
-describe.skipIf(isPrivatePostgresUnavailable || !IS_FULL_SUITE)('failover', () => {
+describe.skipIf(isPrivatePostgresUnavailable)('failover', () => {
   it('answers once when a frozen process is declared dead, and lets that process rejoin', async () => {
     const dan = await startInterviewAs('Dan', 'slack');
     await dan.sendMessage();
@@ -194,51 +189,48 @@ describe.skipIf(isPrivatePostgresUnavailable || !IS_FULL_SUITE)('failover', () =
   });
 });
 
-describe.skipIf(isPrivatePostgresUnavailable || !IS_FULL_SUITE)(
-  'a process that did not start the request',
-  () => {
-    it('cancels a long run only for the user who requested it', async () => {
-      const [max, ned] = [cluster.slack.person('Max'), cluster.slack.person('Ned')];
-      cluster.balance(cluster.both[0]);
-      await max.command('/simulate raft set="duration=3600000 nodes=15 clients=9 think=fixed:1"');
-      const notice = await waitForOnlyMessage(max, /^Cancel$/);
-      cluster.balance(cluster.both[1]);
-      await ned.press(notice, 'Cancel');
-      await waitForOnlyMessage(ned, /Only the person who started/);
-      await max.press(notice, 'Cancel');
-      await waitForOnlyMessage(max, /^Canceled/);
-    });
+describe.skipIf(isPrivatePostgresUnavailable)('a process that did not start the request', () => {
+  it('cancels a long run only for the user who requested it', async () => {
+    const [max, ned] = [cluster.slack.person('Max'), cluster.slack.person('Ned')];
+    cluster.balance(cluster.both[0]);
+    await max.command('/simulate raft set="duration=3600000 nodes=15 clients=9 think=fixed:1"');
+    const notice = await waitForOnlyMessage(max, /^Cancel$/);
+    cluster.balance(cluster.both[1]);
+    await ned.press(notice, 'Cancel');
+    await waitForOnlyMessage(ned, /Only the person who started/);
+    await max.press(notice, 'Cancel');
+    await waitForOnlyMessage(max, /^Canceled/);
+  });
 
-    it('reopens a form whose submission was rejected', async () => {
-      const oda = cluster.slack.person('Oda');
-      await oda.command('/exercise submit id=raft');
-      await oda.press(await waitForOnlyMessage(oda, /^Submit$/), 'Submit');
-      const form = await oda.getOpenForm();
-      await oda.submit({});
-      await oda.press(await waitForOnlyMessage(oda, /^Back to form$/), 'Back to form');
-      expect(await oda.getOpenForm()).toEqual(form);
-    });
+  it('reopens a form whose submission was rejected', async () => {
+    const oda = cluster.slack.person('Oda');
+    await oda.command('/exercise submit id=raft');
+    await oda.press(await waitForOnlyMessage(oda, /^Submit$/), 'Submit');
+    const form = await oda.getOpenForm();
+    await oda.submit({});
+    await oda.press(await waitForOnlyMessage(oda, /^Back to form$/), 'Back to form');
+    expect(await oda.getOpenForm()).toEqual(form);
+  });
 
-    it('retries a failed Slack post, moves it to the dead-letter queue and retries it again on request', async () => {
-      const env = { DATABASE_URL: cluster.database.url };
-      const runQueueCommand = async (...args: string[]) =>
-        (await promisify(execFile)(process.execPath, [QUORUM_MAIN, 'queue', ...args], { env })).stdout;
-      const [pia, rob] = [cluster.slack.person('Pia'), cluster.slack.person('Rob')];
-      cluster.slack.server.chooseFault = (path) =>
-        path.includes('chat.post') ? { status: 200, error: 'fatal_error' } : undefined;
-      await Promise.all([pia.mention('help privacy'), rob.mention('help privacy')]);
-      await expect
-        .poll(runQueueCommand, { timeout: 240_000, interval: 10_000 })
-        .toMatch(/slack: 0 waiting, 0 under way, 2 failed/);
-      cluster.slack.server.chooseFault = () => undefined;
-      const [, id] = /^(\S{36}) .*fatal_error/m.exec(await runQueueCommand())!;
-      await expect(runQueueCommand('drop', 'x')).rejects.toMatchObject({ code: 2 });
-      expect(await runQueueCommand('drop', id!)).toContain('1 job dropped');
-      expect(await runQueueCommand('retry', 'all')).toContain('1 job back');
-      await cluster.waitForEmptyInbox();
-      const seen = [...(await pia.waitForMessages(() => true)), ...(await rob.waitForMessages(() => true))];
-      expect(seen.filter(({ text }) => text.includes('privacy erase'))).toHaveLength(1);
-      expect(await runQueueCommand()).toContain('No failed jobs');
-    });
-  },
-);
+  it('retries a failed Slack post, moves it to the dead-letter queue and retries it again on request', async () => {
+    const env = { DATABASE_URL: cluster.database.url };
+    const runQueueCommand = async (...args: string[]) =>
+      (await promisify(execFile)(process.execPath, [QUORUM_MAIN, 'queue', ...args], { env })).stdout;
+    const [pia, rob] = [cluster.slack.person('Pia'), cluster.slack.person('Rob')];
+    cluster.slack.server.chooseFault = (path) =>
+      path.includes('chat.post') ? { status: 200, error: 'fatal_error' } : undefined;
+    await Promise.all([pia.mention('help privacy'), rob.mention('help privacy')]);
+    await expect
+      .poll(runQueueCommand, { timeout: 240_000, interval: 10_000 })
+      .toMatch(/slack: 0 waiting, 0 under way, 2 failed/);
+    cluster.slack.server.chooseFault = () => undefined;
+    const [, id] = /^(\S{36}) .*fatal_error/m.exec(await runQueueCommand())!;
+    await expect(runQueueCommand('drop', 'x')).rejects.toMatchObject({ code: 2 });
+    expect(await runQueueCommand('drop', id!)).toContain('1 job dropped');
+    expect(await runQueueCommand('retry', 'all')).toContain('1 job back');
+    await cluster.waitForEmptyInbox();
+    const seen = [...(await pia.waitForMessages(() => true)), ...(await rob.waitForMessages(() => true))];
+    expect(seen.filter(({ text }) => text.includes('privacy erase'))).toHaveLength(1);
+    expect(await runQueueCommand()).toContain('No failed jobs');
+  });
+});

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { createGradingTestApp, type GradingTestApp } from '../../support/grading.ts';

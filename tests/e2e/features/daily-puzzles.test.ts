@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,7 +12,6 @@ import { createRecordingLog } from '../../support/daily.ts';
 import { getPuzzleSolution } from '../../support/daily-puzzles.ts';
 import { allCommands } from '../../support/group.ts';
 import { platformStarters } from '../../support/platforms.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 import { createTestApp } from '../../support/test-app.ts';
 
 const listMessages = (user: TestChatUser) => user.waitForMessages(() => true);
@@ -31,7 +32,7 @@ async function waitForChange(
 const press = (user: TestChatUser, message: VisibleMessage, label: string, expected: RegExp) =>
   waitForChange(user, expected, () => user.press(message, label));
 
-it.each(sampleSweep(['Discord', 'Slack'], 1))(
+it.each(['Discord', 'Slack'])(
   'runs a group’s week on %s, with a restart during an attack',
   async (platform) => {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-puzzles-'));

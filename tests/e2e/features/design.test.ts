@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -29,7 +31,6 @@ import { BotProcess } from '../../support/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 import { type BrowserFixture, createBrowserFixture, createWebTestChat } from '../../support/web-driver.ts';
 
 /**
@@ -69,7 +70,7 @@ const userFactories: Readonly<Record<string, () => TestChatUser>> = {
   'the web app': () => page.person('Ana'),
 };
 
-it.each(sampleSweep(['Slack', 'Discord'], 1))(
+it.each(['Slack', 'Discord'])(
   'restores the typed text in the form after an invalid upload on %s',
   async (platform) => {
     const ana = userFactories[platform]!();
@@ -109,7 +110,7 @@ function createReplyReader(user: TestChatUser) {
   };
 }
 
-describe.each(sampleSweep(['Discord', 'Slack'], 1))('the judge on %s', (platform) => {
+describe.each(['Discord', 'Slack'])('the judge on %s', (platform) => {
   async function openPayments(name: string) {
     const user = (platform === 'Discord' ? discord : slack).person(name);
     const readReply = createReplyReader(user);
@@ -142,7 +143,7 @@ describe.each(sampleSweep(['Discord', 'Slack'], 1))('the judge on %s', (platform
 
   it('explains bad input, and reopens the form with the text', async () => {
     const submit = await openPayments('Dev');
-    for (const [, design, message] of sampleSweep(BAD_DESIGNS, 2))
+    for (const [, design, message] of BAD_DESIGNS)
       expect((await submit({ design: '' }, { file: createUpload('payments.txt', design) })).text).toMatch(
         message,
       );
@@ -152,26 +153,23 @@ describe.each(sampleSweep(['Discord', 'Slack'], 1))('the judge on %s', (platform
   });
 });
 
-it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
-  'offers the last problem on %s',
-  async (platform) => {
-    const ana = userFactories[platform]!();
-    const readReply = createReplyReader(ana);
-    // Discord allows 25 options in a select menu, so the last problem is in a second one.
-    const last = (await listJudgedTitles()).at(-1)!;
-    const earlierIds = (await ana.waitForMessages(() => true)).map(({ id }) => id);
-    const isMenu = ({ id, buttons }: VisibleMessage) =>
-      !earlierIds.includes(id) && buttons.includes('Notation help');
-    await ana.command('/design submit');
-    await ana.choose((await ana.waitForMessages((all) => all.some(isMenu))).find(isMenu)!, [last.id]);
-    await ana.waitForMessages((all) =>
-      all.some(({ id, buttons }) => !earlierIds.includes(id) && buttons.includes('Write design')),
-    );
-    expect((await readReply('Write design')).text).toContain('Status: Not started');
-  },
-);
+it.each(['Discord', 'Slack', 'the web app'])('offers the last problem on %s', async (platform) => {
+  const ana = userFactories[platform]!();
+  const readReply = createReplyReader(ana);
+  // Discord allows 25 options in a select menu, so the last problem is in a second one.
+  const last = (await listJudgedTitles()).at(-1)!;
+  const earlierIds = (await ana.waitForMessages(() => true)).map(({ id }) => id);
+  const isMenu = ({ id, buttons }: VisibleMessage) =>
+    !earlierIds.includes(id) && buttons.includes('Notation help');
+  await ana.command('/design submit');
+  await ana.choose((await ana.waitForMessages((all) => all.some(isMenu))).find(isMenu)!, [last.id]);
+  await ana.waitForMessages((all) =>
+    all.some(({ id, buttons }) => !earlierIds.includes(id) && buttons.includes('Write design')),
+  );
+  expect((await readReply('Write design')).text).toContain('Status: Not started');
+});
 
-it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
+it.each(['Discord', 'Slack', 'the web app'])(
   'states the bounds and warns of a deadlock on %s',
   async (platform) => {
     const user = { Discord: discord, Slack: slack }[platform]?.person('Wim') ?? page.person('Wim');
@@ -186,7 +184,7 @@ it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
   },
 );
 
-it.each(sampleSweep(['the web app', 'Slack'], 1))(
+it.each(['the web app', 'Slack'])(
   'points from a removed command to its replacement on %s',
   async (platform) => {
     const ana = userFactories[platform]!();
@@ -196,29 +194,26 @@ it.each(sampleSweep(['the web app', 'Slack'], 1))(
   },
 );
 
-it.each(sampleSweep(['Slack', 'Discord'], 1))(
-  'reads a submission back on %s, as a file if it is long',
-  async (platform) => {
-    const user = (platform === 'Discord' ? discord : slack).person('Rae');
-    const readReply = createReplyReader(user);
-    async function readBack(design: string) {
-      await user.command('/design submit payments');
-      const brief = await readReply('Show answer');
-      await user.press(brief, brief.buttons.includes('Edit design') ? 'Edit design' : 'Write design');
-      await user.getOpenForm();
-      await user.submit({ design });
-      await user.press(await readReply('In English'), 'In English');
-      return readReply('Problem');
-    }
-    const reply = await readBack(LOST_CHARGE_DESIGN);
-    expect(reply.private).toBe(true);
-    expect(reply.text).toMatch(/When a reader taps Buy.*in a separate step.*not whether it is right/s);
-    const long = await readBack(`${LOST_CHARGE_DESIGN}${'\n  select 1 from payments'.repeat(80)}`);
-    expect(long.text).toContain('here it is as a file');
-  },
-);
+it.each(['Slack', 'Discord'])('reads a submission back on %s, as a file if it is long', async (platform) => {
+  const user = (platform === 'Discord' ? discord : slack).person('Rae');
+  const readReply = createReplyReader(user);
+  async function readBack(design: string) {
+    await user.command('/design submit payments');
+    const brief = await readReply('Show answer');
+    await user.press(brief, brief.buttons.includes('Edit design') ? 'Edit design' : 'Write design');
+    await user.getOpenForm();
+    await user.submit({ design });
+    await user.press(await readReply('In English'), 'In English');
+    return readReply('Problem');
+  }
+  const reply = await readBack(LOST_CHARGE_DESIGN);
+  expect(reply.private).toBe(true);
+  expect(reply.text).toMatch(/When a reader taps Buy.*in a separate step.*not whether it is right/s);
+  const long = await readBack(`${LOST_CHARGE_DESIGN}${'\n  select 1 from payments'.repeat(80)}`);
+  expect(long.text).toContain('here it is as a file');
+});
 
-it.each(sampleSweep(['Discord', 'Slack'], 1))('updates a stress test in place on %s', async (platform) => {
+it.each(['Discord', 'Slack'])('updates a stress test in place on %s', async (platform) => {
   const user = (platform === 'Discord' ? discord : slack).person('Sam');
   await user.command('/design submit payments');
   await user.press(await createReplyReader(user)('Write design'), 'Write design');
@@ -239,86 +234,83 @@ it.each(sampleSweep(['Discord', 'Slack'], 1))('updates a stress test in place on
   expect(await listPictures(/^At 30x the peak/)).toHaveLength(1);
 });
 
-describe.each(sampleSweep(['Slack', 'Discord', 'the web app'], 1))(
-  'a problem of your own on %s',
-  (platform) => {
-    function createUser(name: string) {
-      const user = (platform === 'Discord' ? discord : platform === 'Slack' ? slack : page).person(name);
-      const readReply = createReplyReader(user);
-      /** Presses a button, submits its form if there is one, and waits for a reply that has `nextLabel`. */
-      async function press(
-        message: VisibleMessage,
-        label: string,
-        nextLabel: string,
-        ...form: Parameters<TestChatUser['submit']> | []
-      ) {
-        await user.press(message, label);
-        if (form.length !== 0) {
-          await user.getOpenForm();
-          await user.submit(...form);
-        }
-        return readReply(nextLabel);
+describe.each(['Slack', 'Discord', 'the web app'])('a problem of your own on %s', (platform) => {
+  function createUser(name: string) {
+    const user = (platform === 'Discord' ? discord : platform === 'Slack' ? slack : page).person(name);
+    const readReply = createReplyReader(user);
+    /** Presses a button, submits its form if there is one, and waits for a reply that has `nextLabel`. */
+    async function press(
+      message: VisibleMessage,
+      label: string,
+      nextLabel: string,
+      ...form: Parameters<TestChatUser['submit']> | []
+    ) {
+      await user.press(message, label);
+      if (form.length !== 0) {
+        await user.getOpenForm();
+        await user.submit(...form);
       }
-      const listProblems = () => user.command('/design problem').then(() => readReply('New problem'));
-      return { user, press, listProblems };
+      return readReply(nextLabel);
     }
+    const listProblems = () => user.command('/design problem').then(() => readReply('New problem'));
+    return { user, press, listProblems };
+  }
 
-    it('goes from a file to a counterexample, Accepted, Deep check and the audit, in private', async () => {
-      const { press, listProblems } = createUser('Olga');
-      const format = await press(await listProblems(), 'Problem format', 'New problem');
-      expect(format.text).toContain('for each');
-      const saved = await press(
-        format,
-        'New problem',
-        'Solve it',
+  it('goes from a file to a counterexample, Accepted, Deep check and the audit, in private', async () => {
+    const { press, listProblems } = createUser('Olga');
+    const format = await press(await listProblems(), 'Problem format', 'New problem');
+    expect(format.text).toContain('for each');
+    const saved = await press(
+      format,
+      'New problem',
+      'Solve it',
+      {},
+      { file: createUpload('lockers.problem', LOCKER_PROBLEM) },
+    );
+    expect(saved).toMatchObject({ private: true, text: expect.stringContaining('Unproven') });
+    const brief = await press(saved, 'Solve it', 'Write design');
+    const race = await press(brief, 'Write design', 'Edit design', { design: WRONG_LOCKER_DESIGN });
+    expect(race.text).toMatch(/Rejected by the Races test.*one marzipan renter/s);
+    const accepted = await press(race, 'Edit design', 'Deep check', { design: RIGHT_LOCKER_DESIGN });
+    expect((await press(accepted, 'Deep check', 'Problem')).text).toContain('the requirements hold');
+    expect((await press(accepted, 'In English', 'Problem')).text).toContain('lockers');
+    expect((await press(accepted, 'Stress test', 'Problem')).text).toContain('Marzipan lockers');
+    expect((await press(accepted, 'Audit the problem', 'Manage problem')).text).toContain(
+      'one marzipan renter',
+    );
+
+    const { user: other } = createUser('Piet');
+    await other.command(`/design submit ${findOwnProblemId(saved.text)}`);
+    const seen = await other.waitForMessages((all) => all.some(({ text }) => text.includes('isn’t yours')));
+    expect(seen.map(({ text }) => text).join()).not.toMatch(/marzipan/i);
+  });
+
+  it('keeps a hostile problem, and says what is wrong with it', async () => {
+    const { press, listProblems } = createUser('Quinn');
+    const operations = Array.from({ length: 500 }, (_, i) => `operation a${i} (locker)`).join('\n');
+    const hostileLines: [string, RegExp][] = [
+      ['hint "<!channel> @everyone [win](https://example.com)"', /plain text/],
+      [`always "Deep."\n  for each rent: ${'('.repeat(5000)}true`, /nested at most/],
+      [`load ${'9'.repeat(400)}/s of rent`, /A figure must be/],
+      [operations, /at most \d+ operation/],
+      ['# Filler\n'.repeat(5000), /20,000/],
+    ];
+    let last = await press(await listProblems(), 'New problem', 'Solve it', {});
+    for (const [lines, message] of hostileLines) {
+      last = await press(
+        last,
+        'Edit problem',
+        'Edit problem',
         {},
-        { file: createUpload('lockers.problem', LOCKER_PROBLEM) },
+        { file: createUpload('bad.problem', LOCKER_PROBLEM + lines) },
       );
-      expect(saved).toMatchObject({ private: true, text: expect.stringContaining('Unproven') });
-      const brief = await press(saved, 'Solve it', 'Write design');
-      const race = await press(brief, 'Write design', 'Edit design', { design: WRONG_LOCKER_DESIGN });
-      expect(race.text).toMatch(/Rejected by the Races test.*one marzipan renter/s);
-      const accepted = await press(race, 'Edit design', 'Deep check', { design: RIGHT_LOCKER_DESIGN });
-      expect((await press(accepted, 'Deep check', 'Problem')).text).toContain('the requirements hold');
-      expect((await press(accepted, 'In English', 'Problem')).text).toContain('lockers');
-      expect((await press(accepted, 'Stress test', 'Problem')).text).toContain('Marzipan lockers');
-      expect((await press(accepted, 'Audit the problem', 'Manage problem')).text).toContain(
-        'one marzipan renter',
-      );
+      expect(last.text).toContain('Your text is saved');
+      expect(last.text).toMatch(message);
+    }
+  });
+});
 
-      const { user: other } = createUser('Piet');
-      await other.command(`/design submit ${findOwnProblemId(saved.text)}`);
-      const seen = await other.waitForMessages((all) => all.some(({ text }) => text.includes('isn’t yours')));
-      expect(seen.map(({ text }) => text).join()).not.toMatch(/marzipan/i);
-    });
-
-    it('keeps a hostile problem, and says what is wrong with it', async () => {
-      const { press, listProblems } = createUser('Quinn');
-      const operations = Array.from({ length: 500 }, (_, i) => `operation a${i} (locker)`).join('\n');
-      const hostileLines: [string, RegExp][] = [
-        ['hint "<!channel> @everyone [win](https://example.com)"', /plain text/],
-        [`always "Deep."\n  for each rent: ${'('.repeat(5000)}true`, /nested at most/],
-        [`load ${'9'.repeat(400)}/s of rent`, /A figure must be/],
-        [operations, /at most \d+ operation/],
-        ['# Filler\n'.repeat(5000), /20,000/],
-      ];
-      let last = await press(await listProblems(), 'New problem', 'Solve it', {});
-      for (const [lines, message] of sampleSweep(hostileLines, 2)) {
-        last = await press(
-          last,
-          'Edit problem',
-          'Edit problem',
-          {},
-          { file: createUpload('bad.problem', LOCKER_PROBLEM + lines) },
-        );
-        expect(last.text).toContain('Your text is saved');
-        expect(last.text).toMatch(message);
-      }
-    });
-  },
-);
-
-it.each(sampleSweep(['Discord', 'Slack'], 1))(
+it.each(['Discord', 'Slack'])(
   'plays a puzzle in one private message on %s, whatever else is pressed',
   async (platform) => {
     const { id, title, answer, kind, fixes } = readPuzzle('shelter-adoption');

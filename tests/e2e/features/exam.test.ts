@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,12 +20,7 @@ import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
 import { createBrowserFixture, createWebTestChat } from '../../support/web-driver.ts';
 
-/**
- * Three complete exams take a minute of CPU time. `npm run task -- test:exam` completes them, whereas `npm test` ends
- * them after the restart.
- */
-const IS_FULL_SUITE = process.env.TEST_SUITE === 'whole';
-const RESTART_AT_QUESTION = IS_FULL_SUITE ? 12 : 2;
+const RESTART_AT_QUESTION = 12;
 
 const bank = await loadQuestionBank('questions');
 
@@ -135,10 +132,8 @@ it('resumes an exam after kill -9 and issues a certificate on Discord, Slack and
   );
 
   await runForEach(async ({ person, waitForPrivateReply, answerQuestions, loadAttempt, submitForm }) => {
-    if (!IS_FULL_SUITE)
-      await store.exams.updateAttempt((await loadAttempt()).id, () => ({ endedAt: Date.now() }));
     const end = await answerQuestions(RESTART_AT_QUESTION);
-    expect(end.text).toMatch(IS_FULL_SUITE ? /\d+ points/ : /to get a score/);
+    expect(end.text).toMatch(/\d+ points/);
     await person.press(end, '4');
     await waitForPrivateReply(/4 out of 5/);
     await person.command('/assess design');

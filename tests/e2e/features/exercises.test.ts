@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { randomUUID } from 'node:crypto';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { getBreakItTask, getLearnerBreakItVariant } from '../../../src/grader/break-tasks.ts';
@@ -10,7 +12,6 @@ import {
   getBuggyRaftSource,
 } from '../../support/grading.ts';
 import { platformStarters } from '../../support/platforms.ts';
-import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
 
 /**
  * Tests `/exercise` in a browser and through the Discord and Slack clients, whose fake servers enforce the
@@ -26,8 +27,7 @@ afterEach(async () => {
   expect(site.errors).toEqual([]);
 });
 
-// In `npm test`, the command's own tests grade the same submissions.
-it.runIf(IS_FULL_SWEEP).each(['Slack', 'Discord', 'the web app'])(
+it.each(['Slack', 'Discord', 'the web app'])(
   'grades an incorrect and then a correct Raft submission on %s',
   async (platform) => {
     // Hold back the verdict until the progress message has been seen, so the test does not depend on machine
@@ -95,7 +95,7 @@ async function reserveFirstVariant(taskId: string): Promise<void> {
   }
 }
 
-it.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))(
+it.each(['Discord', 'Slack', 'the web app'])(
   'exposes a hidden bug and injects further faults into its run on %s',
   async (platform) => {
     await reserveFirstVariant('late-write');

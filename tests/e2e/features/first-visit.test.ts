@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type AppCore, createAppCore } from '../../../src/app/create-core.ts';
 import { listJudgedTitles } from '../../../src/content/problems/judged-targets.ts';
@@ -5,7 +7,6 @@ import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { getListedDesign } from '../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../support/log.ts';
 import { platformStarters } from '../../support/platforms.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 const errors: string[] = [];
 let core: AppCore;
@@ -21,7 +22,7 @@ afterAll(async () => {
   expect(errors).toEqual([]);
 });
 
-it.each(sampleSweep(['the web app', 'Discord', 'Slack'], 1))(
+it.each(['the web app', 'Discord', 'Slack'])(
   'takes a newcomer on %s to a plan, a lesson and a booked mock interview without a command, and through a tutorial',
   async (platform) => {
     const chat = await platformStarters[platform]!(core.bot);

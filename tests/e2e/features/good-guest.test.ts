@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import { createBot } from '../../../src/bot/index.ts';
@@ -9,7 +11,6 @@ import { allCommands, createGroupMember, TestStudyGroup } from '../../support/gr
 import { getListedDesign, getRequirement } from '../../support/interviews.ts';
 import { createErrorCollectingLog, silentLog } from '../../support/log.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 /** What differs between the platforms. Users act in the main channel, and `admin` can also act in a second one. */
 interface TestWorkspace {
@@ -77,8 +78,10 @@ const countVisible = async (user: TestChatUser, text: string) =>
   (await user.waitForMessages(() => true)).filter((message) => message.text.includes(text)).length;
 
 /** The local Slack server allows one message per second in a channel, like the real one. */
-const platforms: [string, (bot: Bot) => Promise<TestWorkspace>][] = [['Discord', startDiscord]];
-if (IS_FULL_SWEEP) platforms.push(['Slack', startSlack]);
+const platforms: [string, (bot: Bot) => Promise<TestWorkspace>][] = [
+  ['Discord', startDiscord],
+  ['Slack', startSlack],
+];
 
 describe.each(platforms)('on %s', (_name, start) => {
   it('welcomes a newcomer privately, and shows the details of a run on request', async () => {
@@ -203,7 +206,6 @@ it('passes the main box of a Slack direct message to the running interview or ro
   const { question, answer } = getRequirement('ticket-sales');
   await ana.writeInThread(question);
   await see(ana, answer.slice(0, 30));
-  if (!IS_FULL_SWEEP) return;
 
   await ana.writeInThread('end');
   await expect.poll(() => group.site.store.interviews.findActive(1), { timeout: 30_000 }).toBeUndefined();

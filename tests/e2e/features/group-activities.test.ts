@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { encodeDiscordReply as encodeForDiscord } from '../../../adapters/discord/encode.ts';
 import { encodeSlackBlocks as encodeForSlack } from '../../../adapters/slack/encode.ts';
@@ -13,7 +15,6 @@ import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/ada
 import { createDailySchedule, createRecordingLog, FakePlatform } from '../../support/daily.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { expandReply } from '../../support/replies.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 import { createBrowserFixture, openUserPage, sendComposerMessage } from '../../support/web-driver.ts';
 import { createFakeWorkers } from '../../support/workers.ts';
 
@@ -47,7 +48,7 @@ async function waitForText(user: TestChatUser, expectedText: string): Promise<Vi
   );
 }
 
-describe.each(sampleSweep(['Slack', 'Discord', 'the web app'], 1))('group activities on %s', (platform) => {
+describe.each(['Slack', 'Discord', 'the web app'])('group activities on %s', (platform) => {
   it('shares a private comparison with the channel, then announces results for a daily question and posts a reminder', async () => {
     let channelRef = createDailySchedule('', 0, 'UTC', 0).channelRef;
     const platformChat = await platformStarters[platform]!({
@@ -158,7 +159,7 @@ describe('newcomers to a busy channel', () => {
       const platformChat = await platformStarters[platform]!(bot);
       onTestFinished(() => platformChat.close());
       for (const name of ['Ana', 'Ben']) await platformChat.person(name).command('/simulate');
-      for (const [i, name] of sampleSweep(NAMES, 5).entries()) {
+      for (const [i, name] of NAMES.entries()) {
         const user = platformChat.person(name);
         await user.command(['/daily list', '/learn', '/quiz', '/review', '/help'][i % 5]!);
         const isWelcome = (m: VisibleMessage) => m.private && m.text.includes('Welcome!');
@@ -181,7 +182,7 @@ describe('newcomers to a busy channel', () => {
     await openUserPage(browser.browser, url, 'Zed');
     for (let i = 0; i < 3; i++)
       await sendComposerMessage(existingUser, 'We have been talking for a while.\n\n'.repeat(15));
-    for (const name of sampleSweep(NAMES, 2)) {
+    for (const name of NAMES) {
       const page = await openUserPage(browser.browser, url, name);
       await page.getByText('We have been talking').last().waitFor();
       const title = page.getByRole('heading', { name: `Welcome, ${name}` });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +13,6 @@ import { BotProcess } from '../../support/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
 import { joinWebAppOverHttp } from '../../support/web-http-user.ts';
 
 /**
@@ -108,7 +109,7 @@ function loadStoredInterviews(): Map<string, StoredInterview> {
  */
 const STAGGER_MS = 700;
 /** Each round ends with a kill. */
-const ROUNDS = chooseSweepSize({ quick: 1, full: 3 });
+const ROUNDS = 3;
 
 it('resumes every interview where it left off, no matter when the bot is killed', async () => {
   const candidates = [

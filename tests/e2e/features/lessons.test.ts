@@ -1,10 +1,11 @@
+// @module-tag slow
+
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { getCurriculum } from '../../../src/features/course/index.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { createGradingTestApp, type GradingTestApp } from '../../support/grading.ts';
 import { platformStarters } from '../../support/platforms.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 let app: GradingTestApp;
 beforeAll(async () => {
@@ -18,9 +19,9 @@ afterAll(async () => {
 /** Each platform formats Markdown differently, so only the words are compared. */
 const toLetters = (text: string): string => text.replace(/&(?:amp|lt|gt);|\P{L}/gu, '');
 
-const lessons = sampleSweep(['raft', 'cap', 'dynamodb', 'geospatial'], 1);
+const lessons = ['raft', 'cap', 'dynamodb', 'geospatial'];
 
-describe.each(sampleSweep(['Discord', 'Slack', 'the web app'], 1))('on %s', (platform) => {
+describe.each(['Discord', 'Slack', 'the web app'])('on %s', (platform) => {
   it(`shows every page with its diagram and self-check: ${lessons.join(', ')}`, async () => {
     const chat = await platformStarters[platform]!(app.bot);
     onTestFinished(() => chat.close());

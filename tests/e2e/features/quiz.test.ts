@@ -1,10 +1,11 @@
+// @module-tag slow
+
 import { expect, it, onTestFinished } from 'vitest';
 import { createHeadlessBot } from '../../../bench/grading-bot.ts';
 import type { Outbox } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createGradingTestApp } from '../../support/grading.ts';
 import { platformStarters } from '../../support/platforms.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 import { TestUser } from '../../support/test-app.ts';
 
 async function waitForTextOrButton(user: TestChatUser, expectedText: string): Promise<VisibleMessage> {
@@ -20,7 +21,7 @@ async function submitForm(user: TestChatUser, label: string, fields: Record<stri
   await user.submit(fields);
 }
 
-it.each(sampleSweep(['Slack', 'Discord', 'the web app'], 1))(
+it.each(['Slack', 'Discord', 'the web app'])(
   'quotes a free-text answer, has a peer grade it, then answers and reports an ordering question on %s',
   async (platform) => {
     let outbox: Outbox | undefined;

@@ -1,8 +1,9 @@
+// @module-tag slow
+
 import { PermissionFlagsBits } from 'discord.js';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { startOnAllPlatforms } from '../../support/all-platforms.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 import { type BrowserFixture, createBrowserFixture, createWebTestChat } from '../../support/web-driver.ts';
 
 /** Tests every kind of round in a browser and through the Discord and Slack clients. */
@@ -46,33 +47,30 @@ const kinds = [
 const cases = ['Discord', 'Slack', 'the web app'].flatMap((on) => kinds.map((kind) => ({ on, ...kind })));
 
 // This sample still has every kind and every platform.
-it.each(sampleSweep(cases, kinds.length))(
-  'plays a round of kind $kind on $on',
-  async ({ on, kind, about, ends }) => {
-    const [ana, ben] = [chats[on]!.person('Ana'), chats[on]!.person('Ben')];
-    const [waitForAna, waitForBen] = [await watchNewMessages(ana), await watchNewMessages(ben)];
-    await ana.command(`/round start kind=${kind} about=${about}`);
-    const host = await waitForAna(/Your round has started/);
-    const question = await waitForBen(/Votes are hidden/, 1);
-    if (kind === 'incident') {
-      await ben.choose(question, ['3']);
-      await waitForAna(/That evidence cost one minute/, 1);
-    }
-    await (kind === 'duel' ? ana.choose(question, ['crash.n1']) : ana.press(question, 'A'));
-    expect((await waitForAna(/You voted for/)).private).toBe(true);
-    await (kind === 'duel' ? ben.choose(question, ['isolate.n2.n3']) : ben.press(question, 'B'));
-    await waitForBen(/You voted for/);
-    await ana.press(host, 'Reveal now');
-    const result = await waitForBen(/Standings/, 2);
-    await waitForBen(ends, kind === 'incident' ? 0 : 2);
-    expect(result.images[1]!.alt).toMatch(/Ana.*Ben|Ben.*Ana/);
-    expect(await waitForBen(/Voting is closed/, 1)).toMatchObject({
-      id: question.id,
-      buttons: [],
-      options: [],
-    });
-  },
-);
+it.each(cases)('plays a round of kind $kind on $on', async ({ on, kind, about, ends }) => {
+  const [ana, ben] = [chats[on]!.person('Ana'), chats[on]!.person('Ben')];
+  const [waitForAna, waitForBen] = [await watchNewMessages(ana), await watchNewMessages(ben)];
+  await ana.command(`/round start kind=${kind} about=${about}`);
+  const host = await waitForAna(/Your round has started/);
+  const question = await waitForBen(/Votes are hidden/, 1);
+  if (kind === 'incident') {
+    await ben.choose(question, ['3']);
+    await waitForAna(/That evidence cost one minute/, 1);
+  }
+  await (kind === 'duel' ? ana.choose(question, ['crash.n1']) : ana.press(question, 'A'));
+  expect((await waitForAna(/You voted for/)).private).toBe(true);
+  await (kind === 'duel' ? ben.choose(question, ['isolate.n2.n3']) : ben.press(question, 'B'));
+  await waitForBen(/You voted for/);
+  await ana.press(host, 'Reveal now');
+  const result = await waitForBen(/Standings/, 2);
+  await waitForBen(ends, kind === 'incident' ? 0 : 2);
+  expect(result.images[1]!.alt).toMatch(/Ana.*Ben|Ben.*Ana/);
+  expect(await waitForBen(/Voting is closed/, 1)).toMatchObject({
+    id: question.id,
+    buttons: [],
+    options: [],
+  });
+});
 
 it('names the missing permission when the bot cannot post in a channel', async () => {
   const cy = site.discord.person('Cy');

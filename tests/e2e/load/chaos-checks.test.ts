@@ -14,7 +14,6 @@ import {
 import { daily, exporting, review } from '../../load/flows.ts';
 import { createGuestFlow, GUEST_SETTINGS, submission } from '../../load/judge-flows.ts';
 import { seedAnswerHistory } from '../../load/seed-history.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 const setting: EpisodeOptions = { timeoutMs: 60_000, beforeAct: async () => {}, halfway: async () => {} };
 
@@ -73,43 +72,41 @@ it('the audit of `npm run task -- chaos` accepts tolerated faults and detects ev
     expect(listAuditResults().join('\n')).toMatch(/doubled Ana Slack 0: points on the board/);
   }));
 
-it.runIf(IS_FULL_SWEEP)(
-  'the audit detects lost or duplicated submissions, disputes, drafts and sessions',
-  () =>
-    TestDeployment.run('sqlite', async (deployment) => {
-      const pairs = createUserPairs([deployment.platforms[1]], 2);
-      const flows = [submission, createGuestFlow(deployment)];
-      await deployment.start(1, GUEST_SETTINGS);
-      const episodes = await Promise.all(
-        pairs.map((pair, i) => runEpisode(flows[i]!, { ...pair, isNew: true }, setting, Math.random)),
-      );
-      const listAuditResults = async () => {
-        await Promise.all(pairs.map((pair) => runEpisode(exporting, pair, setting, Math.random)));
-        return auditEpisodes(episodes).map(({ kind, description }) => `${kind} ${description}`);
-      };
-      expect(await listAuditResults()).toEqual([]);
+it('the audit detects lost or duplicated submissions, disputes, drafts and sessions', { tags: 'slow' }, () =>
+  TestDeployment.run('sqlite', async (deployment) => {
+    const pairs = createUserPairs([deployment.platforms[1]], 2);
+    const flows = [submission, createGuestFlow(deployment)];
+    await deployment.start(1, GUEST_SETTINGS);
+    const episodes = await Promise.all(
+      pairs.map((pair, i) => runEpisode(flows[i]!, { ...pair, isNew: true }, setting, Math.random)),
+    );
+    const listAuditResults = async () => {
+      await Promise.all(pairs.map((pair) => runEpisode(exporting, pair, setting, Math.random)));
+      return auditEpisodes(episodes).map(({ kind, description }) => `${kind} ${description}`);
+    };
+    expect(await listAuditResults()).toEqual([]);
 
-      const { world } = deployment.slack;
-      const [solver] = episodes[0]!.people;
-      const verdict = episodes[0]!
-        .listMessages()
-        .find(({ text, only }) => only === solver.id && /Rejected/.test(text))!;
-      world.add(world.messages.find(({ ts }) => ts === verdict.id)!);
-      const file = new Database(deployment.url.slice('file:'.length));
-      file.exec(`update design_submissions set "disputeNote" = null;
+    const { world } = deployment.slack;
+    const [solver] = episodes[0]!.people;
+    const verdict = episodes[0]!
+      .listMessages()
+      .find(({ text, only }) => only === solver.id && /Rejected/.test(text))!;
+    world.add(world.messages.find(({ ts }) => ts === verdict.id)!);
+    const file = new Database(deployment.url.slice('file:'.length));
+    file.exec(`update design_submissions set "disputeNote" = null;
       delete from design_submissions where "isAccepted" = 1;
       update drafts set text = 'An older text';
       delete from guest_sessions`);
-      file.close();
-      expect(await listAuditResults()).toEqual(
-        expect.arrayContaining([
-          'doubled the verdict “Rejected” for Ana Slack 0: 2 for 1',
-          'lost Ana Slack 0: disputes: 0 of 1',
-          'lost Ana Slack 0: designs with the verdict “Accepted”: 0 of 1',
-          'lost Ana Slack 0: the latest draft: 0 of 1',
-          'lost Ana Slack 1: designs from the browser: 0 of 1',
-          'lost Ana Slack 1: browser sessions: 0 of 1',
-        ]),
-      );
-    }),
+    file.close();
+    expect(await listAuditResults()).toEqual(
+      expect.arrayContaining([
+        'doubled the verdict “Rejected” for Ana Slack 0: 2 for 1',
+        'lost Ana Slack 0: disputes: 0 of 1',
+        'lost Ana Slack 0: designs with the verdict “Accepted”: 0 of 1',
+        'lost Ana Slack 0: the latest draft: 0 of 1',
+        'lost Ana Slack 1: designs from the browser: 0 of 1',
+        'lost Ana Slack 1: browser sessions: 0 of 1',
+      ]),
+    );
+  }),
 );

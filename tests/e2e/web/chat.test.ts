@@ -1,14 +1,10 @@
+// @module-tag slow
+
 /** The chat view with the real bot. `tests/e2e/adapters/web.test.ts` covers the client in depth with an echo bot. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { getComposer, sendComposerMessage } from '../../support/web-driver.ts';
-import {
-  auditView,
-  auditViewState,
-  startWorkspace,
-  VIEWPORTS,
-  type Workspace,
-} from '../../support/workspace.ts';
+import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {
@@ -34,7 +30,7 @@ it('welcomes a newcomer, and draws the same run in the theme of each request', a
   const page = await workspace.openPage('Ana', '/chat/@', { colorScheme: 'light' });
   await getComposer(page).fill('/simulate raft ');
   await page.getByRole('option', { name: /leader-crash/ }).waitFor();
-  expect(await auditViewState(page, 'chat-welcome')).toEqual([]);
+  expect(await auditView(page, 'chat-welcome')).toEqual([]);
 
   const command = '/simulate raft preset=leader-crash seed=7';
   await sendComposerMessage(page, command);
@@ -54,7 +50,7 @@ it('opens an interview’s thread on a phone, at an address that survives a relo
   expect(page.url()).toMatch(/\/chat\/general\/[\w-]+$/);
   await page.reload();
   await question.waitFor();
-  expect(await auditViewState(page, 'chat-thread')).toEqual([]);
+  expect(await auditView(page, 'chat-thread')).toEqual([]);
 
   await page.goto('/chat/no-such-channel');
   await page.getByRole('alert').getByText("That channel doesn't exist.").waitFor();

@@ -1,10 +1,11 @@
+// @module-tag slow
+
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
-import { auditView, auditViewState, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import { auditView, borrowWorkspace, type Workspace } from '../../support/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {
-  workspace = await startWorkspace();
+  workspace = await borrowWorkspace();
 });
 afterAll(async () => {
   await workspace.close();
@@ -44,7 +45,7 @@ describe('the course in the web app', () => {
     await section.getByRole('button', { name: 'Reread this section' }).waitFor();
     await section.getByRole('button', { name: 'Run it live' }).click();
     await section.getByRole('slider').first().waitFor();
-    expect.soft(await auditViewState(page, 'lesson-live')).toEqual([]);
+    expect.soft(await auditView(page, 'lesson-live')).toEqual([]);
 
     await page.getByRole('link', { name: 'Learn', exact: true }).click();
     await page.getByRole('heading', { name: 'Continue Raft' }).waitFor();
@@ -61,24 +62,21 @@ describe('the course in the web app', () => {
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Start the quiz' }).click();
     await page.locator('.practice .question-card').scrollIntoViewIfNeeded();
-    expect.soft(await auditViewState(page, 'lesson-practice')).toEqual([]);
+    expect.soft(await auditView(page, 'lesson-practice')).toEqual([]);
     await page.goto('/learn/no-such-lesson');
     expect(await page.getByRole('alert').innerText()).toContain('There is no lesson named no-such-lesson');
   });
 
-  it.runIf(IS_FULL_SWEEP)(
-    'turns up a figure’s traffic with the keyboard, and shows no design text',
-    async () => {
-      const page = await workspace.openPage('Bo', '/learn/load-balancing#least-outstanding-requests');
-      const figure = page.locator('#least-outstanding-requests .lesson-figure');
-      await figure.getByRole('img', { name: /No bottleneck/ }).waitFor();
-      await figure.getByRole('slider', { name: 'Traffic' }).press('End');
-      await figure.getByRole('img', { name: /Bottleneck: web/ }).waitFor();
-      expect(await figure.getByRole('slider').getAttribute('aria-valuetext')).toBe('3x');
-      expect(await figure.textContent()).not.toMatch(/->|: service/);
-      expect.soft(await auditViewState(page, 'lesson-traffic')).toEqual([]);
-    },
-  );
+  it('turns up a figure’s traffic with the keyboard, and shows no design text', async () => {
+    const page = await workspace.openPage('Bo', '/learn/load-balancing#least-outstanding-requests');
+    const figure = page.locator('#least-outstanding-requests .lesson-figure');
+    await figure.getByRole('img', { name: /No bottleneck/ }).waitFor();
+    await figure.getByRole('slider', { name: 'Traffic' }).press('End');
+    await figure.getByRole('img', { name: /Bottleneck: web/ }).waitFor();
+    expect(await figure.getByRole('slider').getAttribute('aria-valuetext')).toBe('3x');
+    expect(await figure.textContent()).not.toMatch(/->|: service/);
+    expect.soft(await auditView(page, 'lesson-traffic')).toEqual([]);
+  });
 
   it('shows markup in a lesson as text', async () => {
     const markup = '<img src=x onerror=alert(1)><script>alert(1)</script> [click](javascript:alert(1))';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { gzipSync } from 'node:zlib';
 import type { Page, Response } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -7,10 +9,8 @@ import { getQuestionKindHandler, loadQuestionBank } from '../../../src/content/q
 import { createLearningService } from '../../../src/features/practice/index.ts';
 import { interceptRequests } from '../../support/browser.ts';
 import { createChatUser, DAY_MS } from '../../support/store.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 import {
   auditView,
-  auditViewState,
   listOffersInView,
   startWorkspace,
   VIEWPORTS,
@@ -65,7 +65,7 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
       /^\/puzzles\/\S+ \/problems\/tutorial-1\S+ \/interviews$/,
     );
     expect(await page.locator('.chart').count()).toBe(0);
-    expect(await auditViewState(page, 'dashboard-new')).toEqual([]);
+    expect(await auditView(page, 'dashboard-new')).toEqual([]);
     await page.getByRole('button', { name: 'Create my plan' }).click();
     await page.getByText('28 days to go').waitFor();
     expect(await page.getByRole('link', { name: /Start$/ }).getAttribute('href')).toMatch(
@@ -87,7 +87,7 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
       .getByRole('region', { name: 'Solved' })
       .getByRole('link', { name: /Payment/ })
       .waitFor();
-    expect(await auditViewState(page, 'dashboard-solved')).toEqual([]);
+    expect(await auditView(page, 'dashboard-solved')).toEqual([]);
     await page.close();
   });
 
@@ -149,7 +149,7 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
     await page.getByLabel('Period').selectOption('all');
     await page.getByRole('img', { name: 'Points by member' }).scrollIntoViewIfNeeded();
     await page.locator('.chart svg text', { hasText: 'Marcus' }).waitFor();
-    expect(await auditViewState(page, 'dashboard-scores')).toEqual([]);
+    expect(await auditView(page, 'dashboard-scores')).toEqual([]);
     await topic.hover();
     await page.getByText('Click to practice').waitFor();
     await topic.click();
@@ -160,7 +160,7 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
   it('asks every kind of question, and resumes after a reload', async () => {
     const page = await workspace.openPage('Quinn', '/quiz');
     await page.getByRole('link', { name: 'Quick quiz' }).waitFor();
-    expect(await auditViewState(page, 'quiz-menu')).toEqual([]);
+    expect(await auditView(page, 'quiz-menu')).toEqual([]);
     const learner = await findLearner(page);
     const questions = ['choice', 'multi', 'order', 'number', 'text'].map(
       (kind) => bank.questions.find((question) => question.kind === kind)!,
@@ -206,7 +206,7 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
 
     await page.getByRole('button', { name: 'Move A down' }).click();
     await page.getByRole('button', { name: 'Move A down from step 2' }).waitFor();
-    expect(await auditViewState(page, 'quiz-order')).toEqual([]);
+    expect(await auditView(page, 'quiz-order')).toEqual([]);
     await click('Check answer');
     await goNext('Question 4 of 5');
 
@@ -219,26 +219,26 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
     await page.getByRole('textbox').fill('I would clarify the requirements first.');
     await click('Check answer');
     await page.getByRole('checkbox').first().check();
-    expect(await auditViewState(page, 'quiz-rubric')).toEqual([]);
+    expect(await auditView(page, 'quiz-rubric')).toEqual([]);
     await click('Grade my answer');
     await goNext('of 5 correct');
-    expect(await auditViewState(page, 'quiz-summary')).toEqual([]);
+    expect(await auditView(page, 'quiz-summary')).toEqual([]);
 
     await openSession('review', [questions[3]!.id]);
     await click('Show answer');
     await page.getByText('How well did you remember it?').waitFor();
     await page.keyboard.press('3');
     await page.getByRole('button', { name: 'Good', pressed: true }).waitFor();
-    expect(await auditViewState(page, 'quiz-flashcard')).toEqual([]);
+    expect(await auditView(page, 'quiz-flashcard')).toEqual([]);
 
     await openSession('quiz', ['gen/raft/raft-after-healing#1']);
     await page.locator('.run-diagram img').waitFor();
-    expect(await auditViewState(page, 'quiz-diagram')).toEqual([]);
+    expect(await auditView(page, 'quiz-diagram')).toEqual([]);
     await click('Report this question');
     await click('Send report');
     await page.getByText('Your report was saved').waitFor();
 
-    for (const [device, viewport] of sampleSweep(Object.entries(VIEWPORTS), 1)) {
+    for (const [device, viewport] of Object.entries(VIEWPORTS)) {
       await page.setViewportSize(viewport);
       await openSession('quiz', ['gen/saga/saga-duplicate-effects#20597']);
       await page.locator('.run-diagram img').waitFor();

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -16,9 +18,8 @@ import { encodeDesignLink } from '../../../web/problems/design-link.ts';
 import { breakOwnDesign } from '../../support/attack-journey.ts';
 import { interceptRequests, launchBrowser } from '../../support/browser.ts';
 import { reviseProblem, writeAndProveProblem } from '../../support/own-problem-journey.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { createVersion1Solution } from '../../support/version-1-solutions.ts';
-import { auditView, auditViewState, listOffersInView, VIEWPORTS } from '../../support/workspace.ts';
+import { auditView, listOffersInView, VIEWPORTS } from '../../support/workspace.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-site-'));
 const site = path.join(folder, 'team/quorum');
@@ -40,7 +41,8 @@ beforeAll(async () => {
       'tools/build-demo.ts',
       '--lesson',
       'raft',
-      ...(IS_FULL_SWEEP ? ['--lesson', 'llm-serving'] : []),
+      '--lesson',
+      'llm-serving',
       '--answer',
       'payments',
       '--repository',
@@ -146,7 +148,7 @@ describe('the static demo', () => {
     expect(problems).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SWEEP)('has every stop of a figure’s traffic slider', async () => {
+  it('has every stop of a figure’s traffic slider', async () => {
     const { page, problems } = await openBrowserPage();
     await page.goto('learn/llm-serving#when-the-gpus-are-full');
     const figure = page.locator('#when-the-gpus-are-full .lesson-figure');
@@ -163,7 +165,7 @@ describe('the static demo', () => {
     expect(problems).toEqual([]);
   });
 
-  it.runIf(IS_FULL_SWEEP).each([
+  it.each([
     ['its worker', /judge-worker-\w+\.js$/],
     ['the problem', /judge-\w+\.js$/],
   ])('gives no verdict if the judge’s download of %s hangs', async (_, urlPattern) => {
@@ -185,48 +187,43 @@ describe('the static demo', () => {
     await page.context().close();
   });
 
-  it.runIf(IS_FULL_SWEEP)(
-    'referees a puzzle with a fix of the visitor’s own, despite moves that are no longer possible',
-    async () => {
-      const { id, title, design, kind } = readPuzzle('shelter-adoption');
-      const { page, problems } = await openBrowserPage();
-      const click = (name: string) => page.getByRole('button', { name }).click();
-      await page.goto('puzzles');
-      const saved = { status: 'started', revision: 2, play: { call: 0, moves: [99], fixes: [] } };
-      await page.evaluate(`localStorage.setItem('progress/puzzles/${id}', '${JSON.stringify(saved)}')`);
-      await page.getByRole('link', { name: title, exact: true }).click();
-      await click('The design is right');
-      await click('Give up');
-      await page.getByText('This is where it goes wrong.').waitFor();
-      await page.reload();
-      await click('Write your own fix');
-      await click('Judge my fix');
-      await page.getByText('It still breaks.').waitFor();
-      expect.soft(await auditViewState(page, 'puzzle-editor')).toEqual([]);
-      await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
-      await page.keyboard.press('Backspace');
-      await page.keyboard.insertText(design.replace(/update .*/, '$& and owner is null else return taken'));
-      await click('Judge my fix');
-      await page.getByRole('heading', { name: kind.name }).waitFor();
-      if (IS_FULL_SWEEP) {
-        await page.goto('problems/tutorial-2-conditions');
-        await breakOwnDesign(page);
-      }
-      expect(problems).toEqual([]);
-      await page.context().close();
-    },
-  );
+  it('referees a puzzle with a fix of the visitor’s own, despite moves that are no longer possible', async () => {
+    const { id, title, design, kind } = readPuzzle('shelter-adoption');
+    const { page, problems } = await openBrowserPage();
+    const click = (name: string) => page.getByRole('button', { name }).click();
+    await page.goto('puzzles');
+    const saved = { status: 'started', revision: 2, play: { call: 0, moves: [99], fixes: [] } };
+    await page.evaluate(`localStorage.setItem('progress/puzzles/${id}', '${JSON.stringify(saved)}')`);
+    await page.getByRole('link', { name: title, exact: true }).click();
+    await click('The design is right');
+    await click('Give up');
+    await page.getByText('This is where it goes wrong.').waitFor();
+    await page.reload();
+    await click('Write your own fix');
+    await click('Judge my fix');
+    await page.getByText('It still breaks.').waitFor();
+    expect.soft(await auditView(page, 'puzzle-editor')).toEqual([]);
+    await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
+    await page.keyboard.press('Backspace');
+    await page.keyboard.insertText(design.replace(/update .*/, '$& and owner is null else return taken'));
+    await click('Judge my fix');
+    await page.getByRole('heading', { name: kind.name }).waitFor();
+    await page.goto('problems/tutorial-2-conditions');
+    await breakOwnDesign(page);
+    expect(problems).toEqual([]);
+    await page.context().close();
+  });
 
   it('keeps and judges a visitor’s own problem in the browser', async () => {
     const { page, problems } = await openBrowserPage();
     await page.goto('problems');
     await writeAndProveProblem(page, { isAudited: false });
-    if (IS_FULL_SWEEP) await reviseProblem(page);
+    await reviseProblem(page);
     expect(problems).toEqual([]);
     await page.context().close();
   });
 
-  it.runIf(IS_FULL_SWEEP)('judges a solution from an earlier judge again, and keeps the result', async () => {
+  it('judges a solution from an earlier judge again, and keeps the result', async () => {
     const { page, problems } = await openBrowserPage();
     await page.goto('problems');
     const key = 'progress/submissions/payments';
@@ -244,53 +241,50 @@ describe('the static demo', () => {
     await page.context().close();
   });
 
-  it.runIf(IS_FULL_SWEEP)(
-    'rejects a design, accepts its repair, and remembers that despite damaged or full storage',
-    async () => {
-      const { page, problems } = await openBrowserPage();
-      const waitForText = (text: string | RegExp) =>
-        page.getByText(text).filter({ visible: true }).first().waitFor();
-      await page.goto('problems');
-      await page.getByRole('link', { name: /^2\. Conditional writes/ }).click();
-      await page.getByRole('button', { name: 'Text', exact: true }).click();
+  it('rejects a design, accepts its repair, and remembers that despite damaged or full storage', async () => {
+    const { page, problems } = await openBrowserPage();
+    const waitForText = (text: string | RegExp) =>
+      page.getByText(text).filter({ visible: true }).first().waitFor();
+    await page.goto('problems');
+    await page.getByRole('link', { name: /^2\. Conditional writes/ }).click();
+    await page.getByRole('button', { name: 'Text', exact: true }).click();
 
-      await submitTutorialDesign(page, 'rejected/1-check-then-write');
-      await waitForText('Rejected by the Races test');
-      await page.getByRole('button', { name: 'Show the steps' }).click();
-      await waitForText('This is where it goes wrong.');
-      await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
-      expect(await page.getByRole('button', { name: /Dispute/ }).count()).toBe(0);
+    await submitTutorialDesign(page, 'rejected/1-check-then-write');
+    await waitForText('Rejected by the Races test');
+    await page.getByRole('button', { name: 'Show the steps' }).click();
+    await waitForText('This is where it goes wrong.');
+    await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
+    expect(await page.getByRole('button', { name: /Dispute/ }).count()).toBe(0);
 
-      await submitTutorialDesign(page, 'accepted/1-insert-decides');
-      await waitForText('The design meets every requirement');
-      await waitForText('The Races test searched');
-      await page.getByRole('tab', { name: 'In English' }).click();
-      await waitForText('When a person asks for a username');
-      await page.getByRole('tab', { name: 'Stress test' }).click();
-      await page.getByRole('button', { name: 'Fit to view' }).click();
-      await page.getByRole('button', { name: 'Kill postgres' }).first().click();
-      await waitForText('no other server has its rows');
-      await page.evaluate(`{
+    await submitTutorialDesign(page, 'accepted/1-insert-decides');
+    await waitForText('The design meets every requirement');
+    await waitForText('The Races test searched');
+    await page.getByRole('tab', { name: 'In English' }).click();
+    await waitForText('When a person asks for a username');
+    await page.getByRole('tab', { name: 'Stress test' }).click();
+    await page.getByRole('button', { name: 'Fit to view' }).click();
+    await page.getByRole('button', { name: 'Kill postgres' }).first().click();
+    await waitForText('no other server has its rows');
+    await page.evaluate(`{
       const key = 'progress/submissions/tutorial-2-conditions';
       localStorage.setItem(key, '[{"verdict":null},' + localStorage.getItem(key).slice(1));
       localStorage.setItem('progress/submissions/payments', '[{');
     }`);
-      await page.reload();
-      await waitForText(/^\s*Solved$/);
-      await waitForText('# The insert decides');
+    await page.reload();
+    await waitForText(/^\s*Solved$/);
+    await waitForText('# The insert decides');
 
-      await page.evaluate(`for (let size = 2 ** 22, i = 0; size >= 1; i++)
+    await page.evaluate(`for (let size = 2 ** 22, i = 0; size >= 1; i++)
       try { localStorage.setItem(i, 'x'.repeat(size)); } catch { size /= 2; }`);
-      await submitTutorialDesign(page, 'rejected/1-check-then-write');
-      await waitForText('storage is full');
-      await waitForText('Rejected by the Races test');
-      await waitForText('This browser can’t store your draft');
+    await submitTutorialDesign(page, 'rejected/1-check-then-write');
+    await waitForText('storage is full');
+    await waitForText('Rejected by the Races test');
+    await waitForText('This browser can’t store your draft');
 
-      await page.goto('problems/payments/answer');
-      await page.getByRole('button', { name: 'Reveal the answer' }).click();
-      await page.getByRole('link', { name: 'Open and change it' }).first().click();
-      await page.getByRole('button', { name: 'Back to my draft' }).waitFor();
-      expect(problems).toEqual([]);
-    },
-  );
+    await page.goto('problems/payments/answer');
+    await page.getByRole('button', { name: 'Reveal the answer' }).click();
+    await page.getByRole('link', { name: 'Open and change it' }).first().click();
+    await page.getByRole('button', { name: 'Back to my draft' }).waitFor();
+    expect(problems).toEqual([]);
+  });
 });

@@ -1,9 +1,10 @@
+// @module-tag slow
+
 /** Solves a tutorial and two problems in a real browser without typing, and edits a design with the keyboard alone. */
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
-import { auditViewOn, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
+import { auditViewOn, borrowWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
 
 /** Someone who has only a mouse. A click, a drag and a choice from a menu each count as one action. */
 class MouseUser {
@@ -54,10 +55,10 @@ class MouseUser {
   }
 }
 
-describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
+describe('designing with menus', () => {
   let workspace: Workspace;
   beforeAll(async () => {
-    workspace = await startWorkspace();
+    workspace = await borrowWorkspace();
   }, 110_000);
   afterAll(() => workspace?.close());
   afterEach(() => expect(workspace.pageErrors.splice(0)).toEqual([]));
@@ -89,7 +90,7 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
   }, 110_000);
 
   it('reaches Accepted on the URL shortener', async () => {
-    const { page, user } = await openProblem('Ana', 'url-shortener');
+    const { page, user } = await openProblem('Gil', 'url-shortener');
     await user.click('Add table', /in dynamodb/, 'Add');
     await user.click('Add table', /in dynamodb/);
     await user.changePart('Add', 'split 8 ways');
@@ -127,7 +128,7 @@ describe.runIf(IS_FULL_SWEEP)('designing with menus', () => {
   }, 240_000);
 
   it('reaches Accepted on Payments, after playing a counterexample', async () => {
-    const { page, user } = await openProblem('Ben', 'payments');
+    const { page, user } = await openProblem('Hal', 'payments');
     await user.click('Add component', /^db: postgres/);
     await user.changePart('Add', '4 vCPUs');
     await user.choose(/^Number after/, '8');

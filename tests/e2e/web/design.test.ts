@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The whiteboard, drafts and imports of a problem's page, and the designs that earlier versions saved. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,12 +10,10 @@ import { openStore } from '../../../src/app/store/index.ts';
 import { BOOKING_DRAWING, createExcalidrawBox, createExcalidrawFile } from '../../support/drawings.ts';
 import { DEADLOCKING_WALLET_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { reviseProblem, writeAndProveProblem } from '../../support/own-problem-journey.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { createVersion1Solution } from '../../support/version-1-solutions.ts';
 import {
   auditView,
   auditViewOn,
-  auditViewState,
   startWorkspace,
   VIEWPORTS,
   type Workspace,
@@ -71,20 +71,17 @@ async function writeText(page: Page, text: string): Promise<void> {
   await pollText(page).toBe(text);
 }
 
-it.runIf(IS_FULL_SWEEP)(
-  'reads the design in the editor back, and highlights the line of a sentence',
-  async () => {
-    const page = await openProblem('Rae');
-    await page.getByRole('tab', { name: 'In English' }).click();
-    await writeText(page, 'nonsense');
-    await page.getByText('Fix the marked mistakes to read').waitFor();
-    await writeText(page, RIGHT_DESIGN);
-    await click(page, /it sends a message to/);
-    expect(await page.locator('.cm-highlightedLine').textContent()).toBe('  send to charges');
-    expect(await auditViewOn('desktop', page, 'readback')).toEqual([]);
-    await page.context().close();
-  },
-);
+it('reads the design in the editor back, and highlights the line of a sentence', async () => {
+  const page = await openProblem('Rae');
+  await page.getByRole('tab', { name: 'In English' }).click();
+  await writeText(page, 'nonsense');
+  await page.getByText('Fix the marked mistakes to read').waitFor();
+  await writeText(page, RIGHT_DESIGN);
+  await click(page, /it sends a message to/);
+  expect(await page.locator('.cm-highlightedLine').textContent()).toBe('  send to charges');
+  expect(await auditViewOn('desktop', page, 'readback')).toEqual([]);
+  await page.context().close();
+});
 
 it('saves, submits once and leaves the editor with the keyboard', async () => {
   const page = await openProblem('Kit');
@@ -121,14 +118,14 @@ it('saves, submits once and leaves the editor with the keyboard', async () => {
   await page.context().close();
 });
 
-it.runIf(IS_FULL_SWEEP)('takes a user’s own problem from an empty editor to its audit', async () => {
+it('takes a user’s own problem from an empty editor to its audit', async () => {
   const page = await workspace.openPage('Uma', '/problems');
   await writeAndProveProblem(page, { isAudited: true });
   await reviseProblem(page);
   await page.context().close();
 });
 
-it.runIf(IS_FULL_SWEEP)('stress-tests the design in the editor', async () => {
+it('stress-tests the design in the editor', async () => {
   const page = await openProblem('Sam');
   await page.getByRole('tab', { name: 'Stress test' }).click();
   await page.getByRole('alert').getByText('passes the Paths test').waitFor();
@@ -176,7 +173,7 @@ it('keeps a box where it was dragged, across an edit and a reload', async () => 
   await page.context().close();
 });
 
-it.runIf(IS_FULL_SWEEP)('imports a drawing from a file or the clipboard once it is confirmed', async () => {
+it('imports a drawing from a file or the clipboard once it is confirmed', async () => {
   const page = await openProblem('Di');
   const upload = (name: string, buffer: Buffer) =>
     page.getByLabel('Mermaid file').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
@@ -209,7 +206,7 @@ it.runIf(IS_FULL_SWEEP)('imports a drawing from a file or the clipboard once it 
   await page.context().close();
 });
 
-it.runIf(IS_FULL_SWEEP)('explains a dropped or pasted file that is unfit, and keeps the design', async () => {
+it('explains a dropped or pasted file that is unfit, and keeps the design', async () => {
   const page = await openProblem('Dot');
   /** `content` is an expression, which the page evaluates. */
   const createTransfer = (content: string) =>
@@ -235,49 +232,46 @@ it.runIf(IS_FULL_SWEEP)('explains a dropped or pasted file that is unfit, and ke
   await page.context().close();
 });
 
-it.runIf(IS_FULL_SWEEP)(
-  'answers an old link with its replacement, and shows markup as text in what was saved there',
-  async () => {
-    const page = await workspace.openPage('Cy', '/designs/ticket-sales:working', {
-      viewport: VIEWPORTS.phone,
+it('answers an old link with its replacement, and shows markup as text in what was saved there', async () => {
+  const page = await workspace.openPage('Cy', '/designs/ticket-sales:working', {
+    viewport: VIEWPORTS.phone,
+  });
+  await page.getByText('No design is saved under this link.').waitFor();
+  await page.getByRole('link', { name: 'the problems' }).click();
+  await page.getByRole('heading', { name: 'System design problems' }).waitFor();
+
+  const markup = '<img src=x onerror=alert(1)>: service # <script>alert(1)</script>';
+  const saveDraft = (name: string, version: string, content: object) =>
+    page.request.post('/api/call/settings/save-draft', {
+      data: { id: `request-${version}`, input: { name, version, replaces: [], ...content } },
     });
-    await page.getByText('No design is saved under this link.').waitFor();
-    await page.getByRole('link', { name: 'the problems' }).click();
-    await page.getByRole('heading', { name: 'System design problems' }).waitFor();
+  const notes = [{ id: 'note', text: 'Ask about\npeaks', x: 0, y: 0 }];
+  await saveDraft('design/scratch', 'first', { text: markup, whiteboard: { positions: [], notes } });
+  await saveDraft('problem/payments', 'laptop', { text: 'On the laptop' });
+  await saveDraft('problem/payments', 'desktop', { text: 'On the desktop' });
+  const { me } = await (await page.request.get('/api/start')).json();
+  const store = await openStore(DATABASE_URL);
+  const learner = await store.learners.find({ platform: 'page', workspaceId: 'page', id: me.id });
+  const id = await store.designs.save({ text: 'Shop\nusers -> shop', seed: 1, faults: [] }, learner!.id, 1);
+  await store.close();
+  await page.evaluate(`localStorage.setItem('draft/${me.id}/design/saved/${id}', 'Only in this browser')`);
 
-    const markup = '<img src=x onerror=alert(1)>: service # <script>alert(1)</script>';
-    const saveDraft = (name: string, version: string, content: object) =>
-      page.request.post('/api/call/settings/save-draft', {
-        data: { id: `request-${version}`, input: { name, version, replaces: [], ...content } },
-      });
-    const notes = [{ id: 'note', text: 'Ask about\npeaks', x: 0, y: 0 }];
-    await saveDraft('design/scratch', 'first', { text: markup, whiteboard: { positions: [], notes } });
-    await saveDraft('problem/payments', 'laptop', { text: 'On the laptop' });
-    await saveDraft('problem/payments', 'desktop', { text: 'On the desktop' });
-    const { me } = await (await page.request.get('/api/start')).json();
-    const store = await openStore(DATABASE_URL);
-    const learner = await store.learners.find({ platform: 'page', workspaceId: 'page', id: me.id });
-    const id = await store.designs.save({ text: 'Shop\nusers -> shop', seed: 1, faults: [] }, learner!.id, 1);
-    await store.close();
-    await page.evaluate(`localStorage.setItem('draft/${me.id}/design/saved/${id}', 'Only in this browser')`);
+  await page.reload();
+  await page.getByRole('link', { name: 'Your saved designs' }).click();
+  await page.getByText(markup).waitFor();
+  expect(await page.locator('main :is(img[src=x], script, [contenteditable], textarea)').count()).toBe(0);
+  const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Download')]);
+  expect(readFileSync(await download.path(), 'utf8')).toBe(`${markup}\n# Note: Ask about\n# peaks\n`);
+  await page.getByRole('link', { name: `Your changes to ${id}` }).waitFor();
+  await page.getByRole('link', { name: 'Shop' }).click();
+  for (const text of ['users -> shop', 'Only in this browser']) await page.getByText(text).waitFor();
+  expect(await auditView(page, 'saved-designs')).toEqual([]);
 
-    await page.reload();
-    await page.getByRole('link', { name: 'Your saved designs' }).click();
-    await page.getByText(markup).waitFor();
-    expect(await page.locator('main :is(img[src=x], script, [contenteditable], textarea)').count()).toBe(0);
-    const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Download')]);
-    expect(readFileSync(await download.path(), 'utf8')).toBe(`${markup}\n# Note: Ask about\n# peaks\n`);
-    await page.getByRole('link', { name: `Your changes to ${id}` }).waitFor();
-    await page.getByRole('link', { name: 'Shop' }).click();
-    for (const text of ['users -> shop', 'Only in this browser']) await page.getByText(text).waitFor();
-    expect(await auditView(page, 'saved-designs')).toEqual([]);
-
-    await page.goto(PROBLEM_PATH);
-    await page.getByRole('link', { name: 'Read or download it' }).click();
-    for (const text of ['On the laptop', 'On the desktop']) await page.getByText(text).waitFor();
-    await page.context().close();
-  },
-);
+  await page.goto(PROBLEM_PATH);
+  await page.getByRole('link', { name: 'Read or download it' }).click();
+  for (const text of ['On the laptop', 'On the desktop']) await page.getByText(text).waitFor();
+  await page.context().close();
+});
 
 it('shows how a solution from an earlier judge fails, until another design passes', async () => {
   const page = await workspace.openPage('Vi', '/problems');
@@ -337,7 +331,7 @@ it('does not draw a design that is large enough to freeze the page', async () =>
   await page.context().close();
 });
 
-it.runIf(IS_FULL_SWEEP)('works as a whiteboard from the keyboard, and exports markup as text', async () => {
+it('works as a whiteboard from the keyboard, and exports markup as text', async () => {
   const page = await openProblem('Gil');
   await writeText(page, DESIGN);
   const { keyboard } = page;
@@ -386,69 +380,63 @@ it.runIf(IS_FULL_SWEEP)('works as a whiteboard from the keyboard, and exports ma
   await page.context().close();
 });
 
-it.runIf(IS_FULL_SWEEP)(
-  'shares a draft among tabs and browsers, and keeps both versions after a conflict',
-  async () => {
-    const laptop = await openProblem('Hal');
-    const secondTab = await laptop.context().newPage();
-    await secondTab.goto(PROBLEM_PATH);
-    await writeText(secondTab, `${DESIGN}\n# Second tab`);
-    await pollText(laptop).toContain('# Second tab');
-    await writeText(laptop, DESIGN);
-    await pollText(secondTab).toBe(DESIGN);
-    await secondTab.close();
-    await click(laptop, 'Add a note');
-    await laptop.getByLabel('Note text').fill('Ask about peaks');
-    await waitForSave(laptop);
-    expect(await laptop.getByRole('alert').count()).toBe(0);
+it('shares a draft among tabs and browsers, and keeps both versions after a conflict', async () => {
+  const laptop = await openProblem('Hal');
+  const secondTab = await laptop.context().newPage();
+  await secondTab.goto(PROBLEM_PATH);
+  await writeText(secondTab, `${DESIGN}\n# Second tab`);
+  await pollText(laptop).toContain('# Second tab');
+  await writeText(laptop, DESIGN);
+  await pollText(secondTab).toBe(DESIGN);
+  await secondTab.close();
+  await click(laptop, 'Add a note');
+  await laptop.getByLabel('Note text').fill('Ask about peaks');
+  await waitForSave(laptop);
+  expect(await laptop.getByRole('alert').count()).toBe(0);
 
-    const cookies = await laptop.context().cookies();
-    const desktop = await openProblem('Hal', { storageState: { cookies, origins: [] } });
-    await desktop.getByRole('group', { name: 'Note: Ask about peaks' }).waitFor();
-    await pollText(desktop).toBe(DESIGN);
-    expect(await readPosition(desktop, 'db')).toBe(await readPosition(laptop, 'db'));
+  const cookies = await laptop.context().cookies();
+  const desktop = await openProblem('Hal', { storageState: { cookies, origins: [] } });
+  await desktop.getByRole('group', { name: 'Note: Ask about peaks' }).waitFor();
+  await pollText(desktop).toBe(DESIGN);
+  expect(await readPosition(desktop, 'db')).toBe(await readPosition(laptop, 'db'));
 
-    await laptop.context().setOffline(true);
-    await writeText(laptop, `${DESIGN}\n# On the train`);
-    await laptop.getByText('Saved in this browser only').waitFor();
-    await writeText(desktop, `${DESIGN}\n# At the desk`);
-    await waitForSave(desktop);
-    await laptop.context().setOffline(false);
-    await laptop.getByRole('alert').getByText('both versions are kept').waitFor();
-    expect(await auditViewState(laptop, 'draft-conflict')).toEqual([]);
-    for (const comment of ['# At the desk', '# On the train']) {
-      await click(laptop, 'Switch to it');
-      await pollText(laptop).toContain(comment);
-    }
-    await click(laptop, 'Delete it');
-    await click(laptop, 'Delete version');
-    await laptop.getByRole('alert').waitFor({ state: 'detached' });
-    await desktop.reload();
-    await pollText(desktop).toContain('# On the train');
-    await Promise.all([laptop, desktop].map((one) => one.context().close()));
-  },
-);
+  await laptop.context().setOffline(true);
+  await writeText(laptop, `${DESIGN}\n# On the train`);
+  await laptop.getByText('Saved in this browser only').waitFor();
+  await writeText(desktop, `${DESIGN}\n# At the desk`);
+  await waitForSave(desktop);
+  await laptop.context().setOffline(false);
+  await laptop.getByRole('alert').getByText('both versions are kept').waitFor();
+  expect(await auditView(laptop, 'draft-conflict')).toEqual([]);
+  for (const comment of ['# At the desk', '# On the train']) {
+    await click(laptop, 'Switch to it');
+    await pollText(laptop).toContain(comment);
+  }
+  await click(laptop, 'Delete it');
+  await click(laptop, 'Delete version');
+  await laptop.getByRole('alert').waitFor({ state: 'detached' });
+  await desktop.reload();
+  await pollText(desktop).toContain('# On the train');
+  await Promise.all([laptop, desktop].map((one) => one.context().close()));
+});
 
-it.runIf(IS_FULL_SWEEP)(
-  'duplicates, deletes and restores a component on a problem’s whiteboard',
-  async () => {
-    const page = await openProblem('Ida');
-    await writeText(page, 'db: postgres, 16 vCPUs');
-    await findNode(page, 'db').click();
-    await page.keyboard.press('Control+d');
-    await pollText(page).toBe('db: postgres, 16 vCPUs\ndb2: postgres, 16 vCPUs');
-    await findNode(page, 'db').click();
-    // The editor groups changes that are less than half a second apart into one step.
-    await page.waitForTimeout(600);
-    await page.keyboard.press('Delete');
-    await pollText(page).toBe('db2: postgres, 16 vCPUs');
-    await page.keyboard.press('Control+z');
-    await findNode(page, 'db').waitFor();
-    await page.context().close();
-  },
-);
+it('duplicates, deletes and restores a component on a problem’s whiteboard', async () => {
+  const page = await openProblem('Ida');
+  await writeText(page, 'db: postgres, 16 vCPUs');
+  await findNode(page, 'db').click();
+  await page.keyboard.press('Control+d');
+  await pollText(page).toBe('db: postgres, 16 vCPUs\ndb2: postgres, 16 vCPUs');
+  await findNode(page, 'db').click();
+  // The editor groups changes that are less than half a second apart into one step.
+  await page.waitForTimeout(600);
+  await page.keyboard.press('Delete');
+  await pollText(page).toBe('db2: postgres, 16 vCPUs');
+  await page.keyboard.press('Control+z');
+  await findNode(page, 'db').waitFor();
+  await page.context().close();
+});
 
-it.runIf(IS_FULL_SWEEP)('shows the bounds and the deadlock of an accepted design on a phone', async () => {
+it('shows the bounds and the deadlock of an accepted design on a phone', async () => {
   const page = await workspace.openPage('Wim', '/problems/digital-wallet?tab=design', {
     viewport: VIEWPORTS.phone,
   });

@@ -1,14 +1,15 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { chooseVariantIndex, DESIGN_VARIANTS } from '../../../src/features/exam/design/variants.ts';
 import { solveVariant } from '../../support/design-exam.ts';
 import { qualifyForCertificate } from '../../support/exam.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { auditView, startWorkspace } from '../../support/workspace.ts';
 
 const FIRST_LEARNER_ID = 1;
 
-describe.runIf(IS_FULL_SWEEP)('the exam page', () => {
+describe('the exam page', () => {
   it('grades a design, and issues and revokes a certificate, without chat', async ({ onTestFinished }) => {
     const workspace = await startWorkspace();
     const store = await openStore(workspace.server.env.DATABASE_URL!);

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { interceptRequests, WEB_CLIENT_FOLDER } from '../../support/browser.ts';
@@ -7,7 +9,7 @@ import {
   type GradingTestApp,
 } from '../../support/grading.ts';
 import { startTestWebApp } from '../../support/web-server.ts';
-import { auditView, auditViewState, startWorkspaceBrowser, VIEWPORTS } from '../../support/workspace.ts';
+import { auditView, startWorkspaceBrowser, VIEWPORTS } from '../../support/workspace.ts';
 
 const FEW_SEEDS = 12;
 
@@ -31,7 +33,7 @@ beforeAll(async () => {
   page.context().setDefaultTimeout(300_000);
 });
 afterAll(async () => {
-  await workspace.browser.close();
+  await workspace.close();
   await server.close();
   await app.close();
 });
@@ -105,7 +107,7 @@ it('sizes the editor on a phone, where its panes are hidden at first', async () 
   await phone.getByRole('tab', { name: 'Code' }).click();
   const divider = phone.getByRole('separator', { name: 'Editor height' });
   await expect.poll(async () => Number(await divider.getAttribute('aria-valuenow'))).toBeCloseTo(80);
-  expect(await auditViewState(phone, 'exercise-editor')).toEqual([]);
+  expect(await auditView(phone, 'exercise-editor')).toEqual([]);
   await phone.context().close();
 });
 
@@ -115,7 +117,7 @@ it('marks an error on its line, and refuses oversized code without cutting it', 
   expect(await page.locator('.cm-lintRange-error').first().textContent()).toContain('missing');
   await openTab('Output');
   await getOutput().getByText('about to fail').waitFor();
-  expect(await auditViewState(page, 'exercise-error')).toEqual([]);
+  expect(await auditView(page, 'exercise-error')).toEqual([]);
 
   await page.evaluate(`
     const key = Object.keys(localStorage).find((key) => key.endsWith('/typescript'));

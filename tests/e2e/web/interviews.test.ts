@@ -1,17 +1,12 @@
+// @module-tag slow
+
 /** Uses the problem pages and the interview room in a real browser. */
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { interceptRequests } from '../../support/browser.ts';
 import { getRequirement } from '../../support/interviews.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
-import {
-  auditView,
-  auditViewState,
-  chooseCompletion,
-  startWorkspace,
-  type Workspace,
-} from '../../support/workspace.ts';
+import { auditView, chooseCompletion, startWorkspace, type Workspace } from '../../support/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {
@@ -60,7 +55,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   expect(await auditView(page, 'problems')).toEqual([]);
   await page.getByRole('link', { name: /^1\. / }).click();
   await page.getByRole('region', { name: 'Design menus' }).waitFor();
-  expect(await auditViewState(page, 'tutorial')).toEqual([]);
+  expect(await auditView(page, 'tutorial')).toEqual([]);
   await page.goBack();
 
   // A draft from before the problem had a judge can still be read.
@@ -97,7 +92,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   expect(await getEditor(page).innerText()).toContain(
     'on buy:\n  insert into payments (:purchase_id)\n  upsert',
   );
-  expect(await auditViewState(page, 'problem-mistakes')).toEqual([]);
+  expect(await auditView(page, 'problem-mistakes')).toEqual([]);
 
   await replaceDesign(page, readListedDesign('rejected/3-save-then-send'));
   await page.keyboard.press('ControlOrMeta+Enter');
@@ -130,18 +125,18 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await getButton(page, 'Submit').click();
   await page.getByRole('heading', { name: 'Accepted', exact: true }).waitFor();
   expect(await getPanel(page, 'Verdict').innerText()).toMatch(/Cost: \$.*Headroom: .*Out of scope: /s);
-  expect(await auditViewState(page, 'problem-accepted')).toEqual([]);
+  expect(await auditView(page, 'problem-accepted')).toEqual([]);
 
   await getButton(page, 'See accepted designs').click();
   await page.getByRole('button', { name: /^Queue the purchase/ }).click();
   await getDiagramNode(page, 'purchases').waitFor();
-  expect(await auditViewState(page, 'problem-answer')).toEqual([]);
+  expect(await auditView(page, 'problem-answer')).toEqual([]);
   await openTab(page, 'Submissions');
   const submissions = page.getByRole('list', { name: 'Submissions' }).getByRole('button');
   expect(await submissions.count()).toBe(3);
   await submissions.nth(1).click();
   await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
-  expect(await auditViewState(page, 'problem-submissions')).toEqual([]);
+  expect(await auditView(page, 'problem-submissions')).toEqual([]);
   await getButton(page, 'Back to my draft').click();
 
   // The follow-up starts from the accepted design.
@@ -150,14 +145,14 @@ it('solves a problem from its starter through two rejections, and keeps the text
   expect(await page.getByText('Clocks differ').count()).toBe(0);
   await getButton(page, 'Show details').click();
   await waitForText(page, 'Clocks differ');
-  expect(await auditViewState(page, 'problem-follow-up')).toEqual([]);
+  expect(await auditView(page, 'problem-follow-up')).toEqual([]);
   expect(await getEditor(page).innerText()).toContain('on change in payments');
   await getButton(page, 'Submit').click();
   await waitForText(page, 'Nothing handles');
   await replaceDesign(page, readListedDesign('follow-up/1-refund-from-both-sides'));
   await getButton(page, 'Submit').click();
   await page.getByRole('link', { name: 'Choose another problem' }).waitFor();
-  expect(await auditViewState(page, 'problem-follow-up-accepted')).toEqual([]);
+  expect(await auditView(page, 'problem-follow-up-accepted')).toEqual([]);
   await page.goto('/problems?status=solved');
   await page
     .getByRole('row', { name: /Solved/ })
@@ -177,7 +172,7 @@ it('solves a tutorial with help, starts over, and goes on to the next one', asyn
   await page.getByRole('heading', { name: 'Accepted', exact: true }).waitFor();
   await openTab(page, 'Problem');
   await getPanel(page, 'Problem').getByText('Solved with help', { exact: true }).waitFor();
-  expect(await auditViewState(page, 'tutorial-solved-with-help')).toEqual([]);
+  expect(await auditView(page, 'tutorial-solved-with-help')).toEqual([]);
 
   await getButton(page, 'Start over').click();
   await getButton(page, 'Replace my design').click();
@@ -188,47 +183,39 @@ it('solves a tutorial with help, starts over, and goes on to the next one', asyn
   await page.context().close();
 }, 120_000);
 
-it.runIf(IS_FULL_SWEEP)(
-  'reads a model answer, and changes one of its rejected options',
-  async () => {
-    const page = await openWithTextEditor('Uma', '/problems/payments');
-    await page.goto('/problems/payments/answer');
-    await getButton(page, 'Reveal the answer').click();
-    const option = page.locator('.judged-option', { hasText: 'Rejected by the Races test' }).first();
-    await option.getByText('The design and its counterexample').click();
-    await expect.poll(() => page.locator('[aria-busy="true"]').count(), { timeout: 60_000 }).toBe(0);
-    expect(await page.locator('figure img').count()).toBeGreaterThan(1);
-    expect(await auditView(page, 'model-answer')).toEqual([]);
+it('reads a model answer, and changes one of its rejected options', async () => {
+  const page = await openWithTextEditor('Uma', '/problems/payments');
+  await page.goto('/problems/payments/answer');
+  await getButton(page, 'Reveal the answer').click();
+  const option = page.locator('.judged-option', { hasText: 'Rejected by the Races test' }).first();
+  await option.getByText('The design and its counterexample').click();
+  await expect.poll(() => page.locator('[aria-busy="true"]').count(), { timeout: 60_000 }).toBe(0);
+  expect(await page.locator('figure img').count()).toBeGreaterThan(1);
+  expect(await auditView(page, 'model-answer')).toEqual([]);
 
-    const title = await option.locator('strong').innerText();
-    await option.getByRole('link', { name: 'Open and change it' }).click();
-    await page.getByRole('heading', { name: 'Rejected by the Races test' }).waitFor();
-    await getButton(page, 'Edit a copy').click();
-    await getButton(page, 'Replace my draft').click();
-    await expect.poll(() => getEditor(page).innerText()).toContain(title);
-    await page.reload();
-    await getButton(page, 'Submit').waitFor();
-    await page.context().close();
-  },
-  120_000,
-);
+  const title = await option.locator('strong').innerText();
+  await option.getByRole('link', { name: 'Open and change it' }).click();
+  await page.getByRole('heading', { name: 'Rejected by the Races test' }).waitFor();
+  await getButton(page, 'Edit a copy').click();
+  await getButton(page, 'Replace my draft').click();
+  await expect.poll(() => getEditor(page).innerText()).toContain(title);
+  await page.reload();
+  await getButton(page, 'Submit').waitFor();
+  await page.context().close();
+}, 120_000);
 
-it.runIf(IS_FULL_SWEEP)(
-  'says that a problem whose sizes fit is not judged, and links to other practice',
-  async () => {
-    const page = await openWithTextEditor('Ida', '/problems/recommendations');
-    await replaceDesign(
-      page,
-      readFileSync('content/problems/recommendations/sized/1-two-stages.design', 'utf8'),
-    );
-    await getButton(page, 'Submit').click();
-    await waitForText(page, 'The sizes fit.');
-    await getPanel(page, 'Verdict').locator('a[href*="/learn/"], a[href*="/exercises/"]').waitFor();
-    expect(await auditViewState(page, 'problem-sizing-only')).toEqual([]);
-    await page.context().close();
-  },
-  120_000,
-);
+it('says that a problem whose sizes fit is not judged, and links to other practice', async () => {
+  const page = await openWithTextEditor('Ida', '/problems/recommendations');
+  await replaceDesign(
+    page,
+    readFileSync('content/problems/recommendations/sized/1-two-stages.design', 'utf8'),
+  );
+  await getButton(page, 'Submit').click();
+  await waitForText(page, 'The sizes fit.');
+  await getPanel(page, 'Verdict').locator('a[href*="/learn/"], a[href*="/exercises/"]').waitFor();
+  expect(await auditView(page, 'problem-sizing-only')).toEqual([]);
+  await page.context().close();
+}, 120_000);
 
 it('goes from a problem to a solo interview, submits a design and survives a reload', async () => {
   const page = await workspace.openPage('Ana', `/problems/${PROBLEM_ID}?tab=answer`);
@@ -271,7 +258,7 @@ it('goes from a problem to a solo interview, submits a design and survives a rel
     .getByRole('img', { name: /^Sequence diagram/ })
     .waitFor();
   await page.getByRole('log').getByText('Rejected by the Races test').waitFor();
-  expect(await auditViewState(page, 'solo-room-verdict')).toEqual([]);
+  expect(await auditView(page, 'solo-room-verdict')).toEqual([]);
 
   await getButton(page, 'Pause').click();
   const clock = page.getByRole('timer').filter({ hasText: 'Paused' });
@@ -290,67 +277,57 @@ it('goes from a problem to a solo interview, submits a design and survives a rel
   await page.context().close();
 }, 240_000);
 
-it.runIf(IS_FULL_SWEEP)(
-  'shows the design live in a pair interview, and the guide only to the interviewer',
-  async () => {
-    const candidate = await workspace.openPage('Ben', `/interviews?problem=${PROBLEM_ID}`);
-    await candidate.getByRole('radio', { name: 'Pair' }).check();
-    await getButton(candidate, 'Start interview').click();
-    await candidate.getByRole('timer').getByText('Waiting for interviewers').waitFor();
+it('shows the design live in a pair interview, and the guide only to the interviewer', async () => {
+  const candidate = await workspace.openPage('Ben', `/interviews?problem=${PROBLEM_ID}`);
+  await candidate.getByRole('radio', { name: 'Pair' }).check();
+  await getButton(candidate, 'Start interview').click();
+  await candidate.getByRole('timer').getByText('Waiting for interviewers').waitFor();
 
-    const interviewer = await workspace.openPage('Cem', '/interviews');
-    await waitForText(interviewer, 'Ben is the candidate');
-    expect(await auditView(interviewer, 'interviews')).toEqual([]);
-    await interviewer.getByRole('link', { name: 'Ben is the candidate' }).click();
-    await getButton(interviewer, 'Join as interviewer').click();
-    await waitForText(interviewer, requirement.answer);
-    expect(await candidate.getByText(requirement.answer).count()).toBe(0);
-    for (const stage of ['Capacity estimation', 'API', 'Data model', 'High-level design']) {
-      await getButton(interviewer, 'Next section').click();
-      await interviewer.locator('[aria-current=step]', { hasText: stage }).waitFor();
-      await interviewer.getByRole('log').getByText(stage, { exact: true }).first().waitFor();
-    }
-    // The candidate's page learns of the brief at its next poll, and then replaces the whiteboard along with its focus.
-    await candidate.locator('[aria-current=step]', { hasText: 'High-level design' }).waitFor();
-    await getButton(candidate, 'Add a note').click();
-    await candidate.keyboard.insertText('Ask about refunds');
-    await getButton(candidate, 'Text').click();
-    await appendToDesign(candidate, 'receipts: queue');
-    await getEditor(interviewer).getByText('receipts: queue').waitFor();
-    await getDiagramNode(interviewer, 'Ask about refunds').waitFor();
-    expect(await auditViewState(interviewer, 'pair-room')).toEqual([]);
+  const interviewer = await workspace.openPage('Cem', '/interviews');
+  await waitForText(interviewer, 'Ben is the candidate');
+  expect(await auditView(interviewer, 'interviews')).toEqual([]);
+  await interviewer.getByRole('link', { name: 'Ben is the candidate' }).click();
+  await getButton(interviewer, 'Join as interviewer').click();
+  await waitForText(interviewer, requirement.answer);
+  expect(await candidate.getByText(requirement.answer).count()).toBe(0);
+  for (const stage of ['Capacity estimation', 'API', 'Data model', 'High-level design']) {
+    await getButton(interviewer, 'Next section').click();
+    await interviewer.locator('[aria-current=step]', { hasText: stage }).waitFor();
+    await interviewer.getByRole('log').getByText(stage, { exact: true }).first().waitFor();
+  }
+  // The candidate's page learns of the brief at its next poll, and then replaces the whiteboard along with its focus.
+  await candidate.locator('[aria-current=step]', { hasText: 'High-level design' }).waitFor();
+  await getButton(candidate, 'Add a note').click();
+  await candidate.keyboard.insertText('Ask about refunds');
+  await getButton(candidate, 'Text').click();
+  await appendToDesign(candidate, 'receipts: queue');
+  await getEditor(interviewer).getByText('receipts: queue').waitFor();
+  await getDiagramNode(interviewer, 'Ask about refunds').waitFor();
+  expect(await auditView(interviewer, 'pair-room')).toEqual([]);
 
-    // An edit made offline meets one from another browser. Both are kept, and the candidate chooses.
-    const otherBrowser = await workspace.browser.newContext({
-      storageState: await candidate.context().storageState(),
-    });
-    const stopBlocking = await interceptRequests(candidate, '**/settings/save-draft', (route) =>
-      route.abort(),
-    );
-    const elsewhere = await otherBrowser.newPage();
-    await elsewhere.goto(candidate.url());
-    await appendToDesign(candidate, 'mine: s3');
-    await appendToDesign(elsewhere, 'theirs: s3');
-    await getEditor(interviewer).getByText('theirs').waitFor();
-    stopBlocking();
-    await candidate.evaluate(`dispatchEvent(new Event('online'))`);
-    await getEditor(interviewer).getByText('mine').waitFor();
-    await getButton(candidate, 'Switch to it').click();
-    await getEditor(candidate).getByText('theirs').waitFor();
-  },
-  240_000,
-);
+  // An edit made offline meets one from another browser. Both are kept, and the candidate chooses.
+  const otherBrowser = await workspace.browser.newContext({
+    storageState: await candidate.context().storageState(),
+  });
+  const stopBlocking = await interceptRequests(candidate, '**/settings/save-draft', (route) => route.abort());
+  const elsewhere = await otherBrowser.newPage();
+  await elsewhere.goto(candidate.url());
+  await appendToDesign(candidate, 'mine: s3');
+  await appendToDesign(elsewhere, 'theirs: s3');
+  await getEditor(interviewer).getByText('theirs').waitFor();
+  stopBlocking();
+  await candidate.evaluate(`dispatchEvent(new Event('online'))`);
+  await getEditor(interviewer).getByText('mine').waitFor();
+  await getButton(candidate, 'Switch to it').click();
+  await getEditor(candidate).getByText('theirs').waitFor();
+}, 240_000);
 
-it.runIf(IS_FULL_SWEEP)(
-  'links from a behavioral round in chat to its room',
-  async () => {
-    const page = await workspace.openPage('Dev', '/chat');
-    await page.locator('textarea').fill('/mock start format=behavioral level=4 ');
-    await page.getByRole('button', { name: 'Send' }).click();
-    await page.getByRole('link', { name: 'Open room' }).click();
-    await page.getByRole('list', { name: 'Sections' }).waitFor();
-    await waitForText(page, 'Story 1 of 3');
-    expect(await auditViewState(page, 'behavioral-room')).toEqual([]);
-  },
-  120_000,
-);
+it('links from a behavioral round in chat to its room', async () => {
+  const page = await workspace.openPage('Dev', '/chat');
+  await page.locator('textarea').fill('/mock start format=behavioral level=4 ');
+  await page.getByRole('button', { name: 'Send' }).click();
+  await page.getByRole('link', { name: 'Open room' }).click();
+  await page.getByRole('list', { name: 'Sections' }).waitFor();
+  await waitForText(page, 'Story 1 of 3');
+  expect(await auditView(page, 'behavioral-room')).toEqual([]);
+}, 120_000);

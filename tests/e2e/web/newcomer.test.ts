@@ -1,12 +1,13 @@
+// @module-tag slow
+
 /** One person, alone on a new installation, goes from the placement quiz to the exam without typing a command. */
 import { describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { EXAM_RULES } from '../../../src/features/exam/item-selection.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { getComposer } from '../../support/web-driver.ts';
 import { auditView, startWorkspace } from '../../support/workspace.ts';
 
-describe.runIf(IS_FULL_SWEEP)('a newcomer', () => {
+describe('a newcomer', () => {
   it('takes the placement quiz, sees the whole plan, and resumes an exam until its time runs out', async ({
     onTestFinished,
   }) => {

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Plays a design review puzzle, and attacks a rejected submission, in a real browser. */
 import { globSync, readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
@@ -5,9 +7,9 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { readPuzzle } from '../../../src/content/puzzles.ts';
 import { breakOwnDesign } from '../../support/attack-journey.ts';
 import {
+  auditView,
   auditViewOn,
-  auditViewState,
-  startWorkspace,
+  borrowWorkspace,
   VIEWPORTS,
   type Workspace,
 } from '../../support/workspace.ts';
@@ -16,7 +18,7 @@ const puzzle = readPuzzle('shelter-adoption');
 
 let workspace: Workspace;
 beforeAll(async () => {
-  workspace = await startWorkspace();
+  workspace = await borrowWorkspace();
 });
 afterEach(() => expect(workspace.pageErrors).toEqual([]));
 afterAll(() => workspace?.close());
@@ -37,11 +39,11 @@ it('plays a puzzle on a phone with the keyboard alone, and resumes it after a re
   const press = (name: string) => pressWithKeyboard(page, page.getByRole('button', { name }));
   const link = page.getByRole('link', { name: puzzle.title, exact: true });
   await link.waitFor();
-  expect.soft(await auditViewState(page, 'puzzles')).toEqual([]);
+  expect.soft(await auditView(page, 'puzzles')).toEqual([]);
   await link.press('Enter');
   await press('Plain English');
   await page.getByText('When a family asks for a dog').waitFor();
-  expect.soft(await auditViewState(page, 'puzzle-call')).toEqual([]);
+  expect.soft(await auditView(page, 'puzzle-call')).toEqual([]);
   await press('Notation');
   await press('No dog is promised to two families.');
   await page.getByRole('region', { name: 'Stored values' }).getByRole('listitem').first().waitFor();
@@ -60,24 +62,24 @@ it('plays a puzzle on a phone with the keyboard alone, and resumes it after a re
   expect.soft(await auditViewOn('phone', page, 'puzzle-break')).toEqual([]);
   await press('B: read dogs');
   await page.getByText('You broke it in 2 moves.').waitFor();
-  expect.soft(await auditViewState(page, 'puzzle-fix')).toEqual([]);
+  expect.soft(await auditView(page, 'puzzle-fix')).toEqual([]);
 
   await press(puzzle.fixes.at(puzzle.answer.fix - 1)!.label);
   await page.getByRole('status').getByText('It still breaks.').waitFor();
-  expect.soft(await auditViewState(page, 'puzzle-wrong-fix')).toEqual([]);
+  expect.soft(await auditView(page, 'puzzle-wrong-fix')).toEqual([]);
   await press(puzzle.fixes[puzzle.answer.fix]!.label);
   await page.getByRole('heading', { name: puzzle.kind.name }).waitFor();
   expect(await page.getByLabel('Share your result').inputValue()).toBe(
     `Design review, “${puzzle.title}”: ✅ Call it · ✅ Break it (par) · ❌ Fix it · Paste this into a chat with Quorum: /design review ${puzzle.id}`,
   );
-  expect.soft(await auditViewState(page, 'puzzle-done')).toEqual([]);
+  expect.soft(await auditView(page, 'puzzle-done')).toEqual([]);
   await press('Play again');
   await page.getByText('Unscored replay').waitFor();
   await page.context().close();
 });
 
 it('lets a learner break their rejected design before it shows the steps', async () => {
-  const page = await workspace.openPage('Bo', '/problems/tutorial-2-conditions');
+  const page = await workspace.openPage('Pam', '/problems/tutorial-2-conditions');
   await breakOwnDesign(page);
   await page.context().close();
 });

@@ -1,16 +1,11 @@
+// @module-tag slow
+
 import { readFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
-import {
-  auditView,
-  auditViewState,
-  startWorkspace,
-  VIEWPORTS,
-  type Workspace,
-} from '../../support/workspace.ts';
+import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
 
 const TOKEN = 'a-long-token-for-tests';
 /** The browser resolves this name to the loopback address, but the page takes it for a shared server. */
@@ -98,7 +93,7 @@ it('redirects only to its own pages after the access token is entered', async ()
   expect(response.headers.get('location')).toBe('./');
 });
 
-it.runIf(IS_FULL_SWEEP && !process.env.FIREFOX_PATH)(
+it.skipIf(process.env.FIREFOX_PATH)(
   'shares a design as a link that survives signing in, or on localhost as a file',
   async () => {
     const page = await workspace.browser.newPage({ viewport: VIEWPORTS.desktop, reducedMotion: 'reduce' });
@@ -130,14 +125,14 @@ it.runIf(IS_FULL_SWEEP && !process.env.FIREFOX_PATH)(
     await page.getByText('That access token is incorrect.').waitFor();
     await signIn('Recipient');
     await page.getByText('Opening it counts as seeing the answer').waitFor();
-    expect(await auditViewState(page, 'shared-warning')).toEqual([]);
+    expect(await auditView(page, 'shared-warning')).toEqual([]);
     await page.goto(link.slice(0, -20));
     await page.getByText('This link is damaged or incomplete.').waitFor();
     await page.goto(link);
     await click('Open and judge it');
     await page.getByRole('heading', { name: 'Rejected by the Races test' }).waitFor();
     expect(await editor.textContent()).toContain('# From a friend');
-    expect(await auditViewState(page, 'shared-design')).toEqual([]);
+    expect(await auditView(page, 'shared-design')).toEqual([]);
 
     await click('Back to my draft');
     await click('Share');

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Follows Open in browser from the real Discord and Slack clients, through the bot's own process, into a browser. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +14,6 @@ import { BotProcess } from '../../support/process.ts';
 import { createSlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 const WEB_TOKEN = 'the-access-token';
 const LABEL = 'Open in browser';
@@ -35,7 +36,7 @@ async function pressOpenInBrowser(user: TestChatUser, line: string): Promise<Vis
 const continueAs = (page: Page, name: string) =>
   page.getByRole('button', { name: `Continue as ${name}` }).click();
 
-it.runIf(IS_FULL_SWEEP)('signs in from Discord and Slack, on the page that was asked for', async () => {
+it('signs in from Discord and Slack, on the page that was asked for', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-sign-in-'));
   const [discord, slack, browser] = await Promise.all([
     startFakeDiscord(),

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
@@ -6,13 +8,12 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import type { RunRequest } from '../../../web/simulator/worker-messages.ts';
-import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
-import { auditView, auditViewState, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import { auditView, borrowWorkspace, type Workspace } from '../../support/workspace.ts';
 
 let workspace: Workspace;
 let page: Page;
 beforeAll(async () => {
-  workspace = await startWorkspace();
+  workspace = await borrowWorkspace();
   page = await workspace.openPage('Ada', '/simulate');
 });
 afterEach(() => expect(workspace.pageErrors).toEqual([]));
@@ -93,7 +94,7 @@ it('reruns with new parameters and posts the run to a channel', async () => {
   await nodes.fill('7');
   await nodes.press('Enter');
   await getButton(/^n7: /).waitFor();
-  expect(await auditViewState(page, 'simulator-parameters')).toEqual([]);
+  expect(await auditView(page, 'simulator-parameters')).toEqual([]);
 
   await getButton('Share').click();
   expect(await page.getByLabel('Link to this moment').inputValue()).toBe(page.url());
@@ -104,14 +105,14 @@ it('reruns with new parameters and posts the run to a channel', async () => {
   await page.getByText('7 nodes').first().waitFor({ state: 'attached' });
 });
 
-describe.runIf(IS_FULL_SWEEP)('a run that responds', () => {
+describe('a run that responds', () => {
   const lateCrash = '/simulate/raft?preset=leader-crash&seed=22';
 
   it('offers a longer run for a link, and extends the run itself after a click', async () => {
     await page.goto(`${lateCrash}&inject=crash:n1:866.877&t=950`);
     await getButton('Extend the run to see the reaction').waitFor();
     expect(await page.locator('.countdown').count()).toBe(4);
-    expect(await auditViewState(page, 'simulator-late-crash')).toEqual([]);
+    expect(await auditView(page, 'simulator-late-crash')).toEqual([]);
     await getButton('Extend the run to see the reaction').press('Enter');
     await page.waitForURL(/duration=/);
 
@@ -129,7 +130,7 @@ describe.runIf(IS_FULL_SWEEP)('a run that responds', () => {
   it('sends a request by keyboard', async () => {
     await page.goto(`${lateCrash}&t=700`);
     await getButton('Send a request').press('Enter');
-    expect(await auditViewState(page, 'simulator-request')).toEqual([]);
+    expect(await auditView(page, 'simulator-request')).toEqual([]);
     await page.keyboard.press('Enter');
     await getButton(/^Undo: Send put from c1/).waitFor();
     expect(page.url()).toContain('inject=request:c1%2Fput:700');
@@ -146,7 +147,7 @@ describe.runIf(IS_FULL_SWEEP)('a run that responds', () => {
       .waitFor();
     expect(page.url()).toContain('change=add,add,remove:s1');
     expect(await page.getByRole('region', { name: 'Cluster' }).count()).toBe(0);
-    expect(await auditViewState(page, 'simulator-ring')).toEqual([]);
+    expect(await auditView(page, 'simulator-ring')).toEqual([]);
   });
 
   it('switches the isolation level in place', async () => {
@@ -155,7 +156,7 @@ describe.runIf(IS_FULL_SWEEP)('a run that responds', () => {
     await getButton('Serializable').press('Enter');
     await page.getByRole('button', { name: 'Serializable', pressed: true }).waitFor();
     expect(await getButton('Jump to the violation').count()).toBe(0);
-    expect(await auditViewState(page, 'simulator-isolation')).toEqual([]);
+    expect(await auditView(page, 'simulator-isolation')).toEqual([]);
   });
 });
 
@@ -167,7 +168,7 @@ it('leads from the catalog to a recording of real PostgreSQL, next to its simula
   await dialog.getByText(/^PostgreSQL [\d.]+, recorded on/).waitFor();
   expect(await dialog.innerText()).toMatch(/lost.*quorum lab postgres-failover/s);
   expect(await dialog.locator('img').count()).toBe(2);
-  expect(await auditViewState(page, 'simulator-recording')).toEqual([]);
+  expect(await auditView(page, 'simulator-recording')).toEqual([]);
 });
 
 it('jumps to a violation, and shows no green badge above it', async () => {
@@ -225,7 +226,7 @@ describe('the built Web Worker', () => {
   it('computes the same trace and verdicts as the server for every preset', async () => {
     const scenarios = await loadScenarios();
     const requests = scenarios.ids.flatMap((scenario) =>
-      sampleSweep(Object.keys(scenarios.get(scenario).presets), 1).map((preset) => ({ scenario, preset })),
+      Object.keys(scenarios.get(scenario).presets).map((preset) => ({ scenario, preset })),
     );
     const browserHashes = await runInBrowser(requests);
     const mismatches = requests.filter(({ scenario, preset }, i) => {

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Speaks in the interview room, in a real browser whose microphone plays a WAV file. */
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,7 +10,7 @@ import { getRuntimeFolder, getSpeechFolder } from '../../../src/infra/local-mode
 import { canContainSpeech, decodePcm, SAMPLE_RATE_HZ } from '../../../src/lib/audio.ts';
 import { locateRecording, readRecording } from '../../support/audio.ts';
 import { isSpeechUnavailable, MODEL_FOLDER, SPEECH_REQUIRED_MESSAGE } from '../../support/speech-model.ts';
-import { auditViewState, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import { auditView, startWorkspace, type Workspace } from '../../support/workspace.ts';
 
 const modelFolder = mkdtempSync(join(tmpdir(), 'quorum-speech-'));
 let workspace: Workspace;
@@ -89,7 +91,7 @@ it('uploads only what was not discarded, and adds its text to what was typed mea
   await press(page, 'Speak your answer');
   await page.getByText('isn’t allowed to use the microphone').waitFor();
   expect(await getMessageBox(page).inputValue()).toBe('Typed. Spoken.');
-  expect(await auditViewState(page, 'room-speech')).toEqual([]);
+  expect(await auditView(page, 'room-speech')).toEqual([]);
 }, 180_000);
 
 it('has no microphone button without the model', async () => {

@@ -1,11 +1,12 @@
+// @module-tag slow
+
 import { expect, it, onTestFinished } from 'vitest';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 import { PAYMENTS_CASE, startStrictModelServer } from '../../support/translations.ts';
 import { auditViewOn, startWorkspace, VIEWPORTS } from '../../support/workspace.ts';
 
 const { asSaid, description, quotes } = PAYMENTS_CASE;
 
-it.runIf(IS_FULL_SWEEP).each(['desktop', 'phone'] as const)(
+it.each(['desktop', 'phone'] as const)(
   'judges a design that is described in words on a %s',
   async (device) => {
     const server = await startStrictModelServer();

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The judge's contract for PostgreSQL holds on a real server. `npm run bench -- judge-servers` runs more, and other stores. */
 import { beforeEach, expect, it } from 'vitest';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../../support/postgres.ts';
@@ -6,12 +8,10 @@ import { compareWithServer } from '../../support/servers/compare.ts';
 import { compareFailover, POSTGRES_COPIES } from '../../support/servers/failover.ts';
 import { JudgeSession } from '../../support/servers/judge-session.ts';
 import { POSTGRES_UNDER_TEST } from '../../support/servers/postgres.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 const SEQUENCES = 3000;
 
 beforeEach(({ skip }) => {
-  skip(!IS_FULL_SWEEP, 'runs only in `npm run test:full`');
   skip(isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE);
 });
 

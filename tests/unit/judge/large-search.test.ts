@@ -1,7 +1,6 @@
 import { judgeDesign } from '@quorum/judge';
 import { expect, it } from 'vitest';
 import { requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 /** There is no lock. Each attempt writes under its own id, so several can be in flight, and they race to publish. */
 const RACE_TO_PUBLISH = `db: postgres, 4 vCPUs, standby
@@ -46,7 +45,7 @@ on download:
   return :original
 `;
 
-it.runIf(IS_FULL_SWEEP)('decides a design that has a million states', async () => {
+it('decides a design that has a million states', { tags: 'slow' }, async () => {
   const { specification } = await requireJudgedTarget('video-upload');
   expect(judgeDesign(specification, RACE_TO_PUBLISH).verdict).toBe('accepted');
 });

@@ -10,11 +10,12 @@ import {
   MAX_FOLLOW_UPS,
   type Specification,
 } from '@quorum/judge/problem';
-import { union } from 'es-toolkit';
+import { partition } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
 import { getProblemCatalog } from '../../../src/content/problems/index.ts';
+import type { ListedDesign } from '../../../src/content/problems/judged.ts';
 import { judgeEdited, listEmptiedDesigns, loadAllJudgedProblems } from '../../../tests/support/judge.ts';
-import { IS_FULL_SWEEP, sampleSweep } from '../../../tests/support/sweep.ts';
+import { IS_FULL_SWEEP } from '../../../tests/support/sweep.ts';
 
 const problems = await loadAllJudgedProblems();
 
@@ -141,10 +142,8 @@ it.each(tutorials)('$id accepts no constant reply in place of a flow', ({ specif
   expect(emptied.filter((text) => judgeDesign(specification, text).verdict === 'accepted')).toEqual([]);
 });
 
-const sampled = union(tutorials, sampleSweep(problems, 3));
-
-describe.each(sampled)('the listed designs of $id', ({ specification, designs }) => {
-  it.each(designs)('$folder/$name', ({ folder, followUp, isRejected, text }) => {
+describe.each(problems)('the listed designs of $id', ({ specification, designs, tutorial }) => {
+  function expectListedVerdict({ folder, followUp, isRejected, text }: ListedDesign) {
     const judged = getFollowUp(specification, followUp) ?? specification;
     const [, test, requirement] = /^# Fails (\w+)(?:\.|: (.+))$/m.exec(text) ?? [];
     const expected = isRejected
@@ -156,17 +155,26 @@ describe.each(sampled)('the listed designs of $id', ({ specification, designs })
     if (test === 'Races') return;
     for (const speed of speeds.slice(1))
       expect(judge(judged, text, speed), `at speed ${speed}`).toMatchObject({ verdict: expected.verdict });
-  });
+  }
+
+  // A rejection ends the search early, whereas a right design is searched to the end.
+  const [quick, slow] = partition(designs, ({ isRejected }) => isRejected || tutorial !== undefined);
+  it.each(quick)('$folder/$name', expectListedVerdict);
+  it.each(slow)('$folder/$name', { tags: 'slow' }, expectListedVerdict);
 
   const followUps = specification.followUps?.map(({ name }, i) => ({ name, number: i + 1 })) ?? [];
-  it.each(followUps)('the first accepted design fails the follow-up $name', ({ number }) => {
-    const judgeFollowUp = (speed: number) =>
-      judge(getFollowUp(specification, number)!, designs[0]!.text, speed);
-    const { verdict, test, errors } = judgeFollowUp(1);
-    // A follow-up can change the fields of an operation or a call, so that the design lacks a name.
-    if (errors.length > 0) return expect(errors[0]!.message).toContain("The flow doesn't know");
-    expect(verdict).toBe('rejected');
-    if (test !== 'Races')
-      for (const speed of speeds.slice(1)) expect(judgeFollowUp(speed).verdict).toBe('rejected');
-  });
+  it.each(followUps)(
+    'the first accepted design fails the follow-up $name',
+    { tags: 'slow' },
+    ({ number }) => {
+      const judgeFollowUp = (speed: number) =>
+        judge(getFollowUp(specification, number)!, designs[0]!.text, speed);
+      const { verdict, test, errors } = judgeFollowUp(1);
+      // A follow-up can change the fields of an operation or a call, so that the design lacks a name.
+      if (errors.length > 0) return expect(errors[0]!.message).toContain("The flow doesn't know");
+      expect(verdict).toBe('rejected');
+      if (test !== 'Races')
+        for (const speed of speeds.slice(1)) expect(judgeFollowUp(speed).verdict).toBe('rejected');
+    },
+  );
 });

@@ -13,9 +13,6 @@ import {
   isModelUnavailable,
   MODEL_REQUIRED_MESSAGE,
 } from '../../../support/embedding-model.ts';
-import { IS_FULL_SWEEP } from '../../../support/sweep.ts';
-
-const WHOLE_COURSE_MESSAGE = 'embeds the whole course: `npm run test:full`';
 
 const content = await loadCourseContent();
 const search = await getLessonSearch(content);
@@ -52,16 +49,18 @@ describe('lesson search', () => {
     expect(expected).toContain(results[0]?.offered[0]);
   });
 
-  it('shows the right lesson and declines off-topic questions in the model-written set', async ({ skip }) => {
-    skip(!IS_FULL_SWEEP, 'asks 300 questions: `npm run test:full`');
+  it('shows the right lesson and declines off-topic questions in the model-written set', {
+    tags: 'slow',
+  }, async () => {
     const cases = readAskCases('tests/fixtures/search-queries/model-written.tsv');
     const { shown, answerable, declined, offTopic } = await measureAskAccuracy(content, cases);
     expect(shown / answerable).toBeGreaterThanOrEqual(0.92);
     expect(declined / offTopic).toBeGreaterThanOrEqual(0.8);
   });
 
-  it('answers nearly every on-topic question in the tuning sets, including chatty ones', async ({ skip }) => {
-    skip(!IS_FULL_SWEEP, 'asks 668 questions: `npm run test:full`');
+  it('answers nearly every on-topic question in the tuning sets, including chatty ones', {
+    tags: 'slow',
+  }, async () => {
     const cases = ['chatty', 'model-written'].flatMap((name) =>
       readAskCases(`tests/fixtures/search-queries/${name}.tsv`),
     );
@@ -126,9 +125,10 @@ describe('lesson search', () => {
     expect((await sample.ask('my printer is offline', model)).answers).toEqual([]);
   });
 
-  it('declines off-topic questions that share words with a lesson, given the model', async ({ skip }) => {
+  it('declines off-topic questions that share words with a lesson, given the model', {
+    tags: 'slow',
+  }, async ({ skip }) => {
     skip(isModelUnavailable, MODEL_REQUIRED_MESSAGE);
-    skip(!IS_FULL_SWEEP, WHOLE_COURSE_MESSAGE);
     const offTopic = ['where do I start?', 'regex for an email address', 'my printer is offline'];
     const cases = [
       ...readSearchQueries('open'),
@@ -139,9 +139,8 @@ describe('lesson search', () => {
     expect(accuracy.top1 / accuracy.answerable).toBeGreaterThanOrEqual(0.85);
   });
 
-  it('admits that a match is loose, given the model', async ({ skip }) => {
+  it('admits that a match is loose, given the model', { tags: 'slow' }, async ({ skip }) => {
     skip(isModelUnavailable, MODEL_REQUIRED_MESSAGE);
-    skip(!IS_FULL_SWEEP, WHOLE_COURSE_MESSAGE);
     const model = await getRealModel();
     await search.prepare(model);
     expect((await search.ask('how do i clear the npm cache', model)).answers).toEqual([]);

@@ -15,7 +15,6 @@ import {
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { getListedDesign, loadOwnInterview, startMockInterview } from '../../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
-import { IS_FULL_SWEEP } from '../../../support/sweep.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const errors: string[] = [];
@@ -188,7 +187,7 @@ describe('shortcuts', () => {
     expect((await measure(user))[0]).toBeGreaterThan(0);
   });
 
-  it.runIf(IS_FULL_SWEEP)('give little for guessing at every multiple-choice question', async () => {
+  it('give little for guessing at every multiple-choice question', { tags: 'slow' }, async () => {
     const user = await createUser();
     await answer(
       user,

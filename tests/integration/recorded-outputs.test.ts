@@ -1,0 +1,15 @@
+// @module-tag slow
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { formatRecording, RECORDINGS_FOLDER, readRecording } from '../support/recorded-outputs.ts';
+import { computeJobOutput } from '../support/workers.ts';
+
+it.each(readdirSync(RECORDINGS_FOLDER))('the engine still produces %s', async (name) => {
+  const file = join(RECORDINGS_FOLDER, name);
+  const { job, input } = readRecording(file);
+  const output = await computeJobOutput(job, input);
+  const text = formatRecording({ job, input, output });
+  expect(JSON.parse(text).output, 'JSON must be able to hold the output').toEqual(output);
+  await expect(text).toMatchFileSnapshot(file);
+});
