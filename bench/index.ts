@@ -11,7 +11,6 @@ import type { BenchmarkResult } from './result.ts';
 const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   ask: async () => (await import('./lesson-search.ts')).benchmarkLessonSearch(),
   copies: async () => (await import('./copies.ts')).benchmarkCopyDetection(),
-  'design-postgres': async () => (await import('./design-postgres.ts')).benchmarkDesignAgainstPostgres(),
   embeddings: async () => (await import('./embeddings.ts')).benchmarkEmbeddingModel(),
   'grade-java': async () => (await import('./grade-java.ts')).benchmarkJavaGrading(),
   'grade-speed': async () => (await import('./grade-speed.ts')).benchmarkGradingSpeed(),

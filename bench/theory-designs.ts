@@ -97,7 +97,7 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
   {
     name: 'M/D/1 on a row lock',
     rate: 30,
-    design: 'a: database, exactly 20 ms, 100% writes, one hot row; people -> a',
+    design: 'a: database, exactly 20 ms, 0% reads, hot row 100%; people -> a',
     seconds: 2000,
     getComparisons: (result) => [
       [
@@ -108,24 +108,16 @@ export const DESIGN_THEORY_CASES: readonly DesignTheoryCase[] = [
       ],
     ],
   },
-  // The kth fastest of n exponential times with mean m takes m × (1/n + … + 1/(n − k + 1)) (Rényi 1953).
-  ...(
-    [
-      ['second of three replicas', 'cassandra, QUORUM, 100% writes', 1 / 3 + 1 / 2],
-      ['slower of two replicas', 'cassandra, QUORUM, 100% reads', 1 / 2 + 1],
-      ['slowest of four shards', 'elasticsearch, 4 shards, 100% reads', 1 / 4 + 1 / 3 + 1 / 2 + 1],
-    ] as const
-  ).map(
-    ([name, store, factor]): DesignTheoryCase => ({
-      name,
-      rate: 20,
-      design: `a: ${store}, exp:10, 16 vCPUs; people -> a`,
-      seconds: 1000,
-      getComparisons: (result) => [
-        ['mean time (ms)', findComponent(result, 'a').latency.mean, 10 * factor, 2],
-      ],
-    }),
-  ),
+  {
+    name: 'slowest of four shards',
+    rate: 20,
+    design: 'a: elasticsearch, 4 shards, 100% reads, exp:10, 16 vCPUs; people -> a',
+    seconds: 1000,
+    // The slowest of n exponential times with mean m takes m × (1/n + … + 1) (Rényi 1953).
+    getComparisons: (result) => [
+      ['mean time (ms)', findComponent(result, 'a').latency.mean, 10 * (1 / 4 + 1 / 3 + 1 / 2 + 1), 2],
+    ],
+  },
   {
     name: 'open Jackson network',
     rate: 50,

@@ -12,6 +12,8 @@
  *
  * `question-runs.ts` runs the design of a lesson or a question.
  *
+ * It is frozen: fix what the content needs, and add nothing.
+ *
  * Import each module directly, so that a worker thread loads only what it needs.
  */
 export {};

@@ -51,14 +51,6 @@ const skipRedelivery: EngineMutation = (original) => ({
   onMessageDelivered: (message) => original.onMessageDelivered(message, OUTCOME_OK),
 });
 
-/** Makes topics deliver only to their first subscriber. */
-const publishToFirstSubscription: EngineMutation = (original, { store }) => ({
-  onMessageAccepted(component, visit) {
-    store.counters.accepted[component]!++;
-    original.onMessagePublished(store.listSubscriptions(component)[0]!, visit, 0);
-  },
-});
-
 export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
   {
     kind: 'client',
@@ -109,13 +101,6 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     rule: 'lets no more through than its limit',
     ...createSingleComponentSetup(300, createComponent('it', 'gateway', { limit: 100 })),
     holds: (subject) => getThroughput(subject) < 105,
-    mutant: { station: { createGate: undefined } },
-  },
-  {
-    kind: 'limiter',
-    rule: 'gives each key no more than its own limit',
-    ...createSingleComponentSetup(300, createComponent('it', 'limiter', { keyLimit: 10, keyCount: 5 })),
-    holds: (subject) => getThroughput(subject) < 55,
     mutant: { station: { createGate: undefined } },
   },
   {
@@ -178,14 +163,6 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     },
   },
   {
-    kind: 'cassandra',
-    rule: 'fails a quorum when two of three replicas are down',
-    ...createSingleComponentSetup(100, createComponent('it', 'cassandra')),
-    fault: { kind: 'kill', component: 'it', instances: 2 },
-    holds: ({ series }) => series.failed.at(-1)! > 0.8 * 100 * (SECONDS / series.failed.length),
-    mutant: { station: { createKeyRouter: undefined } },
-  },
-  {
     kind: 'search',
     rule: 'waits for the slowest shard',
     ...createSingleComponentSetup(
@@ -220,20 +197,6 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     calls: [createCall('people', 'it'), createCall('it', 'workers')],
     holds: (subject, all) => findComponentResult(all, 'workers').completed > subject.completed * 0.95,
     mutant: { engine: skipRedelivery },
-  },
-  {
-    kind: 'topic',
-    rule: 'delivers every message to each subscriber',
-    components: [
-      createClients(20),
-      createComponent('it', 'topic'),
-      createComponent('a', 'service'),
-      createComponent('b', 'service'),
-    ],
-    calls: [createCall('people', 'it'), createCall('it', 'a'), createCall('it', 'b')],
-    holds: (subject, all) =>
-      ['a', 'b'].every((name) => findComponentResult(all, name).completed > subject.completed * 0.99),
-    mutant: { engine: publishToFirstSubscription },
   },
   {
     kind: 'kafka',
@@ -335,18 +298,6 @@ export const COMPONENT_RULE_CASES: readonly ComponentRuleCase[] = [
     ),
     holds: (subject) => subject.billableUsage['GB-seconds']! / SECONDS <= 10,
     mutant: { station: { createGate: undefined, concurrency: undefined } },
-  },
-  {
-    kind: 'workflow',
-    rule: 'tries a failed step again',
-    components: [
-      createClients(20),
-      createComponent('it', 'workflow'),
-      createComponent('step', 'service', { errors: 0.1 }),
-    ],
-    calls: [createCall('people', 'it'), createCall('it', 'step')],
-    holds: (subject) => subject.errors < 0.01 * subject.requestCount,
-    mutant: { station: { retries: undefined } },
   },
   {
     kind: 'cdn',

@@ -173,62 +173,6 @@ export function runOrdersDesign(faults: readonly DesignFault[] = []): DesignRunF
   );
 }
 
-/**
- * Runs a design of forty components in six groups, in which the card network's rate limit is too low for the
- * payments.
- */
-export function runLargeShopDesign(): DesignRunFixture {
-  const components = [
-    createComponent('Customers', 'client', { requestRate: 'poisson:300' }),
-    createComponent('Edge', 'cdn', { hitRate: 0.3 }),
-    createComponent('API gateway', 'gateway'),
-  ];
-  const calls = [createCall('Customers', 'Edge'), createCall('Edge', 'API gateway', { onMiss: true })];
-  for (const group of ['Shop', 'Search', 'Checkout', 'Accounts', 'Delivery', 'Reports']) {
-    const name = (suffix: string) => `${group} ${suffix}`;
-    components.push(
-      createComponent(name('API'), 'service', {}, { group }),
-      createComponent(name('cache'), 'cache', {}, { group }),
-      createComponent(name('store'), 'database', {}, { group }),
-      createComponent(name('events'), 'queue', {}, { group }),
-      createComponent(name('worker'), 'service', {}, { group }),
-    );
-    calls.push(
-      createCall('API gateway', name('API'), { share: 0.3 }),
-      createCall(name('API'), name('cache'), { label: 'reads' }),
-      createCall(name('API'), name('store'), { onMiss: true, label: 'on a miss' }),
-      createCall(name('API'), name('events'), { async: true }),
-      createCall(name('events'), name('worker'), { async: true }),
-      createCall(name('worker'), name('store'), { label: 'writes' }),
-    );
-  }
-  const others = { Checkout: ['Fraud check', 'Ledger', 'Coupons'], Delivery: ['Tax', 'Postcodes'] };
-  for (const [group, names] of Object.entries(others))
-    components.push(...names.map((name) => createComponent(name, 'service', {}, { group })));
-  components.push(
-    createComponent('Card network', 'external', { limit: 20 }, { group: 'Checkout' }),
-    createComponent('Carrier', 'external', {}, { group: 'Delivery' }),
-  );
-  calls.push(
-    createCall('Checkout API', 'Card network', { label: 'charges' }),
-    createCall('Checkout API', 'Fraud check'),
-    createCall('Checkout API', 'Coupons'),
-    createCall('Delivery worker', 'Carrier'),
-    createCall('Delivery API', 'Postcodes'),
-    createCall('Delivery worker', 'Tax'),
-    createCall('Checkout worker', 'Ledger', { async: true }),
-    createCall('Shop API', 'Search API', { share: 0.2 }),
-    createCall('Checkout API', 'Accounts API'),
-    createCall('Checkout worker', 'Delivery API', { async: true }),
-    createCall('Shop worker', 'Reports API', { async: true }),
-    createCall('Search worker', 'Reports API', { async: true }),
-  );
-  return runFixture(
-    createTitledDesign('A shop and all behind it', components, calls, [createP99Target(400)]),
-    30,
-  );
-}
-
 /** Formats the result of a trial's last target as a report would. */
 export function formatLastTarget({ targetResults }: MultiSeedDesignTrial): string {
   const result = targetResults.at(-1)!;

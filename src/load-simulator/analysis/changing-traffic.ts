@@ -60,15 +60,7 @@ export function findScheduleDoubts(
   return [
     {
       reason: `the run was too short for the spike or ramp, which ends at ${formatDesignDuration(endMs)}`,
-      targets: [
-        'latency',
-        'mean-latency',
-        'throughput',
-        'availability',
-        'message-age',
-        'stale-reads',
-        'no-data-loss',
-      ],
+      targets: ['latency', 'mean-latency', 'throughput', 'availability', 'message-age', 'stale-reads'],
     },
   ];
 }

@@ -9,7 +9,7 @@ import {
 import { sumBy } from 'es-toolkit/math';
 import { type Design, type DesignCall, getDesignComponent } from '../model/design.ts';
 import { componentKinds } from '../model/kinds/index.ts';
-import { getStorageType } from '../model/write-paths.ts';
+import { getStorageType } from '../model/storage.ts';
 import type { DesignCallMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 
 interface MeasuredCall {

@@ -4,7 +4,6 @@ import { requireDefined } from '@quorum/util';
 import type { Design, DesignCall, DesignComponent } from '../model/design.ts';
 import type { ComponentSettingDefinitions } from '../model/kind.ts';
 import { componentKinds, listIneffectiveSettings } from '../model/kinds/index.ts';
-import { isReplicationCall } from '../model/write-paths.ts';
 import { DESIGN_CALL_SETTINGS } from '../text/call.ts';
 import { formatComponentDefinition } from '../text/component.ts';
 import { formatSettingPhrase, getDefaultSettingValue } from '../text/phrases.ts';
@@ -23,12 +22,8 @@ export const findWrittenIneffectiveSettings = (design: Design): readonly Ineffec
   design.components.flatMap((component) => {
     const definitions: ComponentSettingDefinitions = componentKinds[component.kind].settings;
     const getDefinition = (key: string) => requireDefined(definitions[key], `the setting ${key}`);
-    // The lag also applies to a copy that is a component of its own.
-    const hasCopy = design.calls.some(
-      (call) => [call.from, call.to].includes(component.name) && isReplicationCall(design, call),
-    );
     const written = Object.entries(listIneffectiveSettings(component)).filter(
-      ([key]) => !component.defaultedSettings.includes(key) && !(key === 'lag' && hasCopy),
+      ([key]) => !component.defaultedSettings.includes(key),
     );
     if (written.length === 0) return [];
     const keys = written.map(([key]) => key);

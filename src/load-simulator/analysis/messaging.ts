@@ -1,4 +1,4 @@
-/** Explains and measures how the consumers of queues, topics and logs behave. */
+/** Explains and measures how the consumers of queues and logs behave. */
 
 import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
@@ -13,7 +13,7 @@ const formatNames = (names: readonly string[]): string => joinWithAnd(names.map(
 /** Returns warnings about messaging that behaves differently from what its author may expect. */
 export const checkMessaging = (design: Design): readonly DesignStaticCheckIssue[] =>
   design.components.flatMap((component) =>
-    [describeCompetingConsumers, describeIdleConsumers, describeWeakDurability, describeUnreplayableInput]
+    [describeCompetingConsumers, describeIdleConsumers, describeUnreplayableInput]
       .flatMap((describe) => describe(design, component))
       .map((message) => ({ line: component.line, message, isBlocking: false })),
   );
@@ -26,7 +26,7 @@ const describeCompetingConsumers: Check = (design, { name, kind }) =>
     .filter((consumers) => consumers.length > 1)
     .map(
       (consumers) =>
-        `${formatNames(consumers)} compete for the messages in \`${name}\`, so each message goes to only one of them. To give each one a copy (fan-out), write \`${name}: topic\`.`,
+        `${formatNames(consumers)} compete for the messages in \`${name}\`, so each message goes to only one of them. To give each one a copy (fan-out), write \`${name}: kafka\`.`,
     );
 
 const describeIdleConsumers: Check = (design, { name, kind, settings }) =>
@@ -41,15 +41,6 @@ const describeIdleConsumers: Check = (design, { name, kind, settings }) =>
       ? `\`${name}\` has ${formatCountWithNoun(partitions, 'partition')} for the ${instances} instances of ${formatNames(consumers.map((consumer) => consumer.name))}. A partition has one consumer per group, so ${formatCountWithNoun(instances - partitions, 'instance')} will be idle. Add partitions to use them.`
       : [];
   });
-
-const describeWeakDurability: Check = ({ targets }, { name, kind, settings }) => {
-  if (kind !== 'kafka' || !targets.some((target) => target.kind === 'no-data-loss')) return [];
-  const hasOneCopy = settings.replication === 1 || settings.instances === 1;
-  if (!hasOneCopy && settings.acks === 'all') return [];
-  return [
-    `\`${name}\` ${hasOneCopy ? 'keeps only one copy of each record' : 'acknowledges records before they are replicated'}, so losing a broker can lose acknowledged records. Use \`3 brokers, replication factor 3, acks all\`.`,
-  ];
-};
 
 const describeUnreplayableInput: Check = (design, { name, kind }) => {
   const sources = design.calls

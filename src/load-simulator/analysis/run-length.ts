@@ -117,15 +117,15 @@ function findTimerDoubts(
 const RECENT_INTERVALS = 10;
 
 /**
- * Returns a doubt for each queue whose messages fail so often that some would be redelivered until they are too old
- * or are dead-lettered, if only the run lasted for that many visibility timeouts.
+ * Returns a doubt for each queue whose messages fail so often that some would be redelivered until they are too old,
+ * if only the run lasted for that many visibility timeouts.
  */
 function findRedeliveryDoubts(
   { design }: CompiledDesign,
   run: DesignRunMetrics,
   target: DesignTarget,
 ): readonly DesignDoubt[] {
-  if (target.kind !== 'message-age' && target.kind !== 'no-data-loss') return [];
+  if (target.kind !== 'message-age') return [];
   return run.calls.flatMap(({ from, to, firstAttempts, timedOut, failed }) => {
     const { visibilityTimeout, maxReceives } = getDesignComponent(design, from).settings;
     const series = run.components.find(({ name }) => name === to)?.series;
@@ -141,11 +141,10 @@ function findRedeliveryDoubts(
     );
     const receiveLimit = Number(maxReceives) || Number.POSITIVE_INFINITY;
     // A message violates the target after this many failures in a row.
-    const failures = target.kind === 'message-age' ? Math.ceil(target.ms / visibilityTimeout) : receiveLimit;
-    const isPossible = target.kind === 'message-age' ? failures < receiveLimit : Number.isFinite(failures);
+    const failures = Math.ceil(target.ms / visibilityTimeout);
     const lastFailureMs = (failures - 1) * visibilityTimeout;
     if (
-      !isPossible ||
+      failures >= receiveLimit ||
       firstAttempts * failureRate ** failures < 1 ||
       lastFailureMs < (run.seconds * 1000) / 2
     )
@@ -179,11 +178,9 @@ function findOpenRequestDoubts(run: DesignRunMetrics, target: DesignTarget): rea
   });
 }
 
-/** Lists the targets that depend on how the run continues. Data that was lost stays lost. */
+/** Lists the targets that depend on how the run continues. */
 const listLoadTargets = ({ design }: CompiledDesign) =>
-  design.targets
-    .filter((target) => target.kind !== 'cost' && target.kind !== 'no-data-loss')
-    .map(({ kind }) => kind);
+  design.targets.filter((target) => target.kind !== 'cost').map(({ kind }) => kind);
 
 /** Returns a doubt if the run ended before a failover did. */
 function findFailoverDoubts(

@@ -2,13 +2,20 @@
 
 import { formatDesignDuration, getElementOrThrow, isNonEmpty } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { type Design, type DesignCall, type DesignComponent, getDesignComponent } from '../model/design.ts';
+import {
+  type Design,
+  type DesignCall,
+  type DesignComponent,
+  getDesignComponent,
+  getTargetRequestClass,
+} from '../model/design.ts';
+import { getClientSettings, getReadShare } from '../model/kinds/client.ts';
 import { componentKinds } from '../model/kinds/index.ts';
 import { listRequestCalls } from '../model/pushes.ts';
-import { getStorageType } from '../model/write-paths.ts';
+import { getStorageType } from '../model/storage.ts';
 import { MAX_REQUESTS_PER_SECOND } from '../simulation/limits.ts';
 import { describeCallCycle, findEndlessCallCycle } from '../simulation/plan.ts';
-import { estimateUsualTraffic, findLabeledOperation } from '../simulation/usual-traffic.ts';
+import { estimateUsualTraffic } from '../simulation/usual-traffic.ts';
 import type { DesignStaticCheckIssue } from '../text/diagnostic.ts';
 import { normalizeToLowercaseWords } from '../text/kind-names.ts';
 import { findIneffectiveCallSettings, findWrittenIneffectiveSettings } from './ineffective-settings.ts';
@@ -83,6 +90,26 @@ const checkIdleClients: Rule = ({ components, calls }) =>
       ),
     );
 
+/** A request without a class makes the calls of both classes, which an author who separates them does not mean. */
+const checkRequestClasses: Rule = ({ components, calls, targets }) => {
+  const usesClasses =
+    calls.some(({ operation }) => operation !== undefined) ||
+    targets.some((target) => getTargetRequestClass(components, target) !== undefined);
+  return components
+    .filter((c) => isClient(c) && calls.some(({ from }) => from === c.name))
+    .filter(
+      (c) =>
+        (usesClasses || c.settings.prioritizedClass !== 0) &&
+        getReadShare(getClientSettings(c)) === undefined,
+    )
+    .map((c) =>
+      createBlocker(
+        c.line,
+        `The design treats reads and writes differently, so \`${c.name}\` needs a share of reads, such as \`90% reads\`.`,
+      ),
+    );
+};
+
 const checkUnusedComponents: Rule = ({ components, calls }) =>
   components
     .filter((c) => components.some(isClient) && !isClient(c) && !calls.some(({ to }) => to === c.name))
@@ -98,25 +125,21 @@ const checkMissingConsumers: Rule = (design) =>
       createWarning(c.line, `\`${c.name}\` has no consumer. Add one, such as \`${c.name} -> worker\`.`),
     );
 
-/** These words on a cache or its arrow say that it holds state of its own and not a copy of a store's data. */
+/** These words in a cache's name say that it holds state of its own and not a copy of a store's data. */
 const OWN_STATE =
   /\b(?:lock|lease|hold|mutex|semaphore|reserv|counter|incr|decr|quota|rate ?limit|throttl|idempoten|dedup|session|setnx|invalidat)/;
 
 /** A cache relieves a store only if a hit skips the call to the store. */
 const checkIneffectiveCaches: Rule = (design) => {
   const reads = design.calls.filter((call) => !call.async && call.operation !== 'writes');
-  return reads.flatMap(({ from, to: cache, label }) => {
+  return reads.flatMap(({ from, to: cache }) => {
     const isReadThrough = design.calls.some((call) => call.from === cache);
-    const { kind, settings, notes = [] } = getDesignComponent(design, cache);
+    const { kind, settings } = getDesignComponent(design, cache);
     // One that never misses is being used as an in-memory store.
     if (kind !== 'cache' || isReadThrough || settings.hitRate === 1) return [];
-    if (OWN_STATE.test(normalizeToLowercaseWords([cache, label, ...notes].join(' ')))) return [];
+    if (OWN_STATE.test(normalizeToLowercaseWords(cache))) return [];
     const siblings = reads.filter((call) => call.from === from);
-    const storeCall = siblings.find(
-      (call) =>
-        getStorageType(design, call.to) === 'data' &&
-        findLabeledOperation(call, getDesignComponent(design, call.to)) !== 'writes',
-    );
+    const storeCall = siblings.find((call) => getStorageType(design, call.to) === 'data');
     if (!storeCall || siblings.some((call) => call.onMiss)) return [];
     // Every write must reach the store, so there is nothing to save if the caller gets no reads.
     const traffic = estimateUsualTraffic(design, from);
@@ -126,29 +149,6 @@ const checkIneffectiveCaches: Rule = (design) => {
       `\`${from}\` calls \`${storeCall.to}\` even after a hit in \`${cache}\`. If \`${cache}\` caches that data, write \`${from} -> ${cache}\` and then \`${from} -> ${storeCall.to} on a miss\`.`,
     );
   });
-};
-
-/** Returns `start` and every component that it calls directly or indirectly, including through queues. */
-function findReachable({ calls }: Design, start: string): ReadonlySet<string> {
-  const seen = new Set<string>([start]);
-  for (const name of seen) for (const { from, to } of calls) if (from === name) seen.add(to);
-  return seen;
-}
-
-const checkDurability: Rule = (design) => {
-  const reachable = design.components
-    .filter(isClient)
-    .flatMap((client) => [...findReachable(design, client.name)]);
-  if (reachable.length === 0 || reachable.some((name) => getStorageType(design, name) !== undefined))
-    return [];
-  return design.targets
-    .filter(({ kind }) => kind === 'no-data-loss')
-    .map(({ line }) =>
-      createWarning(
-        line,
-        'The design requires no data loss, but it has no durable storage. Add a database, table, bucket or queue.',
-      ),
-    );
 };
 
 /** Returns how long a call can take over all of its attempts, excluding backoff. */
@@ -236,7 +236,7 @@ const RULES: readonly Rule[] = [
   checkMissingConsumers,
   checkIneffectiveCaches,
   checkMessaging,
-  checkDurability,
+  checkRequestClasses,
   checkNestedTimeouts,
   checkRetryAmplification,
   checkMissingTimeouts,

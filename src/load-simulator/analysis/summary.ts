@@ -110,8 +110,6 @@ function describeBottleneck(
     "the bottleneck's metrics",
   );
   const component = getDesignComponent(design, bottleneck.name);
-  if (component.kind === 'limiter' && bottleneck.cause === 'throttled')
-    return `Rate limiting: ${describeComponent(component)} throttled ${formatFractionAsPercent(metrics.throttled / Math.max(1, metrics.requestCount))} of its ${formatRequestRate(metrics.requestCount / run.seconds)} load on purpose. Throttled requests count against the SLOs of the clients that sent them. ${describeImpact(bottleneck, run, results)}`;
   return `Bottleneck: ${describeComponent(component)}. ${describeCause(bottleneck, metrics, run, design)}${describeAffected(bottleneck, affected)}. ${describeImpact(bottleneck, run, results)}`;
 }
 

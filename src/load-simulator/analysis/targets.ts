@@ -11,7 +11,6 @@ import { sum } from 'es-toolkit/math';
 import type { Design, DesignDoubt, DesignTarget } from '../model/design.ts';
 import type { DesignClientMetrics, DesignComponentMetrics, DesignRunMetrics } from '../simulation/metrics.ts';
 import { canDoubtAffectTarget } from './doubts.ts';
-import { describeDataLosses, findDurabilityDoubt, listDataLosses } from './durability.ts';
 import { computeFreshnessMs } from './messaging.ts';
 
 /**
@@ -148,8 +147,6 @@ function describeDesignTarget(target: DesignTarget): string {
       return `SLO ${formatTruncatedInlineCode(target.text)}`;
     case 'availability':
       return `Availability SLO${scope} (${Number((target.share * 100).toPrecision(12))}%)`;
-    case 'no-data-loss':
-      return `Durability SLO${scope} (no data loss)`;
     case 'message-age':
       return `${target.isEndToEnd ? 'Freshness' : 'Message age'} SLO${scope} (under ${formatDesignDuration(target.ms)})`;
     case 'stale-reads':
@@ -303,20 +300,6 @@ function checkTarget(
       return checkThroughput(target, selectRequests(run, target.scope), run.seconds);
     case 'unrecognized':
       return createUnmeasuredCheck('it was not understood');
-    case 'no-data-loss': {
-      const stores = selectMessageStores(run, target.scope);
-      const losses = listDataLosses(run, target.scope);
-      if (losses.length > 0) return { isMet: false, observed: describeDataLosses(losses) };
-      const doubt = findDurabilityDoubt(run, target.scope);
-      if (doubt !== undefined) return { isMet: true, observed: 'durability was not tested', doubt };
-      const first = Math.min(...stores.map((one) => predictFirstLossMs(one, run.sampleTimesMs)));
-      return first < Number.POSITIVE_INFINITY
-        ? {
-            isMet: false,
-            observed: `the backlog is growing, so messages will start to expire after ${formatDesignDuration(first)}`,
-          }
-        : { isMet: true, observed: 'no acknowledged write was lost' };
-    }
     case 'stale-reads': {
       const replicated = run.components.flatMap(({ name, replicas }) =>
         replicas !== undefined && (target.scope === undefined || name === target.scope) ? [replicas] : [],
@@ -388,27 +371,6 @@ function isFallingBehind(behind: readonly number[]): boolean {
   if (third === 0) return false;
   const getMinLag = (from: number) => Math.min(...behind.slice(from, from + third));
   return getMinLag(behind.length - third) > getMinLag(behind.length - 2 * third) + 1000;
-}
-
-/**
- * Extrapolates when the first message will expire, measured from the start of the run. Returns `Infinity` if
- * the consumers keep up.
- */
-function predictFirstLossMs(
-  { messages, series }: MessageStoreMetrics,
-  sampleTimesMs: readonly number[],
-): number {
-  if (!isFallingBehind(series.oldestVisibleAgeMs)) return Number.POSITIVE_INFINITY;
-  const { oldestVisibleAgeMs } = series;
-  const [half, end] = [Math.floor(oldestVisibleAgeMs.length / 2), oldestVisibleAgeMs.length - 1];
-  const endMs = getElementOrThrow(sampleTimesMs, end);
-  const finalLagMs = getElementOrThrow(oldestVisibleAgeMs, end);
-  const lagGrowthRate =
-    (finalLagMs - getElementOrThrow(oldestVisibleAgeMs, half)) /
-    (endMs - getElementOrThrow(sampleTimesMs, half));
-  return lagGrowthRate > 0
-    ? endMs + (messages.retentionMs - finalLagMs) / lagGrowthRate
-    : Number.POSITIVE_INFINITY;
 }
 
 /** Returns the share of replica reads (0 to 1) that were stale. */

@@ -86,13 +86,13 @@ const describeArchitecture = (view: ArchitectureView): string[] =>
   });
 
 function describeBox(
-  { name, kind, kindTitle, instances, keyMetric, role, outageLabel, frameIndex }: ComponentBoxView,
+  { name, kindTitle, instances, keyMetric, role, outageLabel, frameIndex }: ComponentBoxView,
   { frames }: ArchitectureView,
 ): string {
   const container = frameIndex === undefined ? undefined : getElementOrThrow(frames, frameIndex);
   const location = container ? `, ${container.name}${container.isLost ? ' (down)' : ''}` : '';
   const details = [keyMetric, ...(outageLabel === undefined ? [] : [outageLabel])].join(', ');
-  return `${name} (${kind === 'collapsed' ? details : `${kindTitle}${instances === undefined ? '' : ` × ${instances}`}${location}`})${kind === 'collapsed' ? '' : `: ${details}`}${role ? ROLE_SUFFIXES[role] : ''}`;
+  return `${name} (${kindTitle}${instances === undefined ? '' : ` × ${instances}`}${location}): ${details}${role ? ROLE_SUFFIXES[role] : ''}`;
 }
 
 function describeCall(

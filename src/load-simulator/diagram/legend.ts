@@ -2,25 +2,18 @@ import { ASYNC_ARROW_DASH } from '../../infra/render/architecture/arrow.ts';
 import { layoutStatusIcon } from '../../infra/render/architecture/box.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE } from '../../infra/render/architecture/font-size.ts';
 import { buildComponentIconPath, COMPONENT_ICON_SIZE } from '../../infra/render/architecture/glyphs.ts';
-import type {
-  ArchitectureView,
-  ComponentBoxView,
-  ComponentRole,
-} from '../../infra/render/architecture/view.ts';
+import type { ComponentRole } from '../../infra/render/architecture/view.ts';
 import { type DiagramBuilder, formatLinePath } from '../../infra/render/diagram-layout.ts';
 import { measureTextWidth, wrapText } from '../../infra/render/text-metrics.ts';
 import { DIAGRAM_MARGIN_PX } from '../../infra/render/timeline/captions.ts';
 import { componentKinds } from '../model/kinds/index.ts';
+import type { DesignBoxView, DesignRunView } from './view/types.ts';
 
 const ROW_HEIGHT = 38;
 const NOTE_LINE_HEIGHT = 32;
 
-const getKindTitle = (kind: ComponentBoxView['kind']) =>
-  kind === 'collapsed' ? '' : componentKinds[kind].title;
-
 /** A name such as `Seat cache` already explains its icon. */
-function isKindClearFromName({ kind, name }: ComponentBoxView): boolean {
-  if (kind === 'collapsed') return true;
+function isKindClearFromName({ kind, name }: DesignBoxView): boolean {
   const { id, title, aliases } = componentKinds[kind];
   const paddedName = ` ${name.toLowerCase()} `;
   return [id, title, ...title.split(' ').slice(-1), ...aliases].some((word) =>
@@ -36,10 +29,10 @@ interface LegendEntry {
   draw(x: number, y: number): void;
 }
 
-/** Draws a legend for the icons in use, followed by `notes` on what was simplified. Returns the bottom edge. */
+/** Draws a legend for the icons in use, followed by `notes`. Returns the bottom edge. */
 export function layoutDesignLegend(
   draft: DiagramBuilder,
-  view: Pick<ArchitectureView, 'boxes' | 'arrows'>,
+  view: Pick<DesignRunView, 'boxes' | 'arrows'>,
   notes: readonly string[],
   top: number,
   right: number,
@@ -63,7 +56,7 @@ export function layoutDesignLegend(
     });
   for (const kind of new Set(view.boxes.filter((box) => !isKindClearFromName(box)).map((box) => box.kind)))
     entries.push({
-      label: getKindTitle(kind),
+      label: componentKinds[kind].title,
       draw: (x, y) =>
         draft.marks.push({
           path: buildComponentIconPath(kind, x + 2, y - COMPONENT_ICON_SIZE / 2),

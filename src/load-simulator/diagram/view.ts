@@ -7,20 +7,14 @@
  * 3. `alt-text.ts` describes the diagram for screen readers.
  */
 
-import type { ArchitectureView } from '../../infra/render/architecture/view.ts';
 import { sanitizeLabel } from '../../infra/render/text-metrics.ts';
 import type { ResultBadgeView } from '../../infra/render/timeline/frame.ts';
 import type { Design } from '../model/design.ts';
 import type { DesignRunMetrics } from '../simulation/metrics.ts';
 import { buildArrowViews } from './view/arrows.ts';
 import { buildBoxViews } from './view/boxes.ts';
-import {
-  type DiagramCollapsePlan,
-  findComponentsToKeepVisible,
-  MAX_EXPANDED_BOXES,
-  planCollapsedBoxes,
-} from './view/collapse.ts';
 import { buildDesignFaultViews } from './view/faults.ts';
+import { buildFrameViews } from './view/frames.ts';
 import { getSampledTimeWindow } from './view/time-window.ts';
 import { buildDesignCharts } from './view/tracks.ts';
 import type { DesignDiagramFindings, DesignRunView } from './view/types.ts';
@@ -33,19 +27,16 @@ export function buildDesignRunView(
   metrics: DesignRunMetrics,
   annotations: DesignDiagramFindings,
 ): DesignRunView {
-  const plan = planCollapsedBoxes(
-    design,
-    annotations,
-    findComponentsToKeepVisible(design, metrics, annotations),
-    MAX_EXPANDED_BOXES,
-  );
+  const { frames, frameIndexes } = buildFrameViews(design, annotations.faults);
   const window = getSampledTimeWindow(metrics);
   const { bottleneck, onsetMs } = annotations;
   return {
     headline: sanitizeLabel(annotations.headline),
     subtitle: sanitizeLabel(annotations.subtitle),
     ...(annotations.badge && { badge: sanitizeBadgeText(annotations.badge) }),
-    ...buildArchitectureView(design, metrics, annotations, plan),
+    frames,
+    boxes: buildBoxViews(design, frameIndexes, metrics, annotations),
+    arrows: buildArrowViews(design, metrics),
     ...window,
     faults: buildDesignFaultViews(annotations.faults, window),
     tracks: buildDesignCharts(design, metrics, bottleneck),
@@ -53,25 +44,11 @@ export function buildDesignRunView(
       onsetMs !== undefined && {
         bottleneckOnset: { atUs: onsetMs * 1000, text: sanitizeLabel(bottleneck, 40) },
       }),
-    footer: [
-      ...plan.footnotes,
-      ...(metrics.abortReason === undefined ? [] : [sanitizeLabel(metrics.abortReason)]),
-    ],
+    footer: metrics.abortReason === undefined ? [] : [sanitizeLabel(metrics.abortReason)],
   };
 }
 
 const sanitizeBadgeText = (badge: ResultBadgeView): ResultBadgeView => ({
   ...badge,
   text: sanitizeLabel(badge.text, 60),
-});
-
-const buildArchitectureView = (
-  design: Design,
-  metrics: DesignRunMetrics,
-  annotations: DesignDiagramFindings,
-  plan: DiagramCollapsePlan,
-): ArchitectureView => ({
-  frames: plan.frames,
-  boxes: buildBoxViews(plan, metrics, annotations),
-  arrows: buildArrowViews(design, metrics, plan),
 });

@@ -79,7 +79,7 @@ export type { DesignSettingValue };
 export interface DesignCall {
   readonly from: string;
   readonly to: string;
-  /** The arrow's label, such as `reads seats`. It may be empty. */
+  /** The text on the arrow that sets nothing, such as `consumer group billing`. It may be empty. */
   readonly label: string;
   /** The share of requests (0 to 1) that make this call once they reach this step. */
   readonly share: number;
@@ -188,8 +188,6 @@ export type DesignTarget =
     }
   /** An SLO that the parser did not understand. It is always reported as undetermined. */
   | { readonly kind: 'unrecognized'; readonly text: string; readonly line?: number }
-  /** Every acknowledged write must be stored, and every accepted message must eventually be processed. */
-  | { readonly kind: 'no-data-loss'; readonly scope?: string; readonly line?: number }
   /**
    * The oldest message in a queue or stream may wait at most `ms` milliseconds, which also bounds consumer lag.
    * `scope` names a queue or a consumer. With `isEndToEnd`, the waits and windows along a pipeline add up.

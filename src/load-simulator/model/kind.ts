@@ -15,15 +15,13 @@ export interface ComponentKind<S extends ComponentSettingDefinitions = Component
   readonly notationName?: string;
   /** One sentence that says what the component does. */
   readonly description: string;
-  /** Other names that designs and imported diagrams use for this kind, such as `redis` or `memcached`. */
+  /** Other names that designs use for this kind, such as `redis` or `memcached`. */
   readonly aliases: readonly string[];
   /** Whether the component stores messages until they are consumed, or stores data permanently. */
   readonly stores?: 'messages' | 'data';
   /** The component is operated by someone else, so it cannot be fixed or scaled. */
   readonly isThirdParty?: true;
   readonly settings: S;
-  /** Phrases that stand for other phrases. The first pattern that matches applies. */
-  readonly rewrites?: readonly PhraseRewrite[];
   /**
    * Returns the settings that replace defaults which would contradict what the author wrote. Each is a phrase with
    * the reason for it, and applies only if that setting was not written.
@@ -54,20 +52,6 @@ export interface ComponentKind<S extends ComponentSettingDefinitions = Component
 
 export type DerivedSetting = readonly [phrase: string, reason: string];
 
-/**
- * Translates a phrase that does not map to the value of one setting, such as `100% writes` (`0% reads`) or
- * `QUORUM` (which sets two levels).
- */
-export interface PhraseRewrite {
-  /** The wordings that `pattern` accepts, as the reference lists them. The meaning shown is that of the first. */
-  readonly examples: readonly [string, ...string[]];
-  readonly pattern: RegExp;
-  /** Returns the equivalent phrases for the match and its groups. If there are none, `assumption` says why. */
-  toPhrases(match: readonly string[]): readonly string[];
-  /** What the user is told. It completes a sentence that starts with the phrase, without the period. */
-  readonly assumption?: string;
-}
-
 /** A run's resource usage, extrapolated to a month at the same load. `instances` is the mean. */
 export interface MonthlyUsageTotals extends Readonly<Record<string, number>> {
   readonly requests: number;
@@ -92,7 +76,7 @@ export interface ComponentSetting<V> {
    * no `#`. The singular, as in `1 instance`, is also accepted.
    */
   readonly phrase: string;
-  /** Synonyms for the phrase, such as `# DAU`. The reference lists each of them. */
+  /** Synonyms for the phrase, such as `# nodes`. The reference lists each of them. */
   readonly alternativePhrases?: readonly string[];
   /**
    * Parses a phrase that is too irregular for a pattern, in which case `phrase` is only an example. It returns

@@ -1,14 +1,7 @@
 import type { Design, DesignCall } from './design.ts';
 
 /** These kinds forward a client's requests, so whatever they send to a WebSocket gateway is inbound. */
-const INBOUND_KINDS: ReadonlySet<string> = new Set([
-  'client',
-  'dns',
-  'cdn',
-  'balancer',
-  'gateway',
-  'limiter',
-]);
+const INBOUND_KINDS: ReadonlySet<string> = new Set(['client', 'dns', 'cdn', 'balancer', 'gateway']);
 
 /**
  * Checks whether a call delivers a message to users instead of starting a new request. That is true of every

@@ -1,4 +1,4 @@
-/** Decides which consumers of a queue, topic or log share its messages and which get their own copy. */
+/** Decides which consumers of a queue or log share its messages and which get their own copy. */
 import { type Design, type DesignCall, getDesignComponent } from './design.ts';
 
 const CONSUMER_GROUP = /^(?:in\s+)?(?:the\s+)?(?:consumer[\s-]group|group[.\s]id)[\s=:]+(\S.*)$/i;
@@ -23,7 +23,7 @@ export function getSubscriptionKey(design: Design, call: DesignCall): string {
   return `arrow ${design.calls.indexOf(call)}`;
 }
 
-/** Groups the arrows that leave a queue, topic or log by their subscription. */
+/** Groups the arrows that leave a queue or log by their subscription. */
 export function listSubscriptions(design: Design, name: string): readonly (readonly DesignCall[])[] {
   const byKey = new Map<string, DesignCall[]>();
   for (const call of design.calls.filter(({ from }) => from === name)) {

@@ -12,7 +12,7 @@
  *    - `stations.ts` takes a request through one component. `balancer.ts` picks an instance from `registry.ts`,
  *      `instances.ts` counts its slots, and `work.ts` says how long the work takes.
  *    - `message-store.ts` holds waiting messages, which `queues.ts` and `streams.ts` deliver.
- *    - `write-ledger.ts` follows acknowledged writes, and `invariants.ts` checks every run.
+ *    - `invariants.ts` checks every run.
  * 3. `control-plane/` changes the engine during a run, through faults, health checks, failover and autoscaling.
  * 4. `collectors/` turns the engine's counters into the results that `metrics.ts` describes.
  *
@@ -125,7 +125,6 @@ export class DesignSimulation {
       seconds: this.#options.seconds,
       warmUpSeconds: this.#warmUpSeconds,
       ...collector.getMetrics(),
-      writes: this.#engine.writes.getMetrics(),
       pendingScaleOuts: this.#autoscalers.flatMap(({ component, readyAtUs }) =>
         readyAtUs === 0
           ? []

@@ -17,34 +17,8 @@ export interface DesignRunMetrics {
   readonly sampleTimesMs: readonly number[];
   /** Why the run ended early, such as too many open requests. It is absent if the run completed. */
   readonly abortReason?: string;
-  /** What became of acknowledged writes, including those of the warm-up. */
-  readonly writes: WriteMetrics;
   /** The components that were waiting for needed instances when the run ended, and when those will be ready. */
   readonly pendingScaleOuts: readonly { readonly component: string; readonly readyAtMs: number }[];
-}
-
-export interface WriteMetrics {
-  /** The number of writes that were followed. If it is 0, the run says nothing about durability. */
-  readonly trackedCount: number;
-  /** The largest loss comes first. Expired and dead-lettered messages are in their queue's metrics. */
-  readonly losses: readonly WriteLoss[];
-  /** The caches that hold the only copy of some writes. */
-  readonly cachesWithOnlyCopy: readonly string[];
-}
-
-/** The acknowledged writes that were lost in one place for one reason. */
-export interface WriteLoss {
-  readonly cause:
-    | 'async-call-failed'
-    | 'optional-call-failed'
-    | 'sender-failed'
-    | 'not-replicated'
-    | 'only-in-cache'
-    | 'only-copy';
-  readonly component: string;
-  readonly count: number;
-  /** The time from the first lost write to the last. It is absent if everything ever stored was lost. */
-  readonly spanMs?: number;
 }
 
 export interface DesignClientMetrics {
@@ -127,13 +101,9 @@ export interface DesignComponentMetrics {
    */
   readonly messages?: {
     readonly maxAgeMs: number;
-    /** The retention period in milliseconds. */
-    readonly retentionMs: number;
     readonly lost: number;
     readonly deadLettered: number;
     readonly remaining: number;
-    /** A broker failed while it could hold the only copy of a record, so a run without losses was lucky. */
-    readonly couldHaveLostRecords?: boolean;
     /** There is one entry per consumer group or subscription. */
     readonly consumerLag: readonly ConsumerLagMetrics[];
     /** For a stream processor, the aggregation window, which delays its results in addition to `maxAgeMs`. */
@@ -161,7 +131,7 @@ export interface DesignComponentMetrics {
   /**
    * Resource usage during the measured period, for the cost estimate. `requests` and `instances` (a mean) are
    * always present. The others are `reads` and `writes` (DynamoDB units or S3 requests),
-   * `receives` (queue requests that returned messages), Lambda `GB-seconds` and workflow `transitions`.
+   * `receives` (queue requests that returned messages) and Lambda `GB-seconds`.
    */
   readonly billableUsage: Readonly<Record<string, number>>;
 }

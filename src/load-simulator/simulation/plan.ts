@@ -19,8 +19,8 @@ import {
 import { OPERATION_READ, OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../model/mechanisms/visits.ts';
 import { isPushCall, listRequestCalls } from '../model/pushes.ts';
 import { assignRegions } from '../model/regions.ts';
-import { getPromotionMs, isReplicationCall } from '../model/write-paths.ts';
-import { estimateUsualTraffic, findLabeledOperation } from './usual-traffic.ts';
+import { getPromotionMs, isReplicationCall } from '../model/storage.ts';
+import { estimateUsualTraffic } from './usual-traffic.ts';
 
 /**
  * A design compiled for the engine, with indexes instead of names and with each component's calls stored
@@ -86,8 +86,6 @@ interface PlannedCall {
   readonly fanOut: number;
   /** The `OPERATION_` constant of the requests that make the call. It is unspecified if all of them do. */
   readonly operation: number;
-  /** The `OPERATION_` constant that the callee sees if the request has no class. */
-  readonly defaultOperation: number;
 }
 
 /**
@@ -126,7 +124,7 @@ export function compileDesignForEngine(
     const getPhase = (call: DesignCall) => getCallPhase(station, call, isClient(find(call.to)));
     const outgoing = design.calls
       .map((call, indexInDesign) => ({
-        call: call.retries.maxRetries === 0 && station.retries ? { ...call, retries: station.retries } : call,
+        call,
         indexInDesign,
         calleeIndex: find(call.to),
       }))
@@ -148,10 +146,6 @@ export function compileDesignForEngine(
         isPush: isPushCall(design, c.call),
         fanOut: countParallelCalls(c.call, getElementOrThrow(stations, c.calleeIndex)),
         operation: toOperation(c.call.operation),
-        defaultOperation: toOperation(
-          c.call.operation ??
-            findLabeledOperation(c.call, getElementOrThrow(design.components, c.calleeIndex)),
-        ),
         hasCacheFallback:
           getElementOrThrow(stations, c.calleeIndex).createCache !== undefined &&
           outgoing.slice(i + 1).some((later) => later.call.onMiss),

@@ -6,7 +6,7 @@ import type { UsualRequestsPerSecond } from '../model/mechanisms/station.ts';
 import { listRequestCalls } from '../model/pushes.ts';
 
 const NO_TRAFFIC: UsualRequestsPerSecond = { reads: 0, writes: 0, unclassified: 0 };
-const ROUTER_KINDS = ['balancer', 'gateway', 'dns', 'limiter'];
+const ROUTER_KINDS = ['balancer', 'gateway', 'dns'];
 
 /**
  * Returns the rate at a component if nothing upstream is overloaded. It includes a daily peak but no spike or ramp.
@@ -43,8 +43,7 @@ export function estimateUsualTraffic(design: Design, name: string): UsualRequest
       const { reads, writes, unclassified } = estimate(byName.get(call.from));
       if (call.operation !== 'writes') total.reads += reads * getCallsPerRequest(call, true);
       if (call.operation !== 'reads') total.writes += writes * getCallsPerRequest(call, false);
-      total[call.operation ?? findLabeledOperation(call, component) ?? 'unclassified'] +=
-        unclassified * getCallsPerRequest(call, true);
+      total[call.operation ?? 'unclassified'] += unclassified * getCallsPerRequest(call, true);
     }
     known.set(component.name, total);
     return total;
@@ -60,22 +59,4 @@ function getClientTraffic(component: DesignComponent): UsualRequestsPerSecond {
   return readShare === undefined
     ? { ...NO_TRAFFIC, unclassified: rate }
     : { reads: rate * readShare, writes: rate * (1 - readShare), unclassified: 0 };
-}
-
-const WRITE_VERB =
-  /\b(?:write|insert|update|upsert|put|save|append|persist|increment|decrement|delete)s?\b|^(?:store|upload)s?\b/i;
-const READ_VERB = /\b(?:reads?|gets?|selects?|lookups?|quer(?:y|ies)|fetch(?:es)?|downloads?)\b/i;
-
-/**
- * Returns what a label such as `insert order` says that a call does to a data store. It applies to requests without
- * a class, unless the store states its own share of reads.
- */
-export function findLabeledOperation(
-  { label }: DesignCall,
-  { settings, defaultedSettings }: DesignComponent,
-): 'reads' | 'writes' | undefined {
-  const shareSetting = 'writeShare' in settings ? 'writeShare' : 'reads';
-  if (!(shareSetting in settings) || !defaultedSettings.includes(shareSetting)) return undefined;
-  const [isWrite, isRead] = [WRITE_VERB.test(label), READ_VERB.test(label)];
-  return isWrite === isRead ? undefined : isWrite ? 'writes' : 'reads';
 }

@@ -6,10 +6,8 @@ import type { ComponentKind, ComponentSettingDefinitions } from '../model/kind.t
 import { type ComponentKindId, componentKinds, listKindAssumptions } from '../model/kinds/index.ts';
 import { parseConsumerGroup } from '../model/subscriptions.ts';
 import { formatZoneOrRegion } from '../model/wording.ts';
-import { resolveComponentType } from './component-type.ts';
 import type { DesignDiagnostic } from './diagnostic.ts';
 import { findComponentKindByAlias, formatComponentKind } from './kind-names.ts';
-import { isComponentDescription, parseReplicaSource } from './labels.ts';
 import {
   formatCorrectedLine,
   formatSettingPhrase,
@@ -20,16 +18,13 @@ import {
   type SettingPhraseParseFailure,
   suggestPhrasesForBareValue,
 } from './phrases.ts';
-import { fitProcessingTimeToPercentiles, rewriteSettingPhrase } from './rewrites.ts';
+import { expandHotKey, fitProcessingTimeToPercentiles } from './shorthands.ts';
 
 const ZONE = /^(?:(?:all )?in\s+)?(?:(?:availability\s+)?zone|az)(?:\s+|-|: |=)(\S.*)$/i;
 const AWS_REGION = /^(?:in |region ?[:=] ?)?((?:us|eu|ap|sa|ca|me|af)-[a-z]+(?:-\d)?)$/i;
 const ZONE_COUNT = /^across ([1-6]) zones?$/i;
 /** These kinds place the copies of their data in three zones. */
-const THREE_ZONE_KINDS: readonly ComponentKindId[] = ['cassandra', 'search', 'kafka'];
-/** Prices and storage sizes affect only the bill. */
-const BILLING_DETAIL =
-  /\$ ?\d|^(?:free|no) .*\b(?:fees?|charges?|transfer|egress)\b|^~?\d[\d.,]* ?[GTP]i?B(?: (?:of )?(?:storage|data|disk|SSD|RAM|memory|stored|total))?(?: each| per \w+)?$/i;
+const THREE_ZONE_KINDS: readonly ComponentKindId[] = ['search', 'kafka'];
 const REGION = /^(?:in\s+)?(region\s+\S.*)$/i;
 const GROUP = /^(?:in\s+|part of\s+)?(?:the\s+)?group\s+(\S.*)$/i;
 const MAX_EXAMPLE_SETTINGS = 8;
@@ -39,10 +34,8 @@ type SettingValues = Record<string, DesignSettingValue>;
 export interface ParsedComponentWithDiagnostics {
   readonly component: DesignComponent;
   readonly diagnostics: readonly DesignDiagnostic[];
-  /** There is one doubt for each phrase that was not understood and is more than a description. */
+  /** There is one doubt for each phrase that was not understood. */
   readonly doubts: readonly DesignDoubt[];
-  /** The component's line with every invalid phrase corrected or moved to a comment. */
-  readonly correctedLine: string;
 }
 
 /** A phrase that sets nothing although it was probably meant to. */
@@ -61,45 +54,29 @@ export interface LaterComponentLine {
 }
 
 /**
- * @param isCalled Whether an arrow points to the component, in which case it is not a client by default.
+ * @param phrases Its settings and, if the type was written as a product such as `redis`, that name.
  * @param laterLines Where some of `phrases` were written, so that a mistake is reported on its own line.
  */
 export function parseDesignComponent(
   name: string,
+  kind: ComponentKindId,
   phrases: readonly string[],
   line: number,
-  isCalled: boolean,
   laterLines: readonly LaterComponentLine[] = [],
 ): ParsedComponentWithDiagnostics {
-  const { kind, remainingPhrases, assumption } = resolveComponentType(name, phrases, isCalled);
   const definitions: ComponentSettingDefinitions = componentKinds[kind].settings;
-  const assumptions = assumption === undefined ? [] : [assumption];
+  const assumptions: string[] = [];
   const values: SettingValues = {};
-  const billingDetails: string[] = [];
   let zoneCount: number | undefined;
   const validPhrases: string[] = [];
   const invalidPhrases: InvalidPhrase[] = [];
   const notes: string[] = [];
   let zone: string | undefined;
   let group: string | undefined;
-  const fitted =
-    'processingTime' in definitions ? fitProcessingTimeToPercentiles(name, remainingPhrases) : undefined;
+  const fitted = 'processingTime' in definitions ? fitProcessingTimeToPercentiles(name, phrases) : undefined;
   if (fitted !== undefined) assumptions.push(fitted.assumption);
-  const expandPhrase = (phrase: string): readonly string[] => {
-    const scoped = scopeCapacity(kind, phrase, remainingPhrases);
-    const rewritten = rewriteSettingPhrase(componentKinds[kind], scoped);
-    if (rewritten === undefined) return [scoped];
-    if (rewritten.assumption !== undefined) assumptions.push(rewritten.assumption);
-    if (rewritten.phrases.length === 0) {
-      notes.push(phrase);
-      validPhrases.push(phrase);
-    }
-    return rewritten.phrases;
-  };
-  const expandedPhrases = (fitted?.phrases ?? remainingPhrases).flatMap((written) =>
-    expandPhrase(written).map((phrase) => ({ phrase, written })),
-  );
-  for (const { phrase, written } of expandedPhrases) {
+  for (const written of fitted?.phrases ?? phrases) {
+    const phrase = expandHotKey(scopeCapacity(kind, written, phrases));
     const statedZone = parseLocation(phrase);
     const statedZoneCount = parseZoneCount(kind, phrase);
     const statedGroup = GROUP.exec(phrase)?.[1];
@@ -112,7 +89,7 @@ export function parseDesignComponent(
         values[parsed.setting] = parsed.value;
         if (parsed.assumption !== undefined) assumptions.push(`${parsed.assumption}.`);
       } else if ('setting' in parsed && values[parsed.setting] === parsed.value) {
-        // Two phrases can say the same thing, as `80% reads` and `20% writes` do.
+        // Two phrases can say the same thing, as `3 nodes` and `3 instances` do.
         continue;
       } else {
         notes.push(phrase);
@@ -121,14 +98,7 @@ export function parseDesignComponent(
           invalidPhrases.push({ phrase, message, written });
           continue;
         }
-        if (BILLING_DETAIL.test(phrase)) {
-          billingDetails.push(phrase);
-          assumptions.push(
-            `${formatTruncatedInlineCode(phrase)} is not simulated, and the cost estimate uses AWS list prices without it.`,
-          );
-        } else if (PARENTHESIZED.test(phrase))
-          assumptions.push(`${formatTruncatedInlineCode(phrase)} is treated as a remark.`);
-        else if (!isNote(phrase)) {
+        if (!isNote(kind, phrase)) {
           invalidPhrases.push({ ...explainInvalidPhrase(phrase, kind, parsed, values), written });
           continue;
         }
@@ -187,27 +157,14 @@ export function parseDesignComponent(
         }),
       ),
     ],
-    doubts: [
-      ...invalidPhrases.map(({ phrase }) => ({
-        reason: `${formatTruncatedInlineCode(phrase)} on \`${name}\` was not understood`,
-        components: [name],
-      })),
-      ...billingDetails.map(
-        (phrase): DesignDoubt => ({
-          reason: `the cost estimate does not use ${formatTruncatedInlineCode(phrase)}`,
-          targets: ['cost'],
-        }),
-      ),
-    ],
-    correctedLine,
+    doubts: invalidPhrases.map(({ phrase }) => ({
+      reason: `${formatTruncatedInlineCode(phrase)} on \`${name}\` was not understood`,
+      components: [name],
+    })),
   };
 }
 
-/** `splitSettingPhrases` leaves the parentheses around a remark that is unlikely to be a setting. */
-const PARENTHESIZED = /^\(.*\)$/;
-
-function parseLocation(phrase: string): string | undefined {
-  const text = phrase.replace(/^\((.*)\)$/, '$1');
+function parseLocation(text: string): string | undefined {
   const region = AWS_REGION.exec(text)?.[1];
   return region === undefined ? (ZONE.exec(text) ?? REGION.exec(text))?.[1] : `region ${region}`;
 }
@@ -223,9 +180,7 @@ const IN_TOTAL = / in total$/i;
 
 /** Returns the requests per second that text such as `50k rps` states, if the kind has a capacity per instance. */
 function parseCapacity(kind: ComponentKindId, text: string): number | undefined {
-  const hasCapacity =
-    isValidSettingPhrase(componentKinds[kind].settings, '1/s per instance') ||
-    rewriteSettingPhrase(componentKinds[kind], '1/s per instance') !== undefined;
+  const hasCapacity = isValidSettingPhrase(componentKinds[kind].settings, '1/s per instance');
   if (!hasCapacity || !/^\d.*(?:\/ ?s|ps|second)$/i.test(text)) return undefined;
   const rate = parseSettingPhrase(componentKinds.client.settings, text);
   return 'setting' in rate && typeof rate.value === 'object' && 'rate' in rate.value
@@ -248,14 +203,9 @@ function scopeCapacity(kind: ComponentKindId, phrase: string, phrases: readonly 
   return `${Number((total / count).toPrecision(6))}/s per instance`;
 }
 
-/** Checks whether a phrase only names or describes the component. */
-const isNote = (phrase: string): boolean =>
-  findComponentKindByAlias(phrase.replace(/\s+(?:cluster|instance|table|bucket|fleet|tier)$/i, '')) !==
-    undefined ||
-  findComponentKindByAlias(phrase) !== undefined ||
-  isComponentDescription(phrase) ||
-  parseConsumerGroup(phrase) !== undefined ||
-  parseReplicaSource(phrase) !== undefined;
+/** Checks whether a phrase names the component's product, such as `redis`, or its consumer group. */
+const isNote = (kind: ComponentKindId, phrase: string): boolean =>
+  findComponentKindByAlias(phrase) === kind || parseConsumerGroup(phrase) !== undefined;
 
 function explainInvalidPhrase(
   phrase: string,
@@ -315,7 +265,10 @@ function correctComponentLine(
       phrases.push(correction);
     } else comments.push(phrase);
   }
-  return formatCorrectedLine(name, phrases, comments);
+  // A name alone is not a statement.
+  return phrases.length === 0
+    ? `# ${name}: ${comments.join(', ')}`
+    : formatCorrectedLine(name, phrases, comments);
 }
 
 /** Adds the values that the written settings imply, and returns a sentence about each one. */

@@ -1,4 +1,4 @@
-/** Maps the words of the notation, such as `redis` or `orders-db`, to kinds. Each kind lists its own aliases. */
+/** Maps the words of the notation, such as `redis` or `third party`, to kinds. Each kind lists its own aliases. */
 import { type ComponentKindId, componentKinds } from '../model/kinds/index.ts';
 
 const KIND_IDS = Object.keys(componentKinds) as ComponentKindId[];
@@ -32,12 +32,13 @@ const KINDS_BY_ALIAS: ReadonlyMap<string, ComponentKindId> = new Map(
     ].map((alias) => [splitIntoSingularWords(alias).join(''), id] as const),
   ),
 );
-/** The longest aliases, such as `content delivery network`, have this many words. */
-const MAX_ALIAS_WORDS = 3;
 
 /** Returns the kind that has exactly this name or alias, ignoring an article. */
 export const findComponentKindByAlias = (text: string): ComponentKindId | undefined =>
   KINDS_BY_ALIAS.get(splitIntoSingularWords(text.replace(/^(?:an?|the)\s+/i, '')).join(''));
+
+/** The longest aliases, such as `content delivery network`, have this many words. */
+const MAX_ALIAS_WORDS = 3;
 
 /** Returns the kind of the last alias in a name, because an `order cache service` is a service. */
 export function inferComponentKindFromName(name: string): ComponentKindId | undefined {
@@ -50,8 +51,5 @@ export function inferComponentKindFromName(name: string): ComponentKindId | unde
   return undefined;
 }
 
-/** Every name and alias of a kind, for spelling suggestions. */
-export const COMPONENT_KIND_NAMES: readonly string[] = KIND_IDS.flatMap((id) => [
-  formatComponentKind(id),
-  ...componentKinds[id].aliases,
-]);
+/** The name of each kind, for error messages. */
+export const COMPONENT_KIND_NAMES: readonly string[] = KIND_IDS.map(formatComponentKind);

@@ -87,7 +87,7 @@ export function parseSettingPhrase(
   settings: ComponentSettingDefinitions,
   text: string,
 ): ParsedSettingPhrase | SettingPhraseParseFailure {
-  const match = matchCachedPhrase(settings, text);
+  const match = matchPhraseOrAssignment(settings, text);
   if (match !== undefined && 'setting' in match) return match;
   const candidates = [
     ...listPlainerPhrases(text),
@@ -98,13 +98,13 @@ export function parseSettingPhrase(
 }
 
 /** Turns `(optional)`, `concurrency: 8` or `with a timeout of 2 s` into the phrases that may have been meant. */
-export function listPlainerPhrases(text: string): readonly string[] {
+function listPlainerPhrases(text: string): readonly string[] {
   const unpunctuated = text.replace(/[()]|:(?= )|\.$/g, '');
   return [unpunctuated, unpunctuated.replace(/\b(?:of|an?|the|is|are|at|after|for|to|in|with) /gi, '')];
 }
 
 export function isValidSettingPhrase(settings: ComponentSettingDefinitions, text: string): boolean {
-  const match = matchCachedPhrase(settings, text);
+  const match = matchPhraseOrAssignment(settings, text);
   return match !== undefined && 'setting' in match;
 }
 
@@ -118,20 +118,6 @@ interface InvalidValue {
 type PhraseMatch = ParsedSettingPhrase | InvalidValue | undefined;
 
 const NUMERIC_PARAM_TYPES = new Set(['int', 'number', 'distribution', 'arrivals']);
-
-/** Inferring a type asks about the same text many times. */
-const recentMatches = new Map<ComponentSettingDefinitions, Map<string, PhraseMatch>>();
-const MAX_RECENT_MATCHES = 500;
-
-function matchCachedPhrase(settings: ComponentSettingDefinitions, text: string): PhraseMatch {
-  const matches = recentMatches.get(settings) ?? new Map<string, PhraseMatch>();
-  recentMatches.set(settings, matches);
-  if (!matches.has(text)) {
-    if (matches.size >= MAX_RECENT_MATCHES) matches.clear();
-    matches.set(text, matchPhraseOrAssignment(settings, text));
-  }
-  return matches.get(text);
-}
 
 /** The longest valid phrase is a mixed distribution. The limit bounds the time that the patterns can take. */
 const MAX_PHRASE_LENGTH = 220;
@@ -165,7 +151,7 @@ function matchPhrase(settings: ComponentSettingDefinitions, text: string): Phras
       }
       continue;
     }
-    // Most phrases without a number are labels, and parsing a number is slow.
+    // Parsing a number is slow.
     if (!hasNumber && NUMERIC_PARAM_TYPES.has(param.type)) continue;
     if (!form.stems.every((stem) => lowercase.includes(stem))) continue;
     const match = form.pattern.exec(text);

@@ -2,7 +2,6 @@
 import type { DesignTarget } from '../model/design.ts';
 import { parseCallSettingPhrase } from './call.ts';
 import { findComponentKindByAlias } from './kind-names.ts';
-import { containsAmount, looksLikeSetting } from './labels.ts';
 import { isTargetLabel, looksLikeTarget, parseDesignTarget, parseLabeledTarget } from './targets.ts';
 
 interface SourceText {
@@ -35,8 +34,6 @@ export type DesignStatement = SourceText &
         readonly kind: 'component';
         readonly name: string;
         readonly phrases: readonly string[];
-        /** The line is only a product name, such as `S3`, and has no colon. */
-        readonly isBareName?: true;
       }
     /** A line such as `zone a: shop, orders`. `location` is the phrase that each member gets, such as `in zone a`. */
     | { readonly kind: 'placement'; readonly location: string; readonly members: readonly string[] }
@@ -60,12 +57,10 @@ const HEADING =
 const MARKED_TITLE = /^(?:#\s*|(?:title|design|problem):\s*)([^#\s].*)$/i;
 const BULLET = /^(?:[-*•]|\d+[.)])\s+/;
 const LABELED_LINE = /^([^:,"|]*[^:,"|\s])\s*:(?!\/\/)\s*(.*)$/;
-/** In parentheses after the last name on a line, these words are about the call and not part of the name. */
-const ACCESS_LABEL = /^(?:reads?|writes?|lookups?|publish(?:es)?|sync)$|\bmiss\b/i;
 const MAX_NAME_LENGTH = 60;
 
 /** Splits at commas, except those within a number, and at `with` or `and` before a number. */
-export const splitSettingPhrases = (text: string): readonly string[] =>
+const splitSettingPhrases = (text: string): readonly string[] =>
   text
     .split(
       // Without `(?=\s)`, the lookbehind runs at every position, which takes cubic time on a long number.
@@ -93,20 +88,9 @@ export function parseDesignStatements(text: string): readonly DesignStatement[] 
         ? createComponentStatement({ line, raw }, name, rest)
         : statement;
     }
-    // Taking `users 300/s` for the title would silently leave `users` at its default rate.
-    const isMistakenForTitle =
-      statement.kind === 'title' &&
-      !MARKED_TITLE.test(raw) &&
-      containsAmount(raw) &&
-      [...connectedNames].some((name) => startsWithName(statement.title, name)) &&
-      !statements.some((other) => other.kind === 'component' && startsWithName(statement.title, other.name));
-    return isMistakenForTitle ? { line, raw, kind: 'unrecognized', reason: '' } : statement;
+    return statement;
   });
 }
-
-/** Checks whether a line starts with a component's name that no colon follows. */
-export const startsWithName = (text: string, name: string): boolean =>
-  text.toLowerCase().startsWith(name.toLowerCase()) && /^[\s,=]/.test(text.slice(name.length));
 
 function classifyLines(text: string): readonly DesignStatement[] {
   let isFirst = true;
@@ -122,14 +106,10 @@ function classifyLines(text: string): readonly DesignStatement[] {
       }
       if (COMMENT.test(raw) || HEADING.test(raw)) return [{ ...source, kind: 'comment' }];
       const statement = classifyStatement(source);
-      const couldBeTitle = isFirst && !(looksLikeTarget(raw) && containsAmount(raw));
+      const couldBeTitle = isFirst && !(looksLikeTarget(raw) && /\d/.test(raw));
       isFirst = false;
       if (statement.kind !== 'unrecognized' || statement.reason !== '') return [statement];
-      if (couldBeTitle) return [{ ...source, kind: 'title', title: raw.replace(BULLET, '') }];
-      // A product name on a line of its own, such as `S3`, is a component.
-      return isName(raw) && findComponentKindByAlias(raw) !== undefined
-        ? [{ ...source, kind: 'component', name: raw, phrases: [], isBareName: true }]
-        : [statement];
+      return [couldBeTitle ? { ...source, kind: 'title', title: raw.replace(BULLET, '') } : statement];
     }),
   );
 }
@@ -148,10 +128,6 @@ function classifyStatement(source: SourceText): DesignStatement {
   const [, label = '', rest = ''] = LABELED_LINE.exec(text) ?? [];
   const targets = parseTargetLine(source, text, label, rest);
   if (targets !== undefined) return targets;
-  if (/^(?:notes?|todo|assumptions?)$/i.test(label) && !hasComponentType(rest) && rest.split(' ').length > 3)
-    return looksLikeSetting(rest)
-      ? { ...source, kind: 'unrecognized', reason: '' }
-      : { ...source, kind: 'comment' };
   // In `uptime > 99` the sign is a comparison, not an arrow.
   const withoutComparisons = text.replace(/["“”][^"“”]*["“”]|\s>\s(?=[\d$])/g, ' ');
   if (hasArrow(withoutComparisons)) return parseArrowLine(source, text);
@@ -171,16 +147,12 @@ function classifyStatement(source: SourceText): DesignStatement {
     : { ...source, kind: 'unrecognized', reason: '' };
 }
 
-function createComponentStatement(source: SourceText, name: string, settings: string): DesignStatement {
-  // Settings may follow the type in parentheses, as in `service (4 instances, 20 ms)`.
-  const phrases = splitSettingPhrases(
-    settings.replace(/(?<!\b(?:key|by|on))\s\(([^()]*)\)([^,()]*)/g, (_, aside: string, after: string) => {
-      const isRemark = !looksLikeSetting(aside) && !aside.includes(',') && !hasComponentType(aside);
-      return `${after}, ${isRemark ? `(${aside})` : aside}`;
-    }),
-  );
-  return { ...source, kind: 'component', name, phrases };
-}
+const createComponentStatement = (source: SourceText, name: string, settings: string): DesignStatement => ({
+  ...source,
+  kind: 'component',
+  name,
+  phrases: splitSettingPhrases(settings),
+});
 
 const hasComponentType = (settings: string): boolean =>
   splitSettingPhrases(settings).some((phrase) => findComponentKindByAlias(phrase) !== undefined);
@@ -195,7 +167,7 @@ function parseTargetLine(
   if (hasComponentType(rest) || /->|→/.test(text)) return undefined;
   const isLabeled = isTargetLabel(label) && rest !== '';
   const phrases = splitSettingPhrases(isLabeled ? rest : text).flatMap((phrase) =>
-    phrase.split(/\s+and\s+(?=p\d|availability|no data)/i),
+    phrase.split(/\s+and\s+(?=p\d|availability)/i),
   );
   const results = phrases.map((phrase) =>
     isLabeled ? parseLabeledTarget(label, phrase) : parseDesignTarget(phrase),
@@ -234,9 +206,7 @@ function parseArrowLine(source: SourceText, text: string): DesignStatement {
     return reject('call settings must come after the arrow, as in `shop -> orders: timeout 200 ms`');
   // Settings may be in parentheses, as in `shop -> orders (on a miss)`.
   const [, chain = head, aside = ''] = /^(.*\S)\s+\(([^()]+)\)\s*$/.exec(head) ?? [];
-  const hasAside = splitSettingPhrases(aside).some(
-    (phrase) => isCallSetting(phrase) || ACCESS_LABEL.test(phrase),
-  );
+  const hasAside = splitSettingPhrases(aside).some(isCallSetting);
   const trailingPhrases = splitSettingPhrases([hasAside ? aside : '', quote, tail].join(', '));
   if (trailingPhrases.some(hasArrow))
     return reject('only the last arrow on a line can have settings, so put each call on its own line');

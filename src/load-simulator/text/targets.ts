@@ -21,7 +21,6 @@ export const EXAMPLE_DESIGN_TARGETS = [
   'mean latency < 100 ms',
   'availability 99.9%',
   'throughput >= 5,000/s',
-  'no data loss',
   'message age < 1 min',
   'at most 1% stale reads',
   'at most $2,000 per month',
@@ -134,11 +133,6 @@ const FORMS: readonly TargetForm[] = [
     }),
   },
   {
-    examples: ['no data loss', 'no data loss in emails'],
-    pattern: compile(`no data loss${IN_SCOPE}`),
-    create: ({ scope }) => ({ kind: 'no-data-loss', ...toScope(scope) }),
-  },
-  {
     examples: ['message age < 1 min', 'message age in emails < 1 min'],
     pattern: compile(`message age${IN_SCOPE}${BELOW}${DURATION}`),
     create: createMessageAgeTarget,
@@ -207,7 +201,6 @@ const TARGET_TOPICS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:error|failure) rate\b|^(?:errors|failures|5xx)\b/i, 'error rate < 0.1%'],
   [/\b(?:availability(?! zones?)|available|uptime|downtime|nines|success|answered)\b/i, 'availability 99.9%'],
   [/\bthroughput\b|^(?:handle|sustain|support)s? \d/i, 'throughput >= 5,000/s'],
-  [/\b(?:durability|durable|data loss|nothing lost)\b/i, 'no data loss'],
   [/\b(?:message age|consumer lag|older than|(?:delivered|processed) (?:with)?in)\b/i, 'message age < 1 min'],
   [/\bfreshness\b/i, 'freshness < 2 min'],
   [/\b(?:stale|staleness)\b/i, 'at most 1% stale reads'],
@@ -217,7 +210,7 @@ const TARGET_TOPICS: readonly (readonly [RegExp, string])[] = [
 /** A label that introduces SLOs without saying what they measure, as in `SLO: p95 < 200 ms`. */
 const GENERIC_LABEL = /^(?:sl[oa]|target|goal|objective|nfr|(?:non[- ]?functional )?requirement)s?$/i;
 const METRIC_LABEL =
-  /^(?:\S+ )?(?:t?p\d[\d.]*|latency|response time|availability|uptime|error rate|throughput|durability|freshness|budget|cost|sl[oa])(?: (?:sl[oa]|target|goal))?$/i;
+  /^(?:\S+ )?(?:t?p\d[\d.]*|latency|response time|availability|uptime|error rate|throughput|freshness|budget|cost|sl[oa])(?: (?:sl[oa]|target|goal))?$/i;
 
 /** Checks whether the text before a colon introduces SLOs instead of naming a component. */
 export const isTargetLabel = (label: string): boolean =>
@@ -288,8 +281,6 @@ export function formatDesignTarget(target: DesignTarget): string {
       return `throughput${scope ? ` for ${scope}` : ''} >= ${formatDesignSettingValue(rate, target.perSecond)}`;
     case 'unrecognized':
       return target.text;
-    case 'no-data-loss':
-      return `no data loss${scope ? ` in ${scope}` : ''}`;
     case 'message-age':
       return `${target.isEndToEnd ? 'freshness' : 'message age'}${scope ? ` in ${scope}` : ''} < ${formatDesignSettingValue(time, target.ms)}`;
     case 'stale-reads':

@@ -36,7 +36,7 @@ it('limits options and fields that declare no limit, even in a list or in a form
 
 it('reports at most a hundred diagnostics, and says how many it left out', () => {
   const { diagnostics } = parseDesign(
-    `${DESIGN}\n${Array.from({ length: 90 }, (_, i) => `s${i}: service, blue, green`).join('\n')}`,
+    `${DESIGN}\n${Array.from({ length: 180 }, (_, i) => `api: color ${i}`).join('\n')}`,
   );
   expect(diagnostics).toHaveLength(100);
   expect(diagnostics.at(-1)?.message).toMatch(/^\d+ more messages/);

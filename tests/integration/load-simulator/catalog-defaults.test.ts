@@ -52,8 +52,6 @@ describe('a component that states no speed has the same capacity as in the judge
     ['postgres, 4 vCPUs, standby', 'write'],
     ['postgres', 'read'],
     ['redis', 'read'],
-    ['cassandra, 3 nodes', 'read'],
-    ['cassandra, 3 nodes', 'write'],
     ['opensearch, 2 nodes', 'write'],
   ] as const)('`%s` for %ss', (line, operation) =>
     expectNear(
@@ -69,7 +67,7 @@ describe('a component that states no speed has the same capacity as in the judge
     ));
 
   it('one row of PostgreSQL', () => {
-    const { completed } = simulateComponent('postgres, one hot row', '1,000/s, write-only', 10);
+    const { completed } = simulateComponent('postgres, hot row 100%', '1,000/s, write-only', 10);
     expectNear(completed / 10, 1000 / getCatalog().postgresCommitMs);
   });
 

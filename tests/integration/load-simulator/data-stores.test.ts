@@ -38,21 +38,15 @@ const expectNear = (value: number, expected: number, tolerance = 0.05) =>
 describe('phrases', () => {
   it.each<[string, Record<string, unknown>]>([
     ['service, 2 vCPU, 200 ms of CPU', { cores: 2, cpuTime: 200 }],
-    ['service, scales to 40 at 70 % CPU', { maxInstances: 40, targetUtilization: 0.7 }],
-    ['postgres, 100 % writes, one hot row', { reads: 0, rows: { text: 'hot:1' } }],
-    ['mysql, 70% reads, 30% writes, hot row 5%', { reads: 0.7, rows: { text: 'hot:0.05' } }],
-    ['postgres, 8 shards, sharded by user_id, 20% of traffic on one shard', { shards: 8, hotShard: 0.2 }],
-    ['postgres, 4 shards, keys zipf:1, 10% writes', { shards: 4, reads: 0.9 }],
+    ['service, scales to 40, target utilization 70%', { maxInstances: 40, targetUtilization: 0.7 }],
+    ['postgres, 0% reads, hot row 100%', { reads: 0, rows: { text: 'hot:1' } }],
+    ['mysql, 70% reads, hot row 5%', { reads: 0.7, rows: { text: 'hot:0.05' } }],
+    ['postgres, 8 shards, 20% of traffic on one shard', { shards: 8, hotShard: 0.2 }],
+    ['postgres, 4 shards, keys zipf:1, 90% reads', { shards: 4, reads: 0.9 }],
     [
-      'redis, 3 shards, 1 replica, hot key 80 %, 50k ops/s',
+      'redis, 3 shards, 1 replica, hot key 80 %, 50k/s per node',
       { instances: 3, replicas: 1, throughput: 50_000 },
     ],
-    ['cassandra, RF=5, QUORUM', { replicationFactor: 5, readConsistency: 'QUORUM' }],
-    [
-      'scylladb, 6 nodes, read consistency ONE, write consistency ALL',
-      { readConsistency: 'ONE', writeConsistency: 'ALL' },
-    ],
-    ['cassandra, ONE', { readConsistency: 'ONE', writeConsistency: 'ONE' }],
     ['opensearch, 6 nodes, 12 shards, 0 replicas', { instances: 6, shards: 12, replicas: 0 }],
   ])('reads and prints `%s`', (line, settings) => {
     const { design } = parseAround(line);
@@ -64,8 +58,6 @@ describe('phrases', () => {
   it.each([
     ['service, 4 vCPU, 10 ms', /processing time .* is assumed to be CPU time/],
     ['service, 5 ms of CPU', /assumed to have 4 vCPUs/],
-    ['spanner', /modeled and priced as a relational database/],
-    ['postgres, 8 shards, sharded by user id', /spread evenly/],
   ])('says what it assumes about `%s`', (line, assumption) =>
     expect(parseAround(line).assumptions).toMatch(assumption),
   );
@@ -81,7 +73,7 @@ describe('CPU', () => {
   it('scales out until the CPUs are at their target', () => {
     // The load keeps 4 cores busy, which is half of 8 single-core instances.
     const line =
-      'service, 5 instances, 1 vCPU, 200 ms, 40 ms of CPU, scales to 40 at 50% CPU, ready after 1 s';
+      'service, 5 instances, 1 vCPU, 200 ms, 40 ms of CPU, scales to 40, target utilization 50%, ready after 1 s';
     expectNear(run(line, 100, 60).series.instances.at(-1)!, 8.5, 0.1);
   });
 
@@ -91,12 +83,12 @@ describe('CPU', () => {
 
 describe('a relational database', () => {
   it('writes one row at most once per write time', () => {
-    const result = run('postgres, 20 connections, exactly 20 ms, 100% writes, one hot row', 100);
+    const result = run('postgres, 20 connections, exactly 20 ms, 0% reads, hot row 100%', 100);
     expectNear(result.throughput, 50, 0.01);
     expect(result.headline).toContain('Lock contention');
   });
 
-  it.each(['100% writes', '100% reads, one hot row'])('has no lock contention with %s', (phrases) =>
+  it.each(['0% reads', '100% reads, hot row 100%'])('has no lock contention with %s', (phrases) =>
     expectNear(run(`postgres, exactly 20 ms, ${phrases}`, 1000, 3).latency.mean, 20, 0.01),
   );
 
@@ -108,33 +100,11 @@ describe('a relational database', () => {
 
   it('fails over each shard separately', () => {
     // Two shards lose their primary, and the first of them also loses its replica.
-    const line = 'postgres, 4 shards, 1 replica, 100% writes, failover in 6 s';
+    const line = 'postgres, 4 shards, 1 replica, 0% reads, failover in 6 s';
     const { series } = run(line, 1000, 10, killInstances(4));
     const sum = (values: readonly number[]) => values.reduce((a, b) => a + b);
     expectNear(sum(series.failed), 0.5 * 1000 * 5);
     expect(sum(series.failed.slice(52))).toBe(0);
-  });
-});
-
-describe('Cassandra', () => {
-  it.each([
-    ['ONE', 2, 0],
-    ['QUORUM', 1, 0],
-    ['QUORUM', 2, 1],
-    ['ALL', 1, 1],
-  ])('at %s with %i of 3 nodes down has an error rate of %i', (level, down, errorRate) =>
-    expect(run(`cassandra, ${level}`, 100, 2, killInstances(down)).errorRate).toBeCloseTo(errorRate, 1),
-  );
-
-  it('keeps a quorum when a zone is lost, even with uneven zones', () =>
-    expect(run('cassandra, 10 nodes', 500, 2, { kind: 'lose-zone', zone: 'a' }).errors).toBe(0));
-
-  it('returns stale data only if R + W <= RF', () => {
-    // Every read follows a recent write, and it misses the one replica that has it two times out of three.
-    const line = 'cassandra, one hot key, replication lag 1 s';
-    const { replicas } = run(`${line}, ONE`, 1000);
-    expectNear(replicas!.stale / replicas!.reads, 2 / 3);
-    expect(run(`${line}, read consistency ONE, write consistency THREE`, 1000, 1).replicas!.stale).toBe(0);
   });
 });
 
@@ -143,7 +113,7 @@ describe('Redis', () => {
     expectNear(run('redis', 50_000, 0.5).utilization, 0.5));
 
   it('saturates the one node that has a hot key', () =>
-    expect(run('redis, 6 nodes, 1,000 ops/s, hot key 80%', 2000, 3).headline).toContain('hottest node'));
+    expect(run('redis, 6 nodes, 1,000/s per node, hot key 80%', 2000, 3).headline).toContain('hottest node'));
 
   it('keeps its keys if a replica takes over', () => {
     const { hitRate } = run('redis, 1 replica, failover in 100 ms, keys uniform', 1000, 3, killInstances(1));
@@ -169,8 +139,6 @@ it.each<[string, readonly number[]]>([
     [0.107, 0.213, 0.213, 0.093, 0.047, 0.093, 0.093, 0.093, 0.047],
   ],
   ['postgres, 4 shards, 8 vCPU, exactly 1 ms, 50% on one shard', [1 / 2, 1 / 6, 1 / 6, 1 / 6]],
-  // A request runs on 2.5 nodes on average. The third node is alone in its zone, and the first three hold the hot key.
-  ['cassandra, 5 nodes, exactly 1 ms, 1 ms of CPU, hot key 30%', [0.542, 0.542, 0.833, 0.292, 0.292]],
   // Each of the ten copies of five shards runs 0.47 operations, and the nodes hold two or three copies.
   ['elasticsearch, 4 nodes, exactly 1 ms, 1 ms of CPU', [0.94, 1.41, 1.41, 0.94]],
 ])('spreads the load of `%s` over its instances by key and operation', (line, shares) => {

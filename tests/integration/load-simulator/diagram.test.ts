@@ -21,7 +21,6 @@ import { createCall, createComponent } from '../../support/design.ts';
 import {
   createFixtureView,
   runComponents,
-  runLargeShopDesign,
   runOrdersDesign,
   runOrdersWithZoneLoss,
   runParsedDesign,
@@ -44,7 +43,6 @@ const getTicketShopView = once(() => createFixtureView(runTicketShop()));
 const getOutageView = once(() => createFixtureView(runTicketShopWithOutage()));
 const getOrdersRun = once(() => runOrdersDesign());
 const getZoneLossRun = once(runOrdersWithZoneLoss);
-const getLargeShopRun = once(runLargeShopDesign);
 
 const people = createComponent('People', 'client', { requestRate: 'poisson:50' });
 const createServices = (names: readonly string[]) => names.map((name) => createComponent(name, 'service'));
@@ -109,6 +107,16 @@ const edgeCases: Readonly<Record<string, () => DesignRunView>> = {
     const parts = [people, ...createServices(names), createComponent('Store', 'database')];
     return createFixtureView(runComponents(parts, [createCall('People', names[0]!), ...steps]));
   },
+  'groups inside and outside a zone': () => {
+    const places = [{ zone: 'a', group: 'Shop' }, { zone: 'a', group: 'Shop' }, { group: 'Reports' }];
+    const parts = places.map((place, i) => createComponent(`Part ${i + 1}`, 'service', {}, place));
+    return createFixtureView(
+      runComponents(
+        [people, ...parts],
+        parts.map(({ name }) => createCall('People', name)),
+      ),
+    );
+  },
   'a fan of twelve': () =>
     createFixtureView(
       runComponents(
@@ -116,18 +124,10 @@ const edgeCases: Readonly<Record<string, () => DesignRunView>> = {
         createNames(12).map((name) => createCall('People', name)),
       ),
     ),
-  'forty without a group': () =>
-    createFixtureView(
-      runComponents(
-        [people, ...createServices(createNames(39))],
-        createNames(39).map((name, i) => createCall(i === 0 ? 'People' : `Part ${Math.ceil(i / 3)}`, name)),
-      ),
-    ),
 };
 const views: [string, () => DesignRunView][] = [
   ['six components', getTicketShopView],
   ['twelve components in two zones', () => createFixtureView(getOrdersRun())],
-  ['forty components in six groups', () => createFixtureView(getLargeShopRun())],
   ['a database failure', getOutageView],
   ['a zone outage', () => createFixtureView(getZoneLossRun())],
   ...Object.entries(edgeCases),
@@ -223,15 +223,6 @@ message age < 1 min`);
       name: 'zone a',
       isLost: true,
     });
-  });
-
-  it('collapses only the healthy components of a large design and says so', () => {
-    const { design, metrics, annotations } = getLargeShopRun();
-    const view = createFixtureView({ design, metrics, annotations });
-    expect(view.boxes.length).toBeLessThan(16);
-    expect(view.footer[0]).toMatch(/^3\d of 40 components were healthy/);
-    for (const name of [annotations.bottleneck!, ...annotations.affectedComponents])
-      expect(view.boxes.map((box) => box.name)).toContain(name);
   });
 
   it('describes every box and chart in the alt text', () => {

@@ -40,7 +40,7 @@ const parseComponent = (line: string) => {
   return design!.components[1]!;
 };
 
-describe('queues and topics', () => {
+describe('queues', () => {
   const buildWorkers = (type: string, arrow = '') =>
     `users: client, 100/s; jobs: ${type}; a: service, 1 instance, concurrency 1, 15 ms; b: service, 1 instance, concurrency 1, 15 ms; users -> jobs; jobs -> a${arrow}; jobs -> b${arrow}`;
 
@@ -54,7 +54,7 @@ describe('queues and topics', () => {
       0.643 * 0.75,
       0.25,
     );
-    expect(warnings).toMatch(/`a` and `b` compete .* `jobs: topic`/);
+    expect(warnings).toMatch(/`a` and `b` compete .* `jobs: kafka`/);
   });
 
   it('keeps the meaning of percentages on the arrows of a queue', () => {
@@ -64,10 +64,6 @@ describe('queues and topics', () => {
   });
 
   it.each([
-    ['sns', 'topic'],
-    ['bus, DLQ after 3', 'topic'],
-    ['queue, visibility timeout 1 min, sns', 'topic'],
-    ['stream, 3 partitions, kafka', 'kafka'],
     ['Redpanda', 'kafka'],
     ['event hubs', 'stream'],
     ['Kafka Streams', 'processor'],
@@ -78,9 +74,8 @@ describe('queues and topics', () => {
 describe('Kafka', () => {
   it('accepts the usual ways to write its settings', () =>
     expect(
-      parseComponent(
-        'kafka, 6 brokers, RF=2, acks=1, records of 2 KB, retention 3 days, hot key 20%, sharded by user id',
-      ).settings,
+      parseComponent('kafka, 6 brokers, RF=2, acks=1, records of 2 KB, retention 3 days, hot key 20%')
+        .settings,
     ).toMatchObject({
       instances: 6,
       replication: 2,
@@ -136,14 +131,14 @@ describe('Kafka', () => {
   describe('after losing a broker', () => {
     const loseBroker = (phrases: string) =>
       run(
-        `users: client, exactly 3,000/s; log: kafka, ${phrases}; a: service, 1 ms; users -> log -> a; no data loss`,
+        `users: client, exactly 3,000/s; log: kafka, ${phrases}; a: service, 1 ms; users -> log -> a`,
         8,
         'log',
       );
 
     it('loses nothing and keeps accepting writes with three replicas', () => {
-      const { get, statuses } = loseBroker('leader election 1 s');
-      expect(statuses).toEqual(['met']);
+      const { get } = loseBroker('leader election 1 s');
+      expect(get('log').messages!.lost).toBe(0);
       expect(get('log').errors).toBeLessThan(20);
     });
 
@@ -154,26 +149,10 @@ describe('Kafka', () => {
       // These producers also miss that the partitions have no leader for one second.
       ['acks 0, leader election 1 s', 1020],
     ])('loses acknowledged records with %s', (phrase, expected) => {
-      const { get, statuses, warnings } = loseBroker(phrase);
+      const { get } = loseBroker(phrase);
       expect(Math.abs(get('log').messages!.lost - expected)).toBeLessThan(3 * Math.sqrt(expected));
-      expect(statuses).toEqual(['missed']);
-      expect(warnings).toMatch(/can lose acknowledged records/);
     });
   });
-
-  it.each([
-    ['acks all', 'met'],
-    ['acks 1', 'undetermined'],
-    ['RF 1', 'missed'],
-  ])('with %s, durability is %s if a broker fails when no record is in transit', (phrase, status) =>
-    expect(
-      run(
-        `users: client, exactly 0.7/s; log: kafka, 1 partition, ${phrase}; a: service; users -> log -> a; no data loss`,
-        20,
-        'log',
-      ).statuses,
-    ).toEqual([status]),
-  );
 
   it('still rejects a consumer that writes every record back', () =>
     expect(

@@ -14,21 +14,9 @@ const getResult = (...args: Parameters<typeof runTrial>) => formatLastTarget(run
 type ResultCase = readonly [lines: string, expected: RegExp];
 const MET = /^✓/;
 
-describe('optional writes', () => {
-  it.each<ResultCase>([
-    ['api -> db', MET],
-    ['api -> db: optional; db dies at 1 s for 1 s', /^✗.* in optional calls to db/],
-    ['api -> jobs: optional, timeout 1 ms; jobs -> worker -> db', /^✗.* in optional calls to jobs/],
-    ['api -> db; audit: database; api -> audit: best effort, timeout 1 ms', MET],
-    ['api -> db; api -> redis: optional, timeout 1 ms', MET],
-  ])('%s', (lines, expected) => {
-    expect(getResult(`u: client, write-only; u -> api; ${lines}; no data loss`)).toMatch(expected);
-  });
-});
-
 describe('timers that outlast the run', () => {
   const createQueue = (queue: string, worker: string) =>
-    `u: client, 500/s; jobs: queue, ${queue}; w: service, 100 instances, ${worker}; u -> jobs -> w -> db`;
+    `u: client, 500/s; jobs: queue, ${queue}; w: service, 100 instances, ${worker}; db: database; u -> jobs -> w -> db`;
 
   it.each<ResultCase>([
     [`${createQueue('visibility timeout 5 min', '1% error rate')}; message age < 1 min`, /^✗.* 5 min/],
@@ -38,24 +26,25 @@ describe('timers that outlast the run', () => {
       /^\?.* 2 times in a row/,
     ],
     [`${createQueue('visibility timeout 40 s', '1% error rate')}; message age < 5 min`, MET],
-    [`${createQueue('DLQ after 2', '10% error rate')}; no data loss`, /^\?.* 2 times in a row/],
-    [`${createQueue('DLQ after 0', '10% error rate')}; no data loss`, MET],
     [
-      `${createQueue('DLQ after 0', 'exactly 10 min')}; message age < 5 min`,
+      `${createQueue('DLQ after 0, visibility timeout 100 min', 'exactly 10 min')}; message age < 5 min`,
       /^\?.* the 10 min that `w` takes/,
     ],
     [
       'u: client, 500/s, timeout 10 min; api: service, 10 ms, 10% error rate; u -> api: 3 retries, backoff 5 min; p99 < 100 ms',
       /^\?.* still open/,
     ],
-    ['u: client, burst:100:50:60; u -> api; availability 99%', /^\?.* the bursts of `u`/],
-    ['u: client; u -> db; db dies at 100 s for 20 s; availability 99%', /^\?.* before the fault/],
+    ['u: client, burst:100:50:60; api: service; u -> api; availability 99%', /^\?.* the bursts of `u`/],
+    [
+      'u: client; db: database; u -> db; db dies at 100 s for 20 s; availability 99%',
+      /^\?.* before the fault/,
+    ],
   ])('%s', (text, expected) => expect(getResult(text)).toMatch(expected));
 
   it('runs long enough for slow jobs to use up their workers', () => {
     const runWorkers = (instances: number) =>
       getResult(
-        `u: client, 1/s; w: service, ${instances} instances, concurrency 1, exactly 5 min; u -> jobs -> w; message age < 10 min`,
+        `u: client, 1/s; w: service, ${instances} instances, concurrency 1, exactly 5 min; jobs: queue, visibility timeout 50 min; u -> jobs -> w; message age < 10 min`,
         'default',
       );
     expect([runWorkers(200)[0], runWorkers(400)[0]]).toEqual(['✗', '✓']);
@@ -75,9 +64,18 @@ describe('duplicates', () => {
       'jobs: queue, visibility timeout 1 s; w: exactly 2 s; u -> jobs -> w',
       [/every job runs at least twice/],
     ],
-    ['u -> jobs -> w -> psp; api: service, 10% error rate; w -> api', [/were duplicates.* redelivered/]],
-    ['api: service, 10% error rate; u -> jobs -> w -> api; psp: third party, 0% error rate; w -> psp', []],
-    ['u -> w: timeout 200 ms, 2 retries; w -> psp', [/were duplicates.* `u` repeated calls/]],
+    [
+      'jobs: queue; psp: third party; u -> jobs -> w -> psp; api: service, 10% error rate; w -> api',
+      [/were duplicates.* redelivered/],
+    ],
+    [
+      'jobs: queue; api: service, 10% error rate; u -> jobs -> w -> api; psp: third party, 0% error rate; w -> psp',
+      [],
+    ],
+    [
+      'psp: third party; u -> w: timeout 200 ms, 2 retries; w -> psp',
+      [/were duplicates.* `u` repeated calls/],
+    ],
   ])('%s', (lines, warnings) => {
     expect(listWarnings(lines)).toEqual(warnings.map((warning) => expect.stringMatching(warning)));
   });
@@ -86,10 +84,8 @@ describe('duplicates', () => {
 it.each([
   ['u: client, write-only; c: redis; api -> c; api -> db', false],
   ['u: client; seat locks: redis; api -> seat locks; api -> db', false],
-  ['u: client; c: redis; api -> c: takes a lease; api -> db', false],
-  ['u: client; c: redis; api -> c; api -> db: inserts the booking', false],
   ['u: client, 90% reads; c: redis; api -> c; api -> db', true],
 ])('suggests `on a miss` only for cached reads: %s', (lines, isSuggested) => {
-  const { problems } = parseAndCheckDesign(`${lines}; u -> api`);
+  const { problems } = parseAndCheckDesign(`${lines}; api: service; db: database; u -> api`);
   expect(problems.some(({ message }) => message.includes('on a miss'))).toBe(isSuggested);
 });

@@ -2,9 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseRunnableDesign } from '../../../src/load-simulator/analysis/evaluate.ts';
 import { runMultiSeedDesignTrial } from '../../../src/load-simulator/analysis/trial.ts';
 import type { DesignFault } from '../../../src/load-simulator/model/design.ts';
-import type { EngineMutation } from '../../../src/load-simulator/simulation/engine/index.ts';
-import { DesignSimulation, simulateDesign } from '../../../src/load-simulator/simulation/index.ts';
-import { compileDesignForEngine } from '../../../src/load-simulator/simulation/plan.ts';
+import { simulateDesign } from '../../../src/load-simulator/simulation/index.ts';
 import { formatLastTarget } from '../../support/designs.ts';
 
 function parse(text: string) {
@@ -30,93 +28,10 @@ const loseRegion: DesignFault[] = [
   },
 ];
 
-describe('no data loss', () => {
-  const WRITE_BEHIND = 'shop: service; orders: database, no standby; u -> shop; shop ~> orders';
-  it.each<[string, string, DesignFault[], RegExp]>([
-    ['nothing fails', WRITE_BEHIND, [], /^✓/],
-    [
-      'an asynchronous call fails',
-      WRITE_BEHIND,
-      kill('orders', 20_000),
-      /^✗.* lost (9\d\d|1,0\d\d) .* calls to orders/,
-    ],
-    ['retries outlast the outage', `${WRITE_BEHIND}: 20 retries, backoff 1 s`, kill('orders', 2000), /^✓/],
-    ['an asynchronous call times out', `${WRITE_BEHIND}: timeout 5 ms`, [], /^✗.* calls to orders/],
-    ['the caller sees the failure', WRITE_BEHIND.replace('~>', '->'), kill('orders', 20_000), /^✓/],
-    [
-      'the request fails after starting the write',
-      `${WRITE_BEHIND}; shop -> orders`,
-      kill('orders', 20_000),
-      /^✓/,
-    ],
-    [
-      'the sender dies',
-      WRITE_BEHIND.replace('no standby', '500 ms'),
-      kill('shop', 5000),
-      /^✗.* background work on a failed instance of shop/,
-    ],
-    [
-      'a consumer acknowledges first',
-      'jobs: queue; w: service; db: database; u -> jobs -> w; w ~> db',
-      kill('db', 5000),
-      /^✗.* calls to db/,
-    ],
-    [
-      'only metrics are dropped',
-      'a: service; db: database; stats: database; u -> a -> db; a ~> stats: metrics',
-      kill('stats', 5000),
-      /^✓/,
-    ],
-    ['a synchronous standby takes over', 'db: database; u -> db', kill('db'), /^✓/],
-    [
-      'an asynchronous standby takes over',
-      'db: database, async standby, replication lag 2 s; u -> db',
-      kill('db'),
-      /^✗.* not replicated/,
-    ],
-    [
-      'a replica is promoted',
-      'db: database, async standby, 1 replica, replication lag 2 s; u -> db',
-      kill('db', undefined, 1),
-      /^✗.* not replicated/,
-    ],
-    [
-      'the only copy is destroyed',
-      'db: database, no standby; u -> db',
-      kill('db'),
-      /^✗.* only copy was in db/,
-    ],
-    [
-      'an unreplicated node is destroyed',
-      'db: Cassandra, replication factor 1; u -> db',
-      kill('db', undefined, 1),
-      /^✗.* only copy/,
-    ],
-    ['a cache holds the only copy', 'c: cache; u -> c', [], /^\?.* held only in the cache/],
-    ['that cache restarts', 'c: cache; u -> c', kill('c', 1000), /^✗.* held only in the cache c/],
-    ['nothing is stored', 'a: service; u -> a', [], /^\?.* no write reached/],
-  ])('when %s', (_, text, faults, expected) =>
-    expect(getResult(`${text}\nno data loss`, faults, 90)).toMatch(expected),
-  );
-
-  it('has an invariant that catches an engine that forgets a failed asynchronous write', () => {
-    const forgetFailedCalls: EngineMutation = (_, { visits }) => ({
-      onCallFailed: (caller) => visits.release(caller),
-    });
-    const options = { seed: 1, seconds: 25, faults: kill('orders') };
-    const simulation = new DesignSimulation(
-      compileDesignForEngine(parse(WRITE_BEHIND)),
-      options,
-      forgetFailedCalls,
-    );
-    expect(() => simulation.advance()).toThrow(/asynchronous writes started/);
-  });
-});
-
 const buildTwoRegions = (front: string) => `u: client, 50/s, in Region us-east-1
 front: ${front}
 east: service, in Region us-east-1; west: service, in Region us-west-2
-a: database, replication lag 2 s, in Region us-east-1; b: database, in Region us-west-2
+a: database, in Region us-east-1; b: database, in Region us-west-2
 u -> front; front -> east -> a; front -> west -> b; a ~> b; b ~> a`;
 
 describe('routing by health checks', () => {
@@ -133,7 +48,7 @@ describe('routing by health checks', () => {
     ['load balancer, active-passive, health checks 10 s', loseRegion, 10],
     ['load balancer, active-passive, health checks 10 s', kill('a'), 10],
     ['Route 53, failover routing, health checks 10 s, TTL 30 s', loseRegion, 25],
-    ['GeoDNS, health checks 10 s, TTL 10 s', loseRegion, 15],
+    ['DNS, latency routing, health checks 10 s, TTL 10 s', loseRegion, 15],
   ])('%s fails requests only until it reroutes (%#)', (front, faults, seconds) =>
     expect(Math.abs(countFailures(front, faults) / (50 * seconds) - 1)).toBeLessThan(0.15),
   );

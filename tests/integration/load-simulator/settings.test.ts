@@ -30,17 +30,13 @@ function captureVisibleResults(testDesign: Design, killedComponent: string): str
     faults: [fault],
   });
   const { clients, calls, components } = runs[0]!;
-  const componentResults = components.map(({ billableUsage: _, messages, ...one }) => [
-    one,
-    { ...messages, retentionMs: 0 },
-  ]);
+  const componentResults = components.map(({ billableUsage: _, ...one }) => one);
   return JSON.stringify([clients, calls, componentResults, targetResults, cost.dollars]);
 }
 
 /** These base settings load each kind enough for all of its settings to matter. */
 const BASE_SETTINGS: Partial<Record<ComponentKindId, RawSettings>> = {
   gateway: { concurrency: 1, processingTime: 'exp:40' },
-  limiter: { concurrency: 1, processingTime: 'exp:40' },
   websocket: { concurrency: 1, processingTime: 'exp:40' },
   service: { concurrency: 1, processingTime: 'exp:40', maxInstances: 10 },
   database: { connections: 1, processingTime: 'exp:40', replicas: 1 },
@@ -53,20 +49,11 @@ const BASE_SETTINGS: Partial<Record<ComponentKindId, RawSettings>> = {
 /** Some settings matter only in combination with others. The keys are the kind and the setting name. */
 const PREREQUISITES: Readonly<Record<string, RawSettings>> = {
   'gateway limit': { concurrency: 100 },
-  'limiter limit': { concurrency: 100 },
-  'limiter burst': { limit: 20 },
-  'limiter keyLimit': { keyCount: 5 },
-  'limiter distinct': { keyLimit: 0.01, burst: 1 },
-  'limiter keys': { keyLimit: 1 },
   'websocket maxConnections': { connections: 200_000 },
   'websocket handshakes': { connections: 50_000 },
   'gateway responseSize': { queue: 0 },
   'service responseSize': { queue: 0 },
   'cache failover': { replicas: 1 },
-  'cassandra readConsistency': { instances: 7, replicationFactor: 7 },
-  'cassandra writeConsistency': { instances: 7, replicationFactor: 7 },
-  'cassandra keys': { instances: 6 },
-  'cassandra lag': { readConsistency: 'ONE', writeConsistency: 'ONE' },
   'database hotShard': { shards: 2 },
   'service targetUtilization': { startupTime: 1000 },
   'cache keys': { ttl: 1000 },
@@ -74,7 +61,6 @@ const PREREQUISITES: Readonly<Record<string, RawSettings>> = {
   'dynamodb keys': { itemSize: 50, writeShare: 1, writes: 6000 },
   'service maxInstances': { startupTime: 1000 },
   'queue brokers': { capacity: 40 },
-  'topic brokers': { capacity: 40 },
   'dynamodb isNew': { capacity: 'on-demand', itemSize: 100, writeShare: 1 },
   'dynamodb quota': { capacity: 'on-demand', writeShare: 1 },
   'stream keys': { shards: 4 },
@@ -93,7 +79,6 @@ const CONTRASTING_VALUES: Readonly<Record<string, readonly [number, number]>> = 
   ttl: [1000, 20_000],
   window: [0, 10_000],
   entries: [10, 1000],
-  burst: [1, 500],
   quota: [10, 1000],
   'websocket connections': [1000, 500_000],
 };
@@ -155,17 +140,13 @@ function buildDesignAround(kind: ComponentKindId, settings: RawSettings): Design
       [people, createComponent('log', 'kafka'), it, slow],
       [createCall('people', 'log'), createCall('log', 'it'), ...last],
     );
-  const built =
-    kind === 'client'
-      ? createDesign([it, slow, createComponent('other', 'service')], [...last, createCall('it', 'other')])
-      : createDesign([people, it, slow], [createCall('people', 'it'), ...last]);
-  return { ...built, targets: [{ kind: 'no-data-loss' }] };
+  return kind === 'client'
+    ? createDesign([it, slow, createComponent('other', 'service')], [...last, createCall('it', 'other')])
+    : createDesign([people, it, slow], [createCall('people', 'it'), ...last]);
 }
 
 /** These client settings act through the parser or against other clients, so they are tested as text. */
 const WRITTEN_CLIENT_SETTINGS: Readonly<Record<string, readonly [string, string]>> = {
-  dailyActiveUsers: ['10k DAU', '20k DAU'],
-  requestsPerUserPerDay: ['10k DAU', '10k DAU, 30 requests per user per day'],
   priority: ['20/s', '20/s, high priority'],
   prioritizedClass: ['20/s, 50% reads', '20/s, 50% reads, prioritize writes'],
   connections: ['20/s', '20/s, 1M connections'],
@@ -251,7 +232,7 @@ shop -> slow: ${phrases}`).design!;
       5,
     ).filter(([name, setting]) => {
       const phrase = formatSettingPhrase(setting, testValues[name] ?? Number(setting.param.default));
-      const other = prerequisites[name] ?? 'asks, ';
+      const other = prerequisites[name] ?? '';
       return (
         captureVisibleResults(parseWithCallSettings(`${other}${phrase}`), 'fast') ===
         captureVisibleResults(parseWithCallSettings(other), 'fast')

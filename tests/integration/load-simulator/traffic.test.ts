@@ -35,11 +35,11 @@ const parseWorkload = (phrases: string) =>
 describe('a gateway', () => {
   const FRONT = 'users: client, 200/s; gw: API gateway; orders: service; carts: service; users -> gw';
 
-  it('calls auth, a rate limiter and a cache on every request and then chooses a route', () => {
+  it('makes the calls marked `first` on every request and then chooses a route', () => {
     const { getShare } = run(
-      `${FRONT}; gw -> orders; gw -> auth; gw -> redis; gw -> rate limiter; gw -> carts`,
+      `${FRONT}; auth: service; redis: cache; gw -> orders; gw -> auth & redis: first; gw -> carts`,
     );
-    for (const name of ['auth', 'redis', 'rate limiter']) expect(getShare(name)).toBeCloseTo(1, 1);
+    for (const name of ['auth', 'redis']) expect(getShare(name)).toBeCloseTo(1, 1);
     for (const name of ['orders', 'carts']) expect(getShare(name)).toBeCloseTo(0.5, 1);
   });
 
@@ -50,16 +50,8 @@ describe('a gateway', () => {
     expect([get('orders').requestCount, users.succeeded]).toEqual([0, 0]);
   });
 
-  it.each(['10%', 'POST /login'])('treats auth as a route if its arrow says %s', (label) => {
-    expect(
-      parse(`${FRONT}; gw -> orders & carts; gw -> auth: ${label}`).calls.some(
-        (call) => call.runsBeforeRouting,
-      ),
-    ).toBe(false);
-  });
-
   it('routes by request class', () => {
-    const { getShare } = run(`${FRONT}; gw -> orders: on writes; gw -> carts: on reads`);
+    const { getShare } = run(`${FRONT}; users: 90% reads; gw -> orders: on writes; gw -> carts: on reads`);
     expect(getShare('orders')).toBeCloseTo(0.1, 1);
     expect(getShare('carts')).toBeCloseTo(0.9, 1);
   });
@@ -72,7 +64,6 @@ describe('request classes', () => {
     ['read-only', 1],
     ['write only', 0],
     ['99:1 read/write ratio', 0.99],
-    ['900 reads/s, 100 writes per second', 0.9],
   ])('understands %s', (phrases, share) => {
     expect(parseWorkload(phrases).readShare).toBeCloseTo(share);
   });
@@ -125,9 +116,6 @@ describe('rates and schedules', () => {
   it.each([
     ['50k rps', 50_000],
     ['100M requests per day', 1157],
-    ['10M DAU, 20 requests per user per day', 2315],
-    ['10M DAU, 5,000/s', 5000],
-    ['10 writes/s, 100:1 read/write ratio', 1010],
   ])('understands %s', (phrases, rate) => {
     expect(parseWorkload(phrases).arrivals.rate).toBe(rate);
   });
@@ -189,25 +177,6 @@ describe('scatter-gather', () => {
     };
     expect(getSuccessRate('fan-out 50')).toBeCloseTo(0.98 ** 50, 1);
     expect(getSuccessRate('fan-out 50, first 40')).toBe(1);
-  });
-});
-
-describe('a rate limiter', () => {
-  it.each(['users -> guard -> api', 'users -> api -> guard'])('throttles on purpose in %s', (calls) => {
-    const trial = runTrial(
-      `users: client, 400/s; guard: rate limiter, limit 100/s, burst 10; api: service; ${calls}`,
-      10,
-    );
-    const { sent, failed } = trial.runs[0].clients[0]!;
-    expect(failed.throttled / sent).toBeCloseTo(0.75, 1);
-    expect(JSON.stringify(summarizeDesignTrial(trial))).toContain('on purpose');
-  });
-
-  it('limits each key separately', () => {
-    const { users } = run(
-      'users: client, 400/s; guard: rate limiter, 600/min per key, 5 keys; api: service; users -> guard -> api',
-    );
-    expect(users.succeeded / 500).toBeCloseTo(1, 1);
   });
 });
 

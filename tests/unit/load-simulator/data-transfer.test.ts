@@ -20,6 +20,8 @@ function measureBilledKB(lines: string): Record<string, number> {
   return Object.fromEntries(Object.entries(billed).map(([word, kb]) => [word, Number(kb.toPrecision(2))]));
 }
 
+const API = 'api: service';
+const API_AND_DB = `${API}; db: database; users -> api -> db`;
 const VIDEOS = 'videos: S3, objects of 5 MB, 0% writes';
 
 it('bills downloads from a bucket at the tiered internet prices', () => {
@@ -30,19 +32,23 @@ it('bills downloads from a bucket at the tiered internet prices', () => {
 });
 
 it.each([
-  ['a response of the default size', '; users -> api', { Data: 4 }],
+  ['a response of the default size', `; ${API}; users -> api`, { Data: 4 }],
   [
     'a response once, however many proxies it passes',
-    '; api: service, responses of 50 KB; users -> gateway -> lb -> api',
+    '; api: service, responses of 50 KB; gateway: API gateway; lb: load balancer; users -> gateway -> lb -> api',
     { Data: 50 },
   ],
-  ['the size that the client states', ', responses of 2 MB; users -> api', { Data: 2000 }],
-  ['objects that a service passes on', `; ${VIDEOS}; users -> api -> videos`, { Data: 5000 }],
-  ['only the CDN, at the size of its origin', `; ${VIDEOS}; users -> cdn -> videos`, { CloudFront: 5000 }],
+  ['the size that the client states', `, responses of 2 MB; ${API}; users -> api`, { Data: 2000 }],
+  ['objects that a service passes on', `; ${VIDEOS}; ${API}; users -> api -> videos`, { Data: 5000 }],
+  [
+    'only the CDN, at the size of its origin',
+    `; ${VIDEOS}; cdn: CDN; users -> cdn -> videos`,
+    { CloudFront: 5000 },
+  ],
   ['nothing for uploads', '; videos: S3, objects of 5 MB, 100% writes; users -> videos', {}],
-  ['nothing within a zone', '; users -> api -> db; zone a: api, db', { Data: 4 }],
-  ['a call between zones', '; users -> api -> db; zone a: api; zone b: db', { Data: 4, 'Cross-AZ': 4 }],
-  ['two thirds of the calls into one zone', '; users -> api -> db; zone b: db', { Data: 4, 'Cross-AZ': 2.7 }],
+  ['nothing within a zone', `; ${API_AND_DB}; zone a: api, db`, { Data: 4 }],
+  ['a call between zones', `; ${API_AND_DB}; zone a: api; zone b: db`, { Data: 4, 'Cross-AZ': 4 }],
+  ['two thirds of the calls into one zone', `; ${API_AND_DB}; zone b: db`, { Data: 4, 'Cross-AZ': 2.7 }],
   [
     'a call between Regions',
     '; api: service, in Region us-east-1; items: DynamoDB, items of 2 KB, in Region eu-west-1; users -> api -> items',

@@ -1,13 +1,13 @@
 /** Tests the boundary of the notation: what it accepts, and the errors for everything else. */
 import { describe, expect, it } from 'vitest';
-import { componentKinds } from '../../../src/load-simulator/model/kinds/index.ts';
 import { parseDesign } from '../../../src/load-simulator/text/parse.ts';
-import { rewriteSettingPhrase } from '../../../src/load-simulator/text/rewrites.ts';
 import { EXAMPLE_STATED_FAULTS } from '../../../src/load-simulator/text/stated-faults.ts';
 import { listTargetWordings, parseDesignTarget } from '../../../src/load-simulator/text/targets.ts';
 import { formatDesign } from '../../support/design-text.ts';
 
-const BASE = 'Shop\nusers: client\napi: service\nusers -> api -> it';
+const BASE = 'Shop\nusers: client\napi: service\nusers -> api';
+/** Adds a fifth line, and then defines `it` unless that line does. */
+const addLine = (line: string) => `${BASE}\n${line}${line.startsWith('it:') ? '' : '\nit: service'}`;
 const listErrors = (text: string) =>
   parseDesign(text).diagnostics.filter(({ kind }) => kind === 'unrecognized');
 
@@ -21,15 +21,12 @@ describe('the notation', () => {
     ['error rate < 0.1%', 'availability 99.9%'],
     ['it: service, instances=4, concurrency = 64', 'it: service, 4 instances, concurrency 64'],
     ['it: service, 4 instances, 2k rps in total', 'it: service, 4 instances, 500/s per instance'],
-    ['it: redis, 20,000 ops/s', 'it: cache, 20,000/s per node, redis'],
     ['it: service, median 10 ms, p99 102.4 ms', 'it: service, lognormal:2.3026:1'],
-    ['it: service (4 instances), 20 ms (a guess)', 'it: service, 4 instances, 20 ms, (a guess)'],
-    ['it: service, timeout 1s', 'api -> it: timeout 1 s'],
-    ['Read path: api -> db (on cache miss)', 'api -> db: on a miss'],
+    ['Read path: api -> it (on cache miss)', 'api -> it: on a miss'],
     ['availability: service, 4 instances', 'availability: service, 4 instances'],
-    ['rooms: databse', 'rooms: database'],
+    ['it: redis, hot key 20%', 'it: cache, keys hot:0.2, redis'],
   ])('reads `%s` as `%s`', (line, formatted) => {
-    const text = `${BASE}\n${line}`;
+    const text = addLine(line);
     expect(listErrors(text)).toEqual([]);
     expect(formatDesign(parseDesign(text).design!)).toContain(formatted);
   });
@@ -44,17 +41,11 @@ describe('the notation', () => {
     ['zone c fails at 60 s for 5 minutes', 60_000, 300_000, { kind: 'lose-zone', zone: 'c' }],
     ['api gets 10x slower at 10 s for 30 s', 10_000, 30_000, { kind: 'slow', component: 'api', factor: 10 }],
   ])('reads the fault `%s`', (line, atMs, durationMs, effect) => {
-    expect(parseDesign(`${BASE}\n${line}`).design!.faults).toEqual([{ atMs, durationMs, effect }]);
+    expect(parseDesign(addLine(line)).design!.faults).toEqual([{ atMs, durationMs, effect }]);
   });
 });
 
 describe('the reference lists only what the parser accepts', () => {
-  it('for shorthands', () => {
-    for (const kind of Object.values(componentKinds))
-      for (const example of kind.rewrites?.flatMap(({ examples }) => examples) ?? [])
-        expect(rewriteSettingPhrase(kind, example), `${kind.id}: ${example}`).toBeDefined();
-  });
-
   it('for SLOs', () => {
     for (const wording of listTargetWordings().flat())
       expect(parseDesignTarget(wording.replace(':', '')), wording).toHaveProperty('target');
@@ -85,6 +76,9 @@ describe('text that is not in the notation', () => {
     'it: kafka, 12 partitions per broker',
     'api -> it: retry twice on another instance',
     'api -> it: twice',
+    'api -> it: fire and forget',
+    'it: service, timeout 1s',
+    'no data loss',
     'api -> it: falls back to an empty result',
     'api -> it: on miss (5%)',
     'traffic: 10k rps',
@@ -97,27 +91,28 @@ describe('text that is not in the notation', () => {
     'fans: client, 1M users per day',
     'fans: client, 500 read requests/s',
   ])('reports `%s` with a corrected line that has no error', (line) => {
-    const errors = listErrors(`${BASE}\n${line}`);
+    const errors = listErrors(addLine(line));
     expect(errors).toMatchObject([{ line: 5, suggestion: expect.any(String) }]);
-    expect(listErrors(`${BASE}\n${errors[0]!.suggestion}`)).toEqual([]);
+    expect(listErrors(addLine(errors[0]!.suggestion!))).toEqual([]);
   });
 
   it.each([
     ['it: service, concurrency: 8', 'it: service, concurrency 8'],
     ['api -> it: optional.', 'api -> it: optional'],
-    ['api -> it: fire and forget', 'api -> it: asynchronous'],
-    ['api -> it: together', 'api -> it: in parallel'],
     ['api -> it: with a circuit breaker', 'api -> it: circuit breaker'],
+    ['rooms: databse', 'rooms: database'],
     ['99 % answered', 'availability 99%'],
   ])('suggests that `%s` should be `%s`', (line, suggestion) => {
-    expect(listErrors(`${BASE}\n${line}`)).toMatchObject([{ suggestion }]);
+    expect(listErrors(addLine(line))).toMatchObject([{ suggestion }]);
   });
 
-  it('does not take a component without a colon for the title', () => {
+  it('reports a component whose line has no colon, even in place of the title', () => {
     const rest = '\napi: service\nusers -> api';
-    expect(listErrors(`users 300/s${rest}`)).toMatchObject([{ line: 1 }]);
+    expect(listErrors(`users 300/s${rest}`)).toMatchObject([
+      { message: expect.stringContaining('`users` is not defined') },
+    ]);
     for (const title of ['Top 10 videos', 'API for 10,000 users'])
-      expect(parseDesign(`${title}${rest}`).design?.title).toBe(title);
+      expect(parseDesign(`${title}\nusers: client${rest}`).design?.title).toBe(title);
   });
 
   it.each(['foobardb', 'foobardb, 3 instances', 'mosql'])(
@@ -128,7 +123,7 @@ describe('text that is not in the notation', () => {
       expect(diagnostics[0]).toMatchObject({
         line: 5,
         message: expect.stringMatching(/^Unknown component type `\w+`.* service, .*database/),
-        suggestion: expect.stringMatching(/^store: database/),
+        suggestion: expect.stringMatching(/^store: /),
       });
     },
   );
@@ -137,11 +132,4 @@ describe('text that is not in the notation', () => {
 it('does not mistake an hourly price for a capacity', () => {
   const { design } = parseDesign('users: client; api: service, $0.10/hr per instance; users -> api');
   expect(design!.components[1]!.notes).toEqual(['$0.10/hr per instance']);
-});
-
-it('sends only writes along an arrow labeled `writes` once the client states its mix', () => {
-  const findOperation = (mix: string) =>
-    parseDesign(`users: client${mix}; db: database; users -> api; api -> db: writes`).design!.calls[1]!
-      .operation;
-  expect([findOperation(', 90% reads'), findOperation('')]).toEqual(['writes', undefined]);
 });

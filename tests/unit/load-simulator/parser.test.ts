@@ -30,11 +30,11 @@ mails: queue
 mailer: service, in zone a
 shoppers -> shop -> seats
 seats -> orders: on a miss
-shop -> orders: writes, 20%, timeout 200 ms, 2 retries
+shop -> orders: 20%, timeout 200 ms, 2 retries
 shop -> mails -> mailer
 p99 < 300 ms
 availability 99.9%
-no data loss in mails
+message age in mails < 1 min
 at most $2,000 per month`;
 
 describe('design parser', () => {
@@ -58,7 +58,6 @@ describe('design parser', () => {
     ]);
     expect(design.calls[2]).toMatchObject({ onMiss: true, label: '' });
     expect(design.calls[3]).toMatchObject({
-      label: 'writes',
       share: 0.2,
       timeout: 200,
       retries: { maxRetries: 2 },
@@ -66,7 +65,7 @@ describe('design parser', () => {
     expect(design.targets.map(({ line: _, ...target }) => target)).toEqual([
       { kind: 'latency', share: 0.99, ms: 300 },
       { kind: 'availability', share: 0.999 },
-      { kind: 'no-data-loss', scope: 'mails' },
+      { kind: 'message-age', ms: 60_000, scope: 'mails' },
       { kind: 'cost', dollars: 2000 },
     ]);
     expect(formatDesign(design)).toBe(TICKETS);
@@ -74,16 +73,12 @@ describe('design parser', () => {
 
   it.each([
     ['log: kafka, RF 2', 'log: kafka, replication factor 2'],
-    ['a -> b: cache miss, best effort', 'a -> b: best effort, on a miss, optional'],
+    ['a -> b: cache miss, best effort', 'a -> b: on a miss, optional'],
     ['p99 for a below 300 ms', 'p99 for a < 300 ms'],
   ])('reads `%s` as a synonym of `%s`', (synonym, standard) => {
     const parseLine = (text: string) => parseValid(`a: client\nb: service\n${text}`);
     expect(formatDesign(parseLine(synonym)).split('\n')).toContain(standard);
     expect(stripLineNumbers(parseLine(synonym))).toEqual(stripLineNumbers(parseLine(standard)));
-  });
-
-  it('does not infer a client from a timeout', () => {
-    expect(parseValid('a: client\nb: timeout 2 s\na -> b').components[1]!.kind).toBe('service');
   });
 
   it('accepts common ways of writing numbers', () => {
@@ -118,23 +113,20 @@ describe('design parser', () => {
     for (const text of ['a -.-> b', 'a ~> b', 'a -> b: async']) expect(arrow(text).async).toBe(true);
     for (const text of ['a -> b: asks', 'a -> b "asks"', 'a -->|asks| b'])
       expect(arrow(text).label).toBe('asks');
-    expect(parseValid('a: client\na -> b & c').calls.map((c) => c.to)).toEqual(['b', 'c']);
+    expect(parseValid('a: client\nb: service\nc: service\na -> b & c').calls.map((c) => c.to)).toEqual([
+      'b',
+      'c',
+    ]);
   });
 
-  it("infers a component's kind from its name and reports it", () => {
-    const text =
-      'people: client\npeople -> orders-db\npeople -> redis\npeople -> LoadBalancer -> PaymentService';
-    expect(parseValid(text).components.map((c) => c.kind)).toEqual([
-      'client',
-      'database',
-      'cache',
-      'balancer',
-      'service',
-    ]);
-    expect(listDiagnostics(text)).toContain(
-      '2: `orders-db` was given the type `database` based on its name.',
-    );
-  });
+  it.each(['people -> redis', 'redis: 2 instances', 'zone a: redis'])(
+    'refuses the component without a type in `%s`',
+    (line) => {
+      expect(parseDesign(`people: client\n${line}`)).toEqual({
+        diagnostics: [expect.objectContaining({ line: 2, kind: 'unrecognized' })],
+      });
+    },
+  );
 
   it('reports unrecognized text with a suggestion and preserves it', () => {
     const text =
@@ -162,7 +154,7 @@ describe('design parser', () => {
   it('reports input that is empty or exceeds the limits', () => {
     const many = Array.from({ length: 140 }, (_, i) => `s${i}: service`).join('\n');
     expect(parseDesign(many)).toMatchObject({
-      diagnostics: [{ message: expect.stringContaining('at most 100 components') }],
+      diagnostics: [{ message: expect.stringContaining('at most 14 components') }],
     });
     expect(parseDesign('x'.repeat(20_001)).diagnostics[0]!.message).toContain('at most 20,000 characters');
     expect(parseDesign(`Shop\napi: service, ${'1'.repeat(19_000)}`).diagnostics).toMatchObject([
@@ -267,7 +259,12 @@ describe('formatting and parsing', () => {
   it('round-trip for any input after the first pass', () => {
     fc.assert(
       fc.property(fc.array(line, { maxLength: 12 }), (lines) => {
-        const design = parseDesign(lines.join('\n')).design;
+        // Most random lines name a component without a type, so the suggested definitions are added.
+        const definitions = parseDesign(['Title', ...lines].join('\n')).diagnostics.flatMap(
+          ({ message, suggestion }) =>
+            /is not defined|one of these types/.test(message) ? [suggestion] : [],
+        );
+        const design = parseDesign([...definitions, ...lines].join('\n')).design;
         if (design === undefined) return;
         const formatted = formatDesign(design);
         const reparsed = parseDesign(formatted).design;
@@ -282,9 +279,9 @@ describe('formatting and parsing', () => {
 describe('diagnostics', () => {
   it.each([
     ['api: service', 'api 2: service'],
-    ['api: 3 instances', 'api # 3 instances'],
+    ['api: 3 instances', '# api: 3 instances'],
     ['api: 50/s per instance, 400/s in total', 'api: 50/s per instance # 200/s per instance'],
-    ['api: 5 ms, timeout 2 s, 3 bananas', 'api: 5 ms, timeout 2 s # 3 bananas'],
+    ['api: 5 ms, 3 bananas', 'api: 5 ms # 3 bananas'],
   ])('mark and correct the second line of a component when it is `%s`', (second, suggestion) => {
     const listErrors = (last: string) =>
       parseDesign(`users: client\napi: service, 2 instances\nusers -> api\n${last}`).diagnostics.filter(
@@ -303,9 +300,11 @@ describe('diagnostics', () => {
           );
         for (const { suggestion } of listErrors(lines.join('\n'))) {
           expect(suggestion).toBeDefined();
-          // An SLO can name a component that another line defines.
+          // An SLO or a call can name a component that another line defines.
           expect(
-            listErrors(suggestion!).filter(({ message }) => !message.includes('unknown component')),
+            listErrors(suggestion!).filter(
+              ({ message }) => !/unknown component|is not defined/.test(message),
+            ),
           ).toEqual([]);
         }
       }),

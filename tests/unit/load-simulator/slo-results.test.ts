@@ -15,9 +15,6 @@ describe('undetermined targets', () => {
     ['shop -> seats: write-behind', 'undetermined'],
     ['everything is deployed twice', 'undetermined'],
     ['shop: ready after 10 s', 'undetermined'],
-    ['shop -> seats: reads seats', 'met'],
-    ['shop -> seats: GET /v1/seats', 'met'],
-    ['seats: stores seat maps', 'met'],
     ['# sharded later; 3 replicas', 'met'],
     ['archive: database, 12 flux capacitors', 'met'],
     ['jobs: queue; mailer: service, 12 flux capacitors; shop -> jobs -> mailer', 'met'],
@@ -115,7 +112,7 @@ describe('limits and defaults', () => {
     ['62,500 write units', 'met'],
   ])('reports a DynamoDB table (%s) at 50,000 writes per second as %s', (settings, status) => {
     const { targets } = runTitled(
-      `u: client, 50k/s\nt: DynamoDB, ${settings}\nu -> t: put\navailability 99%`,
+      `u: client, 50k/s, write-only\nt: DynamoDB, ${settings}\nu -> t\navailability 99%`,
       2,
     );
     expect(targets[0]!.verdict).toBe(status);

@@ -28,9 +28,9 @@ const CASES: Readonly<Record<string, readonly [text: string, problem: RegExp]>> 
     'u: client\na: service\nc: cache\ndb: database\nu -> a -> c\na -> db',
     /^6 `a` calls `db` even after a hit in `c`/,
   ],
-  'no durable storage': [
-    'u: client\na: service\nu -> a\nno data loss',
-    /^4 The design requires no data loss, but it has no durable storage/,
+  'request classes without a mix': [
+    'u: client\na: service\nu -> a: on reads',
+    /^1! .* `u` needs a share of reads/,
   ],
   'a timeout that outlasts its caller’s': [
     'u: client\na: service\nb: service\nu -> a: timeout 1 s\na -> b: timeout 800 ms, 2 retries',

@@ -76,12 +76,15 @@ export async function buildRunReply(
 ): Promise<Reply> {
   const runConfig = await loadDesign(designId, context);
   const run = runConfig && (await describeRun(runConfig, context, trafficFactor));
-  if (!run)
+  if (!run) {
+    // The traffic is to blame only if the design still runs without the extra load.
+    const isOverloaded = runConfig && trafficFactor > 1 && (await describeRun(runConfig, context));
     throw new UserError(
-      runConfig && trafficFactor > 1
+      isOverloaded
         ? 'That is more traffic than I can simulate for this design. Choose a lower multiple.'
         : 'That run is no longer available. Use `/design saved` to read your earlier designs, or `/design submit` to write a new one.',
     );
+  }
   const trafficButtons = buttons(
     ...TRAFFIC_FACTORS.filter((factor) => factor !== trafficFactor).map((factor) => ({
       action: designActions.rerun.id({ designId, factor }),

@@ -11,7 +11,7 @@ export interface ArchitectureView {
 /** The part that a component played in a failure: it failed first, or it failed as a consequence. */
 export type ComponentRole = 'bottleneck' | 'affected';
 
-/** One component, or several collapsed into one box. */
+/** One component. */
 export interface ComponentBoxView {
   readonly name: string;
   readonly kind: ComponentIcon;

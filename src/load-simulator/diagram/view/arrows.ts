@@ -5,7 +5,6 @@ import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
 import type { Design, DesignCall } from '../../model/design.ts';
 import type { DesignCallMetrics, DesignRunMetrics } from '../../simulation/metrics.ts';
 import { hasNotableFailureRate } from './boxes.ts';
-import type { DiagramCollapsePlan } from './collapse.ts';
 
 /** An arrow is marked as failing when at least this share of its attempts fail. */
 const FAILURE_RATE_THRESHOLD = 0.05;
@@ -17,22 +16,13 @@ interface CallGroup {
   readonly measured: DesignCallMetrics[];
 }
 
-/** Merges calls between two boxes into one arrow if their labels match or either box is collapsed. */
-export function buildArrowViews(
-  { calls }: Design,
-  measured: DesignRunMetrics,
-  plan: DiagramCollapsePlan,
-): CallArrowView[] {
+/** Merges calls between two boxes into one arrow if their labels match. */
+export function buildArrowViews({ components, calls }: Design, measured: DesignRunMetrics): CallArrowView[] {
   const groups = new Map<string, CallGroup>();
   calls.forEach((call, i) => {
-    const fromBoxIndex = plan.boxIndexByName.get(call.from);
-    const toBoxIndex = plan.boxIndexByName.get(call.to);
-    if (fromBoxIndex === undefined || toBoxIndex === undefined) return;
-    const isCollapsed = [fromBoxIndex, toBoxIndex].some(
-      (slot) => getElementOrThrow(plan.boxes, slot).collapsedName !== undefined,
-    );
-    if (isCollapsed && fromBoxIndex === toBoxIndex) return;
-    const key = JSON.stringify([fromBoxIndex, toBoxIndex, isCollapsed || [call.label, call.async]]);
+    const fromBoxIndex = components.findIndex(({ name }) => name === call.from);
+    const toBoxIndex = components.findIndex(({ name }) => name === call.to);
+    const key = JSON.stringify([fromBoxIndex, toBoxIndex, call.label, call.async]);
     const group = groups.get(key) ?? { fromBoxIndex, toBoxIndex, calls: [], measured: [] };
     groups.set(key, group);
     group.calls.push(call);
@@ -44,8 +34,7 @@ export function buildArrowViews(
     buildArrowView(
       group,
       measured.seconds,
-      getElementOrThrow(plan.boxes, group.toBoxIndex).collapsedName === undefined &&
-        hasNotableFailureRate(metricsByName.get(getElementOrThrow(group.calls, 0).to)),
+      hasNotableFailureRate(metricsByName.get(getElementOrThrow(group.calls, 0).to)),
     ),
   );
 }
@@ -66,15 +55,12 @@ function buildArrowView(
   const isFailing = attempts > 0 && worst / attempts >= FAILURE_RATE_THRESHOLD;
   const shouldShowFailure = isFailing && !(isShownOnCallee && worst === failed);
   const failureLabel = worst === timedOut ? 'timed out' : worst === failed ? 'failed' : 'rejected';
-  const labels = new Set(calls.map((call) => call.label).filter((label) => label !== ''));
   return {
     fromBoxIndex,
     toBoxIndex,
     label: shouldShowFailure
       ? `${formatFractionAsPercent(worst / attempts)} ${failureLabel}`
-      : labels.size === 1
-        ? sanitizeLabel(getElementOrThrow([...labels], 0), 40)
-        : '',
+      : sanitizeLabel(getElementOrThrow(calls, 0).label, 40),
     callsPerSecond: sent / seconds,
     async: calls.every((call) => call.async),
     isFailing,

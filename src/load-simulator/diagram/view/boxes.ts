@@ -1,21 +1,19 @@
 import {
-  formatCountWithNoun,
   formatDesignDuration,
   formatFractionAsPercent,
   formatRequestRate,
   formatRoundedCount,
 } from '@quorum/util';
-import type { ComponentBoxView } from '../../../infra/render/architecture/view.ts';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
+import type { Design } from '../../model/design.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
 import type {
   DesignClientMetrics,
   DesignComponentMetrics,
   DesignRunMetrics,
 } from '../../simulation/metrics.ts';
-import type { ComponentsInOneBox, DiagramCollapsePlan } from './collapse.ts';
 import { getSampleIntervalMs } from './time-window.ts';
-import type { DesignDiagramFindings } from './types.ts';
+import type { DesignBoxView, DesignDiagramFindings } from './types.ts';
 
 /** Above this failure rate, a box shows its failures instead of its utilization. */
 const FAILURE_RATE_THRESHOLD = 0.01;
@@ -25,16 +23,15 @@ export const NOTABLE_CLIENT_ERROR_RATE = 0.001;
 const QUEUE_LENGTH_THRESHOLD = 100;
 
 export function buildBoxViews(
-  { boxes }: DiagramCollapsePlan,
+  design: Design,
+  frameIndexes: readonly (number | undefined)[],
   measured: DesignRunMetrics,
   annotations: DesignDiagramFindings,
-): ComponentBoxView[] {
+): DesignBoxView[] {
   const components = new Map(measured.components.map((component) => [component.name, component]));
   const clients = new Map(measured.clients.map((client) => [client.name, client]));
-  return boxes.map((slot): ComponentBoxView => {
-    const [component] = slot.components;
-    const frame = slot.frameIndex === undefined ? {} : { frameIndex: slot.frameIndex };
-    if (slot.collapsedName !== undefined) return { ...buildCollapsedBox(slot.collapsedName, slot), ...frame };
+  return design.components.map((component, i): DesignBoxView => {
+    const frameIndex = frameIndexes[i];
     const client = clients.get(component.name);
     const componentMetrics = components.get(component.name);
     const maxInstances = componentMetrics ? Math.max(0, ...componentMetrics.series.instances) : 0;
@@ -57,22 +54,15 @@ export function buildBoxViews(
           : '',
       role: getComponentRole(component.name, annotations),
       ...(outageLabel !== undefined && { outageLabel }),
-      ...frame,
+      ...(frameIndex !== undefined && { frameIndex }),
     };
   });
 }
 
-const buildCollapsedBox = (name: string, { components }: ComponentsInOneBox): ComponentBoxView => ({
-  name: sanitizeLabel(name, 80),
-  kind: 'collapsed',
-  kindTitle: formatCountWithNoun(components.length, 'component'),
-  keyMetric: `${components.length} healthy`,
-});
-
 const getComponentRole = (
   name: string,
   { bottleneck, affectedComponents }: DesignDiagramFindings,
-): ComponentBoxView['role'] =>
+): DesignBoxView['role'] =>
   name === bottleneck ? 'bottleneck' : affectedComponents.includes(name) ? 'affected' : undefined;
 
 function describeDowntime(

@@ -1,8 +1,9 @@
-import type { ArchitectureView } from '../../../infra/render/architecture/view.ts';
+import type { ArchitectureView, ComponentBoxView } from '../../../infra/render/architecture/view.ts';
 import type { FaultIntervalView } from '../../../infra/render/timeline/faults.ts';
 import type { ResultBadgeView } from '../../../infra/render/timeline/frame.ts';
 import type { MetricChartView } from '../../../infra/render/timeline/tracks.ts';
 import type { DesignFault } from '../../model/design.ts';
+import type { ComponentKindId } from '../../model/kinds/index.ts';
 
 /** The conclusions about a run. They are passed in because the diagram does no evaluation of its own. */
 export interface DesignDiagramFindings {
@@ -32,11 +33,16 @@ export interface DesignChartsView {
   readonly bottleneckOnset?: { readonly atUs: number; readonly text: string };
 }
 
+export interface DesignBoxView extends ComponentBoxView {
+  readonly kind: ComponentKindId;
+}
+
 /** The contents of a run's diagram. It is plain data so that it can be passed between threads. */
 export interface DesignRunView extends ArchitectureView, DesignChartsView {
+  readonly boxes: readonly DesignBoxView[];
   readonly headline: string;
   readonly subtitle: string;
   readonly badge?: ResultBadgeView;
-  /** Notes on what the diagram simplifies. */
+  /** Notes on the run, such as why it stopped early. */
   readonly footer: readonly string[];
 }

@@ -2,7 +2,6 @@ import { intParam, keyDistributionParam, numberParam } from '@quorum/sim';
 import { toMonthlyInstanceHours } from '@quorum/sim/aws/cost';
 import { defineComponentKind } from '../kind.ts';
 import { FixedHitRateCache, LruCacheModel } from '../mechanisms/cache-models.ts';
-import { HOT_KEY_REWRITES } from './key-settings.ts';
 import { CATALOG, defineMeanServiceTimeSetting, defineNodesSetting } from './shared.ts';
 
 /** Redis refuses connections beyond `maxclients`, which is 10,000 by default. */
@@ -103,15 +102,6 @@ export default defineComponentKind({
       phrase: 'failover in #',
     },
   },
-  rewrites: [
-    ...HOT_KEY_REWRITES,
-    {
-      examples: ['20,000 ops/s'],
-      pattern: /^(\d[\d.,]* ?[km]?) ?ops\/s$/i,
-      toPhrases: ([, rate]) => [`${rate}/s per node`],
-      assumption: 'is taken to be per node',
-    },
-  ],
   findIneffectiveSettings: (settings) => ({
     ...(settings.entries > 0 && {
       hitRate: `the hit rate is determined by its ${settings.entries.toLocaleString('en-US')} entries and the key distribution`,
@@ -128,7 +118,6 @@ export default defineComponentKind({
     cpu: { cores: 1, timeMs: 1000 / settings.throughput },
     ...(settings.replicas > 0 && {
       primary: { shards: settings.instances, failover: settings.failover },
-      promotesAsyncReplica: true,
     }),
     serviceTime: settings.processingTime,
     createCache: (rng) =>

@@ -1,11 +1,10 @@
-import { arrivalsParam, booleanParam, intParam, numberParam } from '@quorum/sim';
+import { arrivalsParam, booleanParam, numberParam } from '@quorum/sim';
 import { type ComponentSettingValues, defineComponentKind } from '../kind.ts';
 import { NORMAL_PRIORITY } from '../mechanisms/station.ts';
 import { TrafficSchedule } from '../mechanisms/traffic-schedule.ts';
 import { defineOpenConnectionsSetting, defineResponseSizeSetting } from './shared.ts';
 import {
   definePhraseSetting,
-  parseClassRate,
   parseClassShare,
   parseFavoredClass,
   parsePeak,
@@ -16,31 +15,7 @@ import {
   type StatedLoadChange,
 } from './traffic-phrases.ts';
 
-const SECONDS_PER_DAY = 86_400;
-/** This is our assumption for a client that states its users but not how active they are. */
-const DEFAULT_DAILY_REQUESTS_PER_USER = 10;
-
 const TRAFFIC_SETTINGS = {
-  dailyActiveUsers: {
-    param: intParam({
-      description: 'the number of daily active users, which sets the request rate',
-      unit: 'users',
-      default: 0,
-      min: 0,
-      max: 1e11,
-    }),
-    phrase: '# daily active users',
-    alternativePhrases: ['# DAU'],
-  },
-  requestsPerUserPerDay: {
-    param: numberParam({
-      description: `how active each of those users is (0 assumes ${DEFAULT_DAILY_REQUESTS_PER_USER})`,
-      default: 0,
-      min: 0,
-      max: 1e7,
-    }),
-    phrase: '# requests per user per day',
-  },
   reads: definePhraseSetting(
     '90% reads',
     'the share of reads, also written as `read-only` or `100:1 read/write ratio` (if you omit it, requests have no class)',
@@ -50,12 +25,6 @@ const TRAFFIC_SETTINGS = {
     '10% writes',
     'the share of writes, which are never cache hits, also written as `write-only`',
     (text) => parseClassShare(text, 'write'),
-  ),
-  readRate: definePhraseSetting('900 reads/s', 'the rate of reads, in place of a total rate', (text) =>
-    parseClassRate(text, 'read'),
-  ),
-  writeRate: definePhraseSetting('100 writes/s', 'the rate of writes, in place of a total rate', (text) =>
-    parseClassRate(text, 'write'),
   ),
   priority: definePhraseSetting(
     'high priority',
@@ -137,26 +106,12 @@ const client = defineComponentKind({
     ...TRAFFIC_SETTINGS,
   },
   sizeSetting: 'responseSize',
-  findIneffectiveSettings: ({
-    dailyActiveUsers,
-    requestsPerUserPerDay,
-    reads,
-    writes,
-    readRate,
-    writeRate,
-  }) => ({
-    ...(requestsPerUserPerDay > 0 &&
-      dailyActiveUsers === 0 && {
-        requestsPerUserPerDay: 'the number of users is not stated (add `1M DAU`)',
-      }),
+  findIneffectiveSettings: ({ reads, writes }) => ({
     ...(reads !== 0 &&
       writes !== 0 &&
       Math.abs(reads.amount + writes.amount - 1) > 0.001 && {
         writes: 'the shares of reads and writes do not add up to 100%',
       }),
-    ...(readRate !== 0 &&
-      writeRate !== 0 &&
-      reads !== 0 && { reads: 'the rates of reads and writes are stated' }),
   }),
   station: (settings) => ({
     isManaged: true,
@@ -178,35 +133,9 @@ export const getClientSettings = ({ settings }: { readonly settings: object }) =
   settings as ComponentSettingValues<typeof client.settings>;
 
 /** Returns the share of requests (0 to 1) that are reads, or `undefined` if nothing implies one. */
-export function getReadShare({ reads, writes, readRate, writeRate }: TrafficSettings): number | undefined {
-  if (readRate !== 0 && writeRate !== 0) return readRate.amount / (readRate.amount + writeRate.amount || 1);
+export function getReadShare({ reads, writes }: TrafficSettings): number | undefined {
   if (reads !== 0) return reads.amount;
-  if (writes !== 0) return 1 - writes.amount;
-  if (readRate !== 0) return 1;
-  return writeRate === 0 ? undefined : 0;
-}
-
-/**
- * Returns the requests per second that a client's other settings imply, and what that is based on. A fallback
- * is no more than a substitute for a missing rate, so it may differ from a stated one.
- */
-export function deriveRequestRate(
-  settings: TrafficSettings,
-): { readonly perSecond: number; readonly basis: string; readonly isFallback?: true } | undefined {
-  const { dailyActiveUsers, readRate, writeRate, peak } = settings;
-  const readShare = getReadShare(settings) ?? 0;
-  if (readRate !== 0 && readRate.amount > 0 && readShare > 0)
-    return { perSecond: readRate.amount / readShare, basis: 'its reads and writes' };
-  if (writeRate !== 0 && writeRate.amount > 0 && readShare < 1)
-    return { perSecond: writeRate.amount / (1 - readShare), basis: 'its reads and writes' };
-  const perUser = settings.requestsPerUserPerDay || DEFAULT_DAILY_REQUESTS_PER_USER;
-  if (dailyActiveUsers > 0)
-    return {
-      perSecond: (dailyActiveUsers * perUser) / SECONDS_PER_DAY,
-      basis: `${dailyActiveUsers.toLocaleString('en-US')} users and ${perUser} requests per user per day`,
-    };
-  if (peak === 0 || peak.isMultiple || peak.amount === 0) return undefined;
-  return { perSecond: peak.amount, basis: 'its peak', isFallback: true };
+  return writes === 0 ? undefined : 1 - writes.amount;
 }
 
 function getPriorities({

@@ -18,15 +18,7 @@ import {
   toOptionalCpuSpec,
   WRITE_CPU_TIME_SETTING,
 } from './cpu-settings.ts';
-import {
-  defineKeysSetting,
-  defineReadShareSetting,
-  getSkewedKeys,
-  HOT_KEY_REWRITES,
-  HOT_SHARD_SETTING,
-  PARTITION_KEY_REWRITE,
-  WRITE_SHARE_REWRITE,
-} from './key-settings.ts';
+import { defineReadShareSetting, getSkewedKeys, HOT_SHARD_SETTING, ROWS_SETTING } from './key-settings.ts';
 import { CATALOG, defineMeanServiceTimeSetting, defineQueueLimitSetting } from './shared.ts';
 
 const DEFAULT_CORES = requireDefined(COMPONENT_SIZES.postgres.vcpus, 'the sizes of PostgreSQL').min;
@@ -48,13 +40,6 @@ export default defineComponentKind({
     'mariadb',
     'oracle',
     'store',
-    'mongodb',
-    'mongo',
-    'documentdb',
-    'spanner',
-    'cockroachdb',
-    'tidb',
-    'yugabytedb',
     'vitess',
     'citus',
   ],
@@ -126,7 +111,7 @@ export default defineComponentKind({
       }),
       phrase: 'replication lag #',
     },
-    rows: defineKeysSetting('rows'),
+    rows: ROWS_SETTING,
     failover: {
       param: numberParam({
         description: 'how long the standby takes to replace a failed primary',
@@ -139,27 +124,13 @@ export default defineComponentKind({
     },
     standby: {
       param: choiceParam({
-        description:
-          'whether there is a standby in another zone (an async standby loses the latest writes when it takes over)',
+        description: 'whether there is a standby in another zone',
         default: 'standby',
-        choices: ['standby', 'async-standby', 'no-standby'],
+        choices: ['standby', 'no-standby'],
       }),
       phrase: '#',
     },
   },
-  rewrites: [
-    WRITE_SHARE_REWRITE,
-    ...HOT_KEY_REWRITES,
-    PARTITION_KEY_REWRITE,
-    {
-      examples: ['MongoDB', 'DocumentDB', 'Spanner', 'CockroachDB', 'TiDB', 'YugabyteDB'],
-      pattern:
-        /^(?:mongo ?(?:db)?|document ?db|(?:cloud |google )?spanner|cockroach ?(?:db)?|tidb|yugabyte ?(?:db)?)$/i,
-      toPhrases: () => [],
-      assumption:
-        'is modeled and priced as a relational database with one primary per shard. Consensus rounds, automatic resharding and transactions across shards are not simulated',
-    },
-  ],
   listConditionalDefaults: (written) =>
     isSpeedStated(written)
       ? []
@@ -184,8 +155,7 @@ export default defineComponentKind({
   describeAssumptions: (name, settings) => describeCpuAssumptions(name, settings, DEFAULT_CORES),
   findIneffectiveSettings: (settings) => ({
     ...findIneffectiveCpuTime(settings),
-    ...(settings.replicas === 0 &&
-      settings.standby !== 'async-standby' && { lag: 'it has no replicas (add `1 replica`)' }),
+    ...(settings.replicas === 0 && { lag: 'it has no replicas (add `1 replica`)' }),
     ...(settings.replicas === 0 && { readFrom: 'it has no replicas (add `1 replica`)' }),
     ...(getSkewedKeys(settings.rows) && {
       hotShard: 'the distribution of its rows decides the load on each shard',
@@ -223,7 +193,6 @@ export default defineComponentKind({
       shards: settings.shards,
       failover: settings.standby !== 'no-standby' ? settings.failover : Number.POSITIVE_INFINITY,
     },
-    promotesAsyncReplica: settings.standby === 'async-standby',
     ...(settings.replicas > 0 && {
       createReplicationModel: (rng) => new ReplicationLagModel(settings.lag, settings.rows, rng),
     }),

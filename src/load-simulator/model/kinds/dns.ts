@@ -30,8 +30,6 @@ export default defineComponentKind({
     'Directs clients to a healthy endpoint, usually one per Region. Without arrows of its own, it is a cached lookup that adds no latency by default.',
   aliases: [
     'route 53',
-    'geodns',
-    'geo dns',
     'global load balancer',
     'gslb',
     'traffic manager',
@@ -86,15 +84,6 @@ export default defineComponentKind({
       phrase: 'health checks #',
     },
   },
-  rewrites: [
-    { examples: ['active active'], pattern: /^active[ -]active$/i, toPhrases: () => ['weighted routing'] },
-    {
-      examples: ['active passive', 'failover'],
-      pattern: /^(?:active[ -]passive|failover)$/i,
-      toPhrases: () => ['failover routing'],
-    },
-    { examples: ['GeoDNS'], pattern: /^geo ?dns$/i, toPhrases: () => ['latency routing'] },
-  ],
   getBilledUsage: ({ routing, ttl }, month) => [
     ['route53.zones', 1],
     ['route53.checks', HEALTH_CHECK_COUNT],

@@ -17,7 +17,6 @@ import { countEvenlySpreadKeys } from '../mechanisms/key-space.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
 import type { UsualRequestsPerSecond } from '../mechanisms/station.ts';
 import { OPERATION_UNSPECIFIED, OPERATION_WRITE } from '../mechanisms/visits.ts';
-import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITE } from './key-settings.ts';
 import { CATALOG, defineMeanServiceTimeSetting } from './shared.ts';
 
 export default defineComponentKind({
@@ -26,7 +25,7 @@ export default defineComponentKind({
   notationName: 'DynamoDB',
   description:
     'A partitioned key-value store. Requests that exceed a partition’s throughput limit are throttled.',
-  aliases: ['dynamo', 'nosql', 'key-value store', 'cassandra'],
+  aliases: ['dynamo', 'nosql', 'key-value store'],
   stores: 'data',
   settings: {
     capacity: {
@@ -104,7 +103,6 @@ export default defineComponentKind({
       phrase: 'quota of # units',
     },
   },
-  rewrites: [...HOT_KEY_REWRITES, PARTITION_KEY_REWRITE],
   describeAssumptions: (name, { capacity, isNew, quota }) =>
     capacity === 'on-demand' && !isNew
       ? [

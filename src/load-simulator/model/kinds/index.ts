@@ -1,7 +1,6 @@
 import type { ComponentKind, ComponentSettingDefinitions } from '../kind.ts';
 import balancer from './balancer.ts';
 import cache from './cache.ts';
-import cassandra from './cassandra.ts';
 import cdn from './cdn.ts';
 import client from './client.ts';
 import database from './database.ts';
@@ -11,16 +10,13 @@ import external from './external.ts';
 import gateway from './gateway.ts';
 import kafka from './kafka.ts';
 import lambda from './lambda.ts';
-import limiter from './limiter.ts';
 import processor from './processor.ts';
 import queue from './queue.ts';
 import s3 from './s3.ts';
 import search from './search.ts';
 import service from './service.ts';
 import stream from './stream.ts';
-import topic from './topic.ts';
 import websocket from './websocket.ts';
-import workflow from './workflow.ts';
 
 /** Every kind of component that a design can contain. Each has its own file in this folder. */
 export const componentKinds = {
@@ -31,20 +27,16 @@ export const componentKinds = {
   cache,
   database,
   dynamodb,
-  cassandra,
   search,
   s3,
   queue,
-  topic,
   stream,
   kafka,
   processor,
   lambda,
-  workflow,
   cdn,
   dns,
   external,
-  limiter,
   websocket,
 } as const;
 

@@ -4,7 +4,6 @@ import { DAY_MS, HOUR_MS } from '@quorum/util';
 import { defineComponentKind } from '../kind.ts';
 import { FOLLOWER_ACK_MS, KafkaCluster } from '../mechanisms/kafka-cluster.ts';
 import { defineCapacitySetting } from './capacity-settings.ts';
-import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITE } from './key-settings.ts';
 import { CATALOG, defineMeanServiceTimeSetting, defineMessageRetentionSetting } from './shared.ts';
 
 /** The throughput and the price of a broker both grow in proportion to its size. */
@@ -130,7 +129,6 @@ export default defineComponentKind({
     // The catalog's time for a send includes the wait for the followers, which the cluster adds.
     processingTime: defineMeanServiceTimeSetting(CATALOG.sendLatencyMs - FOLLOWER_ACK_MS),
   },
-  rewrites: [...HOT_KEY_REWRITES, PARTITION_KEY_REWRITE],
   sizeSetting: 'recordSize',
   findIneffectiveSettings: ({ instances, replication }) => ({
     ...(replication > instances && {
@@ -149,7 +147,6 @@ export default defineComponentKind({
   station: (settings) => ({
     instances: settings.instances,
     serviceTime: settings.processingTime,
-    isUnreplicated: Math.min(settings.replication, settings.instances) === 1,
     balancing: { algorithm: 'round-robin', detectionDelayMs: CONSUMER_SESSION_TIMEOUT_MS },
     createGate: (rng) =>
       new KafkaCluster(

@@ -92,15 +92,6 @@ export default defineComponentKind({
       phrase: 'restarts in #',
     },
   },
-  rewrites: [
-    {
-      examples: ['2,000/s per instance'],
-      pattern: /^(\d[\d.,]*) ?(k?)\/s per instance$/i,
-      toPhrases: ([, amount = '', thousands]) => [
-        `${Number(((thousands ? 1 : 1000) / Number(amount.replaceAll(',', ''))).toPrecision(6))} ms`,
-      ],
-    },
-  ],
   findIneffectiveSettings: ({ window }) =>
     window === 0 ? { keyCount: 'nothing is aggregated (add `window 1 min`)' } : {},
   // Each task runs on one KPU, and every application pays for one more that orchestrates it.

@@ -7,7 +7,7 @@ import { ScatterGatherRouter } from '../mechanisms/cluster-routers.ts';
 import { PartitionedKeySpace } from '../mechanisms/key-space.ts';
 import { defineCapacitySetting, toCapacityCpuSpec } from './capacity-settings.ts';
 import { defineCoresSetting, defineCpuTimeSetting, WRITE_CPU_TIME_SETTING } from './cpu-settings.ts';
-import { defineReadShareSetting, WRITE_SHARE_REWRITE } from './key-settings.ts';
+import { defineReadShareSetting } from './key-settings.ts';
 import { CATALOG, defineMeanServiceTimeSetting, defineNodesSetting } from './shared.ts';
 
 /** A node rejects a search when this many are queued (Elasticsearch reference, "Thread pool settings"). */
@@ -80,7 +80,6 @@ export default defineComponentKind({
     writeCpuTime: WRITE_CPU_TIME_SETTING,
     capacity: defineCapacitySetting('node'),
   },
-  rewrites: [WRITE_SHARE_REWRITE],
   listConditionalDefaults: ({ shards = DEFAULT_SHARDS, cpuTime }) =>
     cpuTime
       ? []
@@ -126,7 +125,6 @@ export default defineComponentKind({
       timeMs: settings.cpuTime,
       ...(settings.writeCpuTime > 0 && { writeTimeMs: settings.writeCpuTime }),
     },
-    isUnreplicated: settings.replicas === 0,
     createKeyRouter: (health, rng) =>
       new ScatterGatherRouter(
         {

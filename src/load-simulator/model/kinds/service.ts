@@ -105,13 +105,6 @@ export default defineComponentKind({
     responseSize: APPLICATION_RESPONSE_SIZE_SETTING,
   },
   sizeSetting: 'responseSize',
-  rewrites: [
-    {
-      examples: ['scales to 40 at 70% CPU'],
-      pattern: /^scales to (\d[\d,]*) at (\d[\d.]* ?%) CPU$/i,
-      toPhrases: ([, maximum, target]) => [`scales to ${maximum}`, `target utilization ${target}`],
-    },
-  ],
   listConditionalDefaults: (written) =>
     isSpeedStated(written) ? [] : [`${VCPUS.service} vCPUs`, `${CATALOG.serviceRunCpuMs} ms of CPU`],
   deriveSettings: (written) => {

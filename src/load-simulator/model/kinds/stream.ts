@@ -10,7 +10,6 @@ import { defineComponentKind } from '../kind.ts';
 import type { AdmissionGate } from '../mechanisms/gates.ts';
 import { countEvenlySpreadKeys } from '../mechanisms/key-space.ts';
 import { OUTCOME_THROTTLED } from '../mechanisms/outcomes.ts';
-import { HOT_KEY_REWRITES, PARTITION_KEY_REWRITE } from './key-settings.ts';
 import { CATALOG, defineMeanServiceTimeSetting, defineMessageRetentionSetting } from './shared.ts';
 
 export default defineComponentKind({
@@ -53,7 +52,6 @@ export default defineComponentKind({
     ),
     processingTime: defineMeanServiceTimeSetting(CATALOG.sendLatencyMs),
   },
-  rewrites: [...HOT_KEY_REWRITES, PARTITION_KEY_REWRITE],
   sizeSetting: 'recordSize',
   getBilledUsage: (settings, month) => [
     ['kinesis.shards', toMonthlyInstanceHours(settings.shards)],

@@ -54,13 +54,6 @@ export function parseClassShare(text: string, noun: 'read' | 'write'): StatedAmo
   return reads + writes > 0 ? { text, amount: reads / (reads + writes) } : undefined;
 }
 
-/** Parses `10k reads/s` or `100M writes per day` as requests per second. */
-export function parseClassRate(text: string, noun: 'read' | 'write'): StatedAmount | undefined {
-  const [, amount, period] =
-    new RegExp(`^(\\d[\\d.,]* ?[a-z]*) ${noun}s?((?:/| per )[a-z]+)$`, 'i').exec(text) ?? [];
-  return amount === undefined ? undefined : { text, amount: parseNumber(RATE, `${amount}${period}`) };
-}
-
 const PRIORITY_LEVELS: Readonly<Record<string, number>> = { critical: 0, high: 1, normal: 2, low: 3 };
 
 /** Parses `high priority` or `priority 1`. A lower number is more important. */

@@ -18,14 +18,15 @@ interface ClusterLayout {
 }
 
 /**
- * Routes requests in a cluster that keeps each partition on several nodes. Such clusters track their members
- * themselves, so a request never goes to a node that is down.
+ * Routes as Elasticsearch does. A query runs on one copy of every shard, a write runs on every copy of one
+ * shard, and both wait for the slowest (Elasticsearch documentation, "Reading and writing documents"). The cluster
+ * tracks its members itself, so a request never goes to a node that is down.
  */
-abstract class ClusterRouter implements KeyRouter {
+export class ScatterGatherRouter implements KeyRouter {
   readonly readShare: number;
   readonly keySpace: PartitionedKeySpace;
   readonly fanOut: FanOut;
-  protected readonly copies: number;
+  readonly #copies: number;
   /** The node of each copy, at index partition × `copies` + copy. */
   readonly #placement: Int32Array;
   readonly #maxCpuWaitUs: number;
@@ -35,22 +36,32 @@ abstract class ClusterRouter implements KeyRouter {
   constructor(layout: ClusterLayout, health: InstanceHealthView, rng: () => number) {
     this.readShare = layout.readShare;
     this.keySpace = layout.keySpace;
-    this.copies = layout.copies;
+    this.#copies = layout.copies;
     this.#placement = placeCopies(layout.keySpace.partitionCount, layout.copies, layout.nodeCount);
-    this.fanOut = { nodes: new Int32Array(this.#placement.length), nodeCount: 0, repliesNeeded: 0 };
+    this.fanOut = { nodes: new Int32Array(this.#placement.length), nodeCount: 0 };
     this.#maxCpuWaitUs = layout.maxCpuWaitMs * 1000;
     this.#health = health;
     this.#rng = rng;
   }
 
-  abstract route(key: number, isWrite: boolean): number;
+  route(key: number, isWrite: boolean): number {
+    const { fanOut } = this;
+    const shardCount = this.keySpace.partitionCount;
+    fanOut.nodeCount = 0;
+    let failure = isWrite ? this.#addCopies(key % shardCount, this.#copies) : 0;
+    // The first shard's node coordinates the query, so the key decides which shard comes first.
+    for (let n = 0; !isWrite && n < shardCount && failure === 0; n++)
+      failure = this.#addCopies((key + n) % shardCount, 1);
+    return failure < 0 ? failure : fanOut.nodes[0]!;
+  }
 
   /**
    * Adds up to `wanted` copies of a partition to `fanOut`, starting at a random one. Returns 0 if it found
-   * `needed` of them, and otherwise the negated outcome of the request.
+   * any, and otherwise the negated outcome of the request.
    */
-  protected addCopies(partition: number, wanted: number, needed: number): number {
-    const { copies, fanOut } = this;
+  #addCopies(partition: number, wanted: number): number {
+    const { fanOut } = this;
+    const copies = this.#copies;
     const start = Math.floor(this.#rng() * copies);
     let upCount = 0;
     let added = 0;
@@ -62,8 +73,8 @@ abstract class ClusterRouter implements KeyRouter {
       fanOut.nodes[fanOut.nodeCount++] = node;
       added++;
     }
-    if (added >= needed) return 0;
-    return upCount >= needed ? -OUTCOME_REFUSED : -OUTCOME_ERROR;
+    if (added > 0) return 0;
+    return upCount > 0 ? -OUTCOME_REFUSED : -OUTCOME_ERROR;
   }
 }
 
@@ -85,54 +96,4 @@ function placeCopies(partitionCount: number, copies: number, nodeCount: number):
     placement[index] = node;
   }
   return placement;
-}
-
-/**
- * Routes as Cassandra does. A write goes to every replica and waits for `writeReplies` of them, and a read
- * asks only `readReplies` replicas (Apache Cassandra documentation, "Dynamo: Tunable Consistency").
- */
-export class QuorumRouter extends ClusterRouter {
-  readonly #readReplies: number;
-  readonly #writeReplies: number;
-
-  constructor(
-    layout: ClusterLayout & { readonly readReplies: number; readonly writeReplies: number },
-    health: InstanceHealthView,
-    rng: () => number,
-  ) {
-    super(layout, health, rng);
-    this.#readReplies = layout.readReplies;
-    this.#writeReplies = layout.writeReplies;
-  }
-
-  route(key: number, isWrite: boolean): number {
-    const { fanOut } = this;
-    const needed = isWrite ? this.#writeReplies : this.#readReplies;
-    fanOut.nodeCount = 0;
-    fanOut.repliesNeeded = needed;
-    const failure = this.addCopies(
-      key % this.keySpace.partitionCount,
-      isWrite ? this.copies : needed,
-      needed,
-    );
-    return failure < 0 ? failure : fanOut.nodes[0]!;
-  }
-}
-
-/**
- * Routes as Elasticsearch does. A query runs on one copy of every shard, a write runs on every copy of one
- * shard, and both wait for the slowest (Elasticsearch documentation, "Reading and writing documents").
- */
-export class ScatterGatherRouter extends ClusterRouter {
-  route(key: number, isWrite: boolean): number {
-    const { fanOut } = this;
-    const shardCount = this.keySpace.partitionCount;
-    fanOut.nodeCount = 0;
-    let failure = isWrite ? this.addCopies(key % shardCount, this.copies, 1) : 0;
-    // The first shard's node coordinates the query, so the key decides which shard comes first.
-    for (let n = 0; !isWrite && n < shardCount && failure === 0; n++)
-      failure = this.addCopies((key + n) % shardCount, 1, 1);
-    fanOut.repliesNeeded = fanOut.nodeCount;
-    return failure < 0 ? failure : fanOut.nodes[0]!;
-  }
 }

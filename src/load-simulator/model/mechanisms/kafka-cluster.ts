@@ -40,8 +40,6 @@ export class KafkaCluster implements AdmissionGate {
   readonly billableUsage = {};
   /** The partitions come first, followed by the brokers. */
   readonly usedCapacity: Float64Array;
-  /** Whether a leader has failed while it could hold the only copy of an acknowledged record. */
-  couldHaveLostRecords = false;
   readonly #spec: KafkaClusterSpec;
   /** When each partition and broker will have finished the writes that it has accepted. */
   readonly #busyUntilUs: Float64Array;
@@ -115,7 +113,6 @@ export class KafkaCluster implements AdmissionGate {
     return led.flatMap((partition) => {
       const isOffline = this.#findLeader(partition) < 0;
       this.leaderReadyAtUs[partition] = isOffline ? Number.POSITIVE_INFINITY : nowUs + electionMs * 1000;
-      this.couldHaveLostRecords ||= isOffline || acks !== 'all';
       if (isOffline) return { partition, sinceUs: 0 };
       return acks === 'all' ? [] : { partition, sinceUs: nowUs - KAFKA_VISIBILITY_DELAY_US };
     });

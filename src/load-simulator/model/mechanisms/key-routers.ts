@@ -13,11 +13,10 @@ export interface KeyRouter {
   route(key: number, isWrite: boolean): number;
 }
 
-/** The first `nodeCount` entries of `nodes` all run the request, which ends after `repliesNeeded` replies. */
+/** The first `nodeCount` entries of `nodes` all run the request, which ends with the slowest reply. */
 export interface FanOut {
   readonly nodes: Int32Array;
   nodeCount: number;
-  repliesNeeded: number;
 }
 
 /** What a router can see of its component's instances. */

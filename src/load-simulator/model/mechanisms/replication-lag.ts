@@ -13,17 +13,11 @@ export class ReplicationLagModel {
   readonly #lagUs: number;
   readonly #sampleRow: (rng: () => number) => number;
   readonly #rng: () => number;
-  readonly #missProbability: number;
 
-  /**
-   * @param missProbability The probability that a read asks none of the copies that acknowledged the write.
-   *   It is 1 for the read replicas of a primary.
-   */
-  constructor(lagMs: number, rows: KeyDistribution, rng: () => number, missProbability = 1) {
+  constructor(lagMs: number, rows: KeyDistribution, rng: () => number) {
     this.#lagUs = lagMs * 1000;
     this.#sampleRow = rows.start(KEY_COUNT);
     this.#rng = rng;
-    this.#missProbability = missProbability;
   }
 
   /** Records an acknowledged write to a random row. */
@@ -35,7 +29,6 @@ export class ReplicationLagModel {
   read(nowUs: number): void {
     this.reads++;
     const row = this.#sampleRow(this.#rng);
-    const isRecent = nowUs - this.#lastWriteUs[row]! < this.#lagUs;
-    if (isRecent && (this.#missProbability === 1 || this.#rng() < this.#missProbability)) this.stale++;
+    if (nowUs - this.#lastWriteUs[row]! < this.#lagUs) this.stale++;
   }
 }

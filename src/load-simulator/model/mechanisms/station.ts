@@ -35,8 +35,6 @@ export interface QueueingStationSpec {
   readonly errorRate?: number;
   /** The component passes downstream outcomes, including rejections, through to its caller. */
   readonly isProxy?: boolean;
-  /** The component is a rate limiter, so its callers pass its throttling on instead of reporting an error. */
-  readonly throttlesOnPurpose?: boolean;
   /** After its filter calls, the component makes only one of its other calls, chosen at random by their shares. */
   readonly choosesOneCall?: boolean;
   /**
@@ -62,10 +60,6 @@ export interface QueueingStationSpec {
    * failed primary is replaced after `failover` milliseconds, if at all.
    */
   readonly primary?: { readonly shards: number; readonly failover: number };
-  /** Each instance of this data store holds data that no other instance has. */
-  readonly isUnreplicated?: boolean;
-  /** Failover promotes an asynchronous replica, so the writes that it has not received yet are lost. */
-  readonly promotesAsyncReplica?: boolean;
   /** Creates the model that decides which replica reads are stale. */
   readonly createReplicationModel?: (rng: () => number) => ReplicationLagModel;
   /** Creates additional admission control, such as a rate limit, partitions or execution environments. */
@@ -80,11 +74,8 @@ export interface QueueingStationSpec {
   readonly workload?: ClientWorkloadSpec;
   /** For a stream consumer, the time between two polls for new records. */
   readonly pollIntervalMs?: number;
-  /** The default retry policy for calls that do not specify one. */
-  readonly retries?: { readonly maxRetries: number; readonly backoff: number };
-  /** These two fields feed the cost estimate: the memory per slot and the state transitions per request. */
+  /** The memory per slot, for the cost estimate. */
   readonly memoryGigabytes?: number;
-  readonly transitions?: number;
   /** The component is a managed multi-zone service, so it survives the loss of a zone. */
   readonly isManaged?: boolean;
 }

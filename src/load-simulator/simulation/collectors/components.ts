@@ -13,7 +13,6 @@ import type { SimulationClock } from '../engine/event-loop.ts';
 import { INSTANCE_UP, type InstanceTable } from '../engine/instances.ts';
 import type { MessageStore } from '../engine/message-store.ts';
 import type { StationCounters } from '../engine/station-counters.ts';
-import type { StreamDelivery } from '../engine/streams.ts';
 import type { WorkCounters, WorkScheduler } from '../engine/work-scheduler.ts';
 import type { ConsumerLagMetrics, DesignComponentMetrics } from '../metrics.ts';
 import type { CompiledDesign } from '../plan.ts';
@@ -26,7 +25,6 @@ interface ComponentMetricSources {
   readonly schedulers: readonly (WorkScheduler | undefined)[];
   readonly models: ComponentModels;
   readonly store: MessageStore;
-  readonly streams: Pick<StreamDelivery, 'couldHaveLostRecords'>;
 }
 
 interface ComponentTimeSeries {
@@ -53,7 +51,6 @@ export class ComponentMetricsCollector {
   readonly #schedulers: ComponentMetricSources['schedulers'];
   readonly #models: ComponentMetricSources['models'];
   readonly #store: ComponentMetricSources['store'];
-  readonly #streams: ComponentMetricSources['streams'];
   readonly #firstSnapshot: CounterSnapshot;
   #lastSnapshot: CounterSnapshot;
   readonly #series: readonly ComponentTimeSeries[];
@@ -72,7 +69,6 @@ export class ComponentMetricsCollector {
     this.#schedulers = sources.schedulers;
     this.#models = sources.models;
     this.#store = sources.store;
-    this.#streams = sources.streams;
     this.#firstSnapshot = this.#takeSnapshot();
     this.#lastSnapshot = this.#firstSnapshot;
     const { stations } = this.#plan;
@@ -181,10 +177,8 @@ export class ComponentMetricsCollector {
         ...(station.messageStorage && {
           messages: {
             maxAgeMs: this.#store.maxAgeUs[component]! / 1000,
-            retentionMs: station.messageStorage.retention,
             lost: this.#store.counters.expired[component]! + this.#store.counters.lostWithBroker[component]!,
             consumerLag: this.#getConsumerLag(component),
-            ...(this.#streams.couldHaveLostRecords(component) && { couldHaveLostRecords: true }),
             ...(station.streamJob && { windowMs: station.streamJob.windowMs }),
             deadLettered: this.#store.counters.deadLettered[component]!,
             remaining:
@@ -230,7 +224,7 @@ export class ComponentMetricsCollector {
     current: CounterSnapshot,
     instances: readonly number[],
   ): Record<string, number> {
-    const { memoryGigabytes, transitions, messageStorage } = this.#plan.stations[component]!;
+    const { memoryGigabytes, messageStorage } = this.#plan.stations[component]!;
     const requestCount = current.arrived[component]! - from.arrived[component]!;
     const used: Record<string, number> = {
       requests: requestCount,
@@ -238,7 +232,6 @@ export class ComponentMetricsCollector {
     };
     for (const [name, units] of Object.entries(current.billableUsage[component]!))
       used[name] = units - from.billableUsage[component]![name]!;
-    if (transitions) used.transitions = requestCount * transitions;
     if (messageStorage) used.receives = current.receives[component]! - from.receives[component]!;
     if (memoryGigabytes) {
       const i = this.#plan.instanceOffsets[component]!;

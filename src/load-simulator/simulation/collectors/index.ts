@@ -17,7 +17,7 @@ export class DesignMetricsCollector {
   /** Create the collector when the warm-up ends. */
   constructor(
     plan: CompiledDesign,
-    { clock, instances, stations, work, models, attempts, store, streams, clients }: Engine,
+    { clock, instances, stations, work, models, attempts, store, clients }: Engine,
   ) {
     this.#clock = clock;
     this.#clients = new ClientMetricsCollector(plan, clients);
@@ -29,7 +29,6 @@ export class DesignMetricsCollector {
       schedulers: work.schedulers,
       models,
       store,
-      streams,
     });
     this.#calls = new CallMetricsCollector(plan, attempts.counts);
   }

@@ -14,9 +14,7 @@ import type { SimulationClock } from '../engine/event-loop.ts';
 import { INSTANCE_DOWN, type InstanceTable } from '../engine/instances.ts';
 import type { MessageStore } from '../engine/message-store.ts';
 import type { ComponentWork } from '../engine/work.ts';
-import type { WriteLedger } from '../engine/write-ledger.ts';
 import { type CompiledDesign, listInstances } from '../plan.ts';
-import type { FailureScope } from './data-loss.ts';
 import type { InstanceFleet } from './fleet.ts';
 import type { HealthCheckRouter } from './routing.ts';
 
@@ -66,7 +64,6 @@ interface FaultDependencies {
   readonly clients: Pick<Clients, 'components' | 'setTrafficFactor'>;
   readonly caches: ComponentModels['caches'];
   readonly store: Pick<MessageStore, 'publishPoisonMessage'>;
-  readonly writes: Pick<WriteLedger, 'loseStoredData'>;
 }
 
 /** Turns each kind of fault into a change to the part that it affects, and undoes the change when it ends. */
@@ -80,7 +77,6 @@ export class DesignFaultInjector {
   readonly #clients: FaultDependencies['clients'];
   readonly #caches: FaultDependencies['caches'];
   readonly #store: FaultDependencies['store'];
-  readonly #writes: FaultDependencies['writes'];
   readonly #activeFaults = new Set<FaultEffect>();
 
   constructor(plan: CompiledDesign, dependencies: FaultDependencies) {
@@ -93,7 +89,6 @@ export class DesignFaultInjector {
     this.#clients = dependencies.clients;
     this.#caches = dependencies.caches;
     this.#store = dependencies.store;
-    this.#writes = dependencies.writes;
   }
 
   /**
@@ -103,7 +98,7 @@ export class DesignFaultInjector {
    */
   schedule(faults: readonly DesignFault[]): void {
     for (const { atMs, durationMs, effect } of faults) {
-      const startFault = this.#prepare(effect, durationMs === Number.POSITIVE_INFINITY);
+      const startFault = this.#prepare(effect);
       this.#clock.schedule(atMs * 1000, () => {
         const endFault = startFault();
         this.#activeFaults.add(effect);
@@ -122,7 +117,7 @@ export class DesignFaultInjector {
    * Resolves the fault's names before the run starts. The returned function starts the fault and returns a
    * function that ends it.
    */
-  #prepare(effect: FaultEffect, isPermanent: boolean): () => () => void {
+  #prepare(effect: FaultEffect): () => () => void {
     const noop = () => {};
     switch (effect.kind) {
       case 'kill': {
@@ -133,13 +128,12 @@ export class DesignFaultInjector {
             effect.instances === undefined
               ? all
               : all.filter((i) => this.#instances.status[i] !== INSTANCE_DOWN).slice(0, effect.instances);
-          return this.#failInstances(new Map([[c, instances]]), { isPermanent });
+          return this.#failInstances(new Map([[c, instances]]));
         };
       }
       case 'lose-zone': {
         const instances = findFailedInstances(this.#plan, effect);
-        return () =>
-          this.#failInstances(instances, { isPermanent, isRegional: isRegionLocation(effect.zone) });
+        return () => this.#failInstances(instances, isRegionLocation(effect.zone));
       }
       case 'cold-cache': {
         const cache = this.#caches[this.#plan.findComponent(effect.component)];
@@ -147,8 +141,6 @@ export class DesignFaultInjector {
           throw new InvalidInputError(`\`${effect.component}\` is not a cache, so it cannot be flushed.`);
         return () => {
           cache.evict();
-          const c = this.#plan.findComponent(effect.component);
-          this.#writes.loseStoredData(c, listInstances(this.#plan, c), this.#clock.now);
           return noop;
         };
       }
@@ -179,8 +171,8 @@ export class DesignFaultInjector {
     return client;
   }
 
-  #failInstances(byComponent: ReadonlyMap<number, readonly number[]>, scope: FailureScope): () => void {
-    for (const [c, instances] of byComponent) this.#fleet.fail(c, instances, scope);
+  #failInstances(byComponent: ReadonlyMap<number, readonly number[]>, isRegional = false): () => void {
+    for (const [c, instances] of byComponent) this.#fleet.fail(c, instances, isRegional);
     return () => {
       for (const [c, instances] of byComponent) this.#fleet.restore(c, instances);
     };

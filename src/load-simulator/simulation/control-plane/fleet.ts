@@ -6,9 +6,7 @@ import { INSTANCE_DOWN, INSTANCE_DRAINING, INSTANCE_UP, type InstanceTable } fro
 import type { InstanceRegistry } from '../engine/registry.ts';
 import type { Stations } from '../engine/stations.ts';
 import type { StreamDelivery } from '../engine/streams.ts';
-import type { WriteLedger } from '../engine/write-ledger.ts';
 import { type CompiledDesign, listInstances } from '../plan.ts';
-import type { DataLossTracker, FailureScope } from './data-loss.ts';
 import type { HealthCheckRouter } from './routing.ts';
 
 interface FleetDependencies {
@@ -19,8 +17,6 @@ interface FleetDependencies {
   readonly streams: Pick<StreamDelivery, 'handleInstanceFailure' | 'handleInstanceRecovery'>;
   readonly caches: ComponentModels['caches'];
   readonly router: Pick<HealthCheckRouter, 'scheduleHealthCheck'>;
-  readonly writes: Pick<WriteLedger, 'loseBackgroundWork' | 'loseStoredData' | 'loseUnreplicatedWrites'>;
-  readonly dataLoss: Pick<DataLossTracker, 'countLostData'>;
 }
 
 /** Manages the lifecycle of instances: failure, failure detection, failover, repair and scaling. */
@@ -33,8 +29,6 @@ export class InstanceFleet {
   readonly #streams: FleetDependencies['streams'];
   readonly #caches: FleetDependencies['caches'];
   readonly #router: FleetDependencies['router'];
-  readonly #writes: FleetDependencies['writes'];
-  readonly #dataLoss: FleetDependencies['dataLoss'];
   /**
    * The number of active faults that keep each instance down. `#lossCounts` numbers its failures so that
    * outdated timers can be ignored.
@@ -53,8 +47,6 @@ export class InstanceFleet {
     this.#streams = dependencies.streams;
     this.#caches = dependencies.caches;
     this.#router = dependencies.router;
-    this.#writes = dependencies.writes;
-    this.#dataLoss = dependencies.dataLoss;
     this.#outageCounts = new Int32Array(this.#instances.status.length);
     this.#lossCounts = new Int32Array(this.#instances.status.length);
     this.#isSpare = this.#instances.status.map((status) => Number(status === INSTANCE_DOWN));
@@ -63,35 +55,31 @@ export class InstanceFleet {
   /**
    * Takes instances of one component down until `restore` has been called once for each call to this method.
    * A failed primary comes back when its standby takes over.
+   *
+   * @param isRegional Whether the whole Region is down, including any standby in another of its zones.
    */
-  fail(component: number, instances: readonly number[], scope: FailureScope = {}): void {
+  fail(component: number, instances: readonly number[], isRegional: boolean): void {
     for (const i of instances) this.#outageCounts[i]!++;
     const failed = instances.filter((i) => this.#instances.status[i] !== INSTANCE_DOWN);
     if (failed.length === 0) return;
     const first = this.#plan.instanceOffsets[component]!;
-    this.#writes.loseBackgroundWork(component, failed);
     this.#streams.handleInstanceFailure(component, failed);
     this.#stations.killInstances(component, failed);
     // A cache's replica takes over its keys, unless it is lost as well.
-    const keepsKeys = this.#plan.stations[component]!.primary !== undefined && !scope.isRegional;
-    if (!keepsKeys && this.#caches[component])
-      this.#writes.loseStoredData(component, failed, this.#clock.now);
+    const keepsKeys = this.#plan.stations[component]!.primary !== undefined && !isRegional;
     for (const i of keepsKeys ? [] : failed)
       this.#caches[component]?.evict(i - first, this.#plan.instanceOffsets[component + 1]! - first);
     const losses = new Map(failed.map((i) => [i, ++this.#lossCounts[i]!]));
     const isStillDown = (i: number) =>
       this.#instances.status[i] === INSTANCE_DOWN && this.#lossCounts[i] === losses.get(i);
     const primaries = failed.filter((i) => this.#instances.isPrimary(component, i));
-    const { primary, promotesAsyncReplica } = this.#plan.stations[component]!;
-    if (primaries.length > 0 && !scope.isRegional && primary!.failover < Number.POSITIVE_INFINITY) {
-      const failedAtUs = this.#clock.now;
-      this.#clock.schedule(failedAtUs + primary!.failover * 1000, () => {
-        const replaced = primaries.filter(isStillDown);
-        if (promotesAsyncReplica) this.#writes.loseUnreplicatedWrites(component, replaced, failedAtUs);
-        for (const i of replaced) this.#revive(component, i);
+    const { primary } = this.#plan.stations[component]!;
+    if (primaries.length > 0 && !isRegional && primary!.failover < Number.POSITIVE_INFINITY) {
+      this.#clock.schedule(this.#clock.now + primary!.failover * 1000, () => {
+        for (const i of primaries.filter(isStillDown)) this.#revive(component, i);
         this.#router.scheduleHealthCheck();
       });
-    } else this.#dataLoss.countLostData(component, failed, scope);
+    }
     this.#clock.schedule(this.#clock.now + this.#plan.detectionDelaysMs[component]! * 1000, () => {
       // Deregistering from the end moves the fewest entries.
       for (const i of failed.toReversed())

@@ -2,7 +2,6 @@ import type { DesignFault } from '../../model/design.ts';
 import type { Engine } from '../engine/index.ts';
 import type { CompiledDesign } from '../plan.ts';
 import { Autoscaler } from './autoscaler.ts';
-import { DataLossTracker } from './data-loss.ts';
 import { DesignFaultInjector } from './fault-injector.ts';
 import { InstanceFleet } from './fleet.ts';
 import { HealthCheckRouter } from './routing.ts';
@@ -28,13 +27,11 @@ export function startControlPlane(
     store,
     streams,
     clients,
-    writes,
   }: Engine,
 ): readonly Autoscaler[] {
   const { errorRates, schedulers } = work;
   const { routingWeights } = sequencer;
   const router = new HealthCheckRouter(plan, { clock, instances, errorRates, routingWeights });
-  const dataLoss = new DataLossTracker(plan, { clock, instances, router, store, writes });
   const fleet = new InstanceFleet(plan, {
     clock,
     instances,
@@ -43,8 +40,6 @@ export function startControlPlane(
     streams,
     caches,
     router,
-    writes,
-    dataLoss,
   });
   const autoscalers = plan.stations.flatMap(({ autoscaling }, component) =>
     autoscaling
@@ -60,7 +55,6 @@ export function startControlPlane(
     clients,
     caches,
     store,
-    writes,
   });
   injector.schedule(faults);
   return autoscalers;

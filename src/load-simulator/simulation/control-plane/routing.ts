@@ -5,9 +5,6 @@ import type { SimulationClock } from '../engine/event-loop.ts';
 import { INSTANCE_UP, type InstanceTable } from '../engine/instances.ts';
 import { type CompiledDesign, listCallIndexes, listInstances } from '../plan.ts';
 
-/** An arrow with one of these labels gets traffic only when no other endpoint is healthy. */
-const STANDBY_LABEL = /\b(?:stand-?by|passive|secondary|fail-?over|backup|fallback|DR)\b/i;
-
 /** Cached DNS answers expire evenly over one TTL, which is approximated by this many steps. */
 const TTL_STEPS = 10;
 
@@ -84,7 +81,7 @@ export class HealthCheckRouter {
   }
 
   /** A component is serving if an instance that can take any request is up. Read replicas alone are not enough. */
-  isServing(component: number): boolean {
+  #isServing(component: number): boolean {
     if (this.#errorRates[component]! >= 1) return false;
     const hasPrimary = this.#plan.stations[component]!.primary !== undefined;
     return listInstances(this.#plan, component).some(
@@ -130,7 +127,7 @@ export class HealthCheckRouter {
     const isCalleeHealthy = (callIndex: number) =>
       this.#isComponentHealthy(plan.calls[callIndex]!.calleeIndex, results);
     const isHealthy =
-      this.isServing(component) &&
+      this.#isServing(component) &&
       (isRouter(plan, component)
         ? listRouteIndexes(plan, component).some(isCalleeHealthy) &&
           listRequiredCalls(plan, component).every((c) => plan.calls[c]!.isRoute || isCalleeHealthy(c))
@@ -180,7 +177,7 @@ export class HealthCheckRouter {
       listRouteIndexes(plan, router),
       (callIndex) => this.#isBelievedHealthy[callIndex] === 1,
     );
-    chosen = prefer(chosen, (c) => getShare(c) > 0 && !STANDBY_LABEL.test(plan.calls[c]!.call.label));
+    chosen = prefer(chosen, (c) => getShare(c) > 0);
     if (policy === 'failover') chosen = chosen.slice(0, 1);
     if (policy === 'latency') {
       const shortest = Math.min(...chosen.map(getDistance));

@@ -30,7 +30,6 @@ import type { CallResilienceGuards } from './guards.ts';
 import { RegionLatencies } from './region-latencies.ts';
 import type { Stations } from './stations.ts';
 import { TimeoutRingBuffers } from './timeout-rings.ts';
-import type { WriteLedger } from './write-ledger.ts';
 
 /** Counts the outcomes of calls, indexed by their position in the plan. */
 export class DesignCallCounters {
@@ -76,7 +75,6 @@ interface CallAttemptDependencies {
   readonly stations: Pick<Stations, 'enter'>;
   /** The guards of each call that has any. */
   readonly guards: readonly (CallResilienceGuards | undefined)[];
-  readonly writes: Pick<WriteLedger, 'isStoring' | 'recordStored'>;
   readonly listener: CallListener;
 }
 
@@ -93,7 +91,6 @@ export class CallAttempts {
   readonly #visits: CallAttemptDependencies['visits'];
   readonly #stations: CallAttemptDependencies['stations'];
   readonly #guards: CallAttemptDependencies['guards'];
-  readonly #writes: CallAttemptDependencies['writes'];
   readonly #listener: CallAttemptDependencies['listener'];
   readonly #regionLatencies: RegionLatencies | undefined;
   readonly #callee: Int32Array;
@@ -117,7 +114,6 @@ export class CallAttempts {
     this.#visits = dependencies.visits;
     this.#stations = dependencies.stations;
     this.#guards = dependencies.guards;
-    this.#writes = dependencies.writes;
     this.#listener = dependencies.listener;
     this.counts = new DesignCallCounters(() => new Float64Array(calls.length));
     this.completedAfterTimeout = new Float64Array(plan.stations.length);
@@ -128,7 +124,7 @@ export class CallAttempts {
     this.#balancing = calls.map((c) => (c.fanOut > 0 ? 'round-robin' : c.balancing));
     this.#times = Int32Array.from(calls, (c) => c.call.times);
     this.#fanOut = Int32Array.from(calls, (c) => c.fanOut);
-    this.#operation = Int32Array.from(calls, (c) => c.defaultOperation);
+    this.#operation = Int32Array.from(calls, (c) => c.operation);
     this.#entryStep = Int32Array.from(calls, ({ calleeIndex, isPush }) => {
       if (!isPush) return plan.callOffsets[calleeIndex]!;
       const onwardPush = calls.findIndex(
@@ -277,8 +273,6 @@ export class CallAttempts {
   respond(attempt: number, outcome: number): void {
     const visits = this.#visits;
     if (outcome <= OUTCOME_CACHE_MISS) {
-      if (this.#writes.isStoring[visits.call[attempt]!] === 1)
-        this.#writes.recordStored(attempt, this.#clock.now);
       const roundTripUs = this.#regionLatencies?.getRoundTripUs(attempt) ?? 0;
       if (roundTripUs > 0) {
         visits.state[attempt] = VISIT_IN_TRANSIT;

@@ -5,14 +5,12 @@ import {
   OUTCOME_CACHE_MISS,
   OUTCOME_ERROR,
   OUTCOME_OK,
-  OUTCOME_THROTTLED,
   OUTCOME_TIMED_OUT,
 } from '../../model/mechanisms/outcomes.ts';
 import {
   type ComponentVisitTable,
   OPERATION_READ,
   OPERATION_UNSPECIFIED,
-  OPERATION_WRITE,
   VISIT_AWAITING_DOWNSTREAM,
   VISIT_FOR_CLIENT_REQUEST,
   VISIT_FOR_QUEUE_MESSAGE,
@@ -24,7 +22,6 @@ import type { CallAttempts } from './call-attempts.ts';
 import type { ComponentModels } from './component-models.ts';
 import type { SimulationClock } from './event-loop.ts';
 import type { Stations } from './stations.ts';
-import type { WriteLedger } from './write-ledger.ts';
 
 /** Hears that a visit without a slot has made all of its calls, or has failed. The listener frees its row. */
 export interface CallSequenceListener {
@@ -38,10 +35,6 @@ interface CallSequenceDependencies {
   readonly attempts: Pick<CallAttempts, 'send'>;
   readonly stations: Pick<Stations, 'leave'>;
   readonly caches: ComponentModels['caches'];
-  readonly writes: Pick<
-    WriteLedger,
-    'hasUnawaitedWrites' | 'isAsyncWrite' | 'startAsyncWrite' | 'skipOptionalCall' | 'settle'
-  >;
   readonly listener: CallSequenceListener;
 }
 
@@ -61,7 +54,6 @@ export class CallSequencer {
   readonly #attempts: CallSequenceDependencies['attempts'];
   readonly #stations: CallSequenceDependencies['stations'];
   readonly #caches: CallSequenceDependencies['caches'];
-  readonly #writes: CallSequenceDependencies['writes'];
   readonly #listener: CallSequenceDependencies['listener'];
   readonly #share: Float64Array;
   readonly #operation: Int32Array;
@@ -86,7 +78,6 @@ export class CallSequencer {
     this.#attempts = dependencies.attempts;
     this.#stations = dependencies.stations;
     this.#caches = dependencies.caches;
-    this.#writes = dependencies.writes;
     this.#listener = dependencies.listener;
     const toFlags = (predicate: (c: (typeof calls)[number]) => boolean) =>
       Uint8Array.from(calls, (c) => Number(predicate(c)));
@@ -154,7 +145,6 @@ export class CallSequencer {
       this.#stations.leave(visit, outcome);
       return;
     }
-    if (this.#writes.hasUnawaitedWrites) this.#writes.settle(visit, outcome);
     if (state === VISIT_FOR_CLIENT_REQUEST) this.#listener.onClientRequestDone(visit, outcome);
     else if (state === VISIT_FOR_QUEUE_MESSAGE) this.#listener.onMessageDelivered(visit, outcome);
     else if (state === VISIT_IN_BACKGROUND) visits.release(visit);
@@ -232,11 +222,6 @@ export class CallSequencer {
     visits.key[backgroundVisit] = visits.key[visit]!;
     visits.operation[backgroundVisit] = visits.operation[visit]!;
     visits.call[backgroundVisit] = callIndex;
-    if (this.#writes.isAsyncWrite[callIndex] === 1 && this.#operation[callIndex] !== OPERATION_READ) {
-      // Nobody could use the result of an asynchronous read, so it is a write unless the call says `on reads`.
-      visits.operation[backgroundVisit] = OPERATION_WRITE;
-      this.#writes.startAsyncWrite(visit, backgroundVisit, this.#clock.now);
-    }
     visits.priorityRank[backgroundVisit] = visits.priorityRank[visit]!;
     this.sendSingleCall(backgroundVisit, callIndex, ANY_INSTANCE);
   }
@@ -279,14 +264,12 @@ export class CallSequencer {
     const visits = this.#visits;
     if (this.#hasCacheFallback[callIndex] === 1)
       visits.missedCache[visit] = this.#plan.calls[callIndex]!.calleeIndex;
-    else if (this.#plan.calls[callIndex]!.call.isOptional)
-      this.#writes.skipOptionalCall(visit, callIndex, this.#clock.now);
-    else if (visits.firstFailure[visit]! <= OUTCOME_CACHE_MISS) {
+    else if (
+      !this.#plan.calls[callIndex]!.call.isOptional &&
+      visits.firstFailure[visit]! <= OUTCOME_CACHE_MISS
+    ) {
       const canPropagate =
-        visits.state[visit] !== VISIT_AWAITING_DOWNSTREAM ||
-        this.#isProxy[visits.component[visit]!] === 1 ||
-        (outcome === OUTCOME_THROTTLED &&
-          this.#plan.stations[this.#plan.calls[callIndex]!.calleeIndex]!.throttlesOnPurpose);
+        visits.state[visit] !== VISIT_AWAITING_DOWNSTREAM || this.#isProxy[visits.component[visit]!] === 1;
       visits.firstFailure[visit] =
         canPropagate && (outcome < OUTCOME_TIMED_OUT || visits.state[visit] !== VISIT_AWAITING_DOWNSTREAM)
           ? outcome

@@ -28,7 +28,6 @@ import { InstanceRegistry } from './registry.ts';
 import { type StationListener, Stations } from './stations.ts';
 import { StreamDelivery } from './streams.ts';
 import { ComponentWork } from './work.ts';
-import { WriteLedger } from './write-ledger.ts';
 
 /** The parts of one run. None of them gets this object, only the parts that it uses. */
 export interface Engine {
@@ -41,7 +40,6 @@ export interface Engine {
   readonly work: ComponentWork;
   readonly stations: Stations;
   readonly guards: readonly (CallResilienceGuards | undefined)[];
-  readonly writes: WriteLedger;
   readonly attempts: CallAttempts;
   readonly sequencer: CallSequencer;
   readonly store: MessageStore;
@@ -145,15 +143,13 @@ export function createEngine(plan: CompiledDesign, { seed, resolutionUs, mutatio
   });
 
   const guards = createCallGuards(plan);
-  const writes = new WriteLedger(plan, visits);
-  const attempts = new CallAttempts(plan, seed, { clock, visits, stations, guards, writes, listener });
+  const attempts = new CallAttempts(plan, seed, { clock, visits, stations, guards, listener });
   const sequencer = new CallSequencer(plan, seed, {
     clock,
     visits,
     attempts,
     stations,
     caches,
-    writes,
     listener,
   });
 
@@ -181,7 +177,6 @@ export function createEngine(plan: CompiledDesign, { seed, resolutionUs, mutatio
     work,
     stations,
     guards,
-    writes,
     attempts,
     sequencer,
     store,

@@ -20,7 +20,6 @@ export class EngineInvariantError extends Error {}
 export function assertEngineInvariants(plan: CompiledDesign, engine: Engine): void {
   assertVisitsAddUp(plan, engine);
   assertMessagesAddUp(plan, engine);
-  assertAsyncWritesAddUp(engine);
   assertRequestsAddUp(plan, engine);
 }
 
@@ -96,15 +95,6 @@ function assertMessagesAddUp(
     if (accepted[component] !== accounted)
       fail(plan, component, `it took ${accepted[component]} messages and knows of ${accounted}`);
   }
-}
-
-function assertAsyncWritesAddUp({ writes }: Pick<Engine, 'writes'>): void {
-  const { startedCount, endedCount } = writes;
-  const runningCount = writes.countRunningAsyncWrites();
-  if (startedCount !== endedCount + runningCount)
-    throw new EngineInvariantError(
-      `${startedCount} asynchronous writes started, ${endedCount} ended and ${runningCount} are running`,
-    );
 }
 
 function assertRequestsAddUp(

@@ -56,7 +56,7 @@ export class MessageCounters {
 }
 
 /**
- * Holds the messages that wait in queues, topics and streams, and knows their number and age. Each subscription
+ * Holds the messages that wait in queues and streams, and knows their number and age. Each subscription
  * gets every message (or its share of them), and the consumers within a subscription compete for it (see
  * `subscriptions.ts`). `queues.ts` and `streams.ts` deliver them.
  */

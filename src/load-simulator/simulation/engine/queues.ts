@@ -34,7 +34,7 @@ interface QueueDependencies {
 }
 
 /**
- * Delivers the messages of queues and topics, in any order. A message is delivered when a consumer has a free
+ * Delivers the messages of queues, in any order. A message is delivered when a consumer has a free
  * slot, and redelivered if it is not processed in time.
  */
 export class QueueDelivery {

@@ -241,11 +241,6 @@ export class StreamDelivery {
     return -1;
   }
 
-  /** Checks whether a broker has failed at a time when that could lose acknowledged records. */
-  couldHaveLostRecords(component: number): boolean {
-    return this.#clusters[component]?.couldHaveLostRecords === true;
-  }
-
   /** Starts the leader elections or the restart of a job. Call it before the instances go down. */
   handleInstanceFailure(component: number, instances: readonly number[]): void {
     const cluster = this.#clusters[component];

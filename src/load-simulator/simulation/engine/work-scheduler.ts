@@ -32,7 +32,6 @@ export class WorkScheduler {
   /** Turns the CPU time that a write would have in proportion to its duration into the one that is stated. */
   readonly #writeCpuFactor: number;
   readonly #fanOut: FanOut | undefined;
-  readonly #replyTimesUs: Float64Array;
   readonly #rng: () => number;
 
   constructor(
@@ -54,7 +53,6 @@ export class WorkScheduler {
     this.#writeCpuFactor =
       cpu?.writeTimeMs !== undefined && proportionalWriteMs > 0 ? cpu.writeTimeMs / proportionalWriteMs : 1;
     this.#fanOut = fanOut;
-    this.#replyTimesUs = new Float64Array(fanOut?.nodes.length ?? 0);
     this.#rng = rng;
   }
 
@@ -69,20 +67,10 @@ export class WorkScheduler {
     this.isLastRequestDelayed = false;
     const fanOut = this.#fanOut;
     if (fanOut === undefined) return this.#runOn(instance, writtenRow, nowUs, slowdown);
-    // Insertion sort keeps the replies in order. It is skipped if only the slowest one matters.
-    const timesUs = this.#replyTimesUs;
-    const needsAll = fanOut.repliesNeeded === fanOut.nodeCount;
     let slowestUs = 0;
-    for (let n = 0; n < fanOut.nodeCount; n++) {
-      const timeUs = this.#runOn(fanOut.nodes[n]!, writtenRow, nowUs, slowdown);
-      slowestUs = Math.max(slowestUs, timeUs);
-      if (needsAll) continue;
-      let position = n;
-      for (; position > 0 && timesUs[position - 1]! > timeUs; position--)
-        timesUs[position] = timesUs[position - 1]!;
-      timesUs[position] = timeUs;
-    }
-    return needsAll ? slowestUs : timesUs[fanOut.repliesNeeded - 1]!;
+    for (let n = 0; n < fanOut.nodeCount; n++)
+      slowestUs = Math.max(slowestUs, this.#runOn(fanOut.nodes[n]!, writtenRow, nowUs, slowdown));
+    return slowestUs;
   }
 
   #runOn(instance: number, writtenRow: number, nowUs: number, slowdown: number): number {
