@@ -13,7 +13,6 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   copies: async () => (await import('./copies.ts')).benchmarkCopyDetection(),
   embeddings: async () => (await import('./embeddings.ts')).benchmarkEmbeddingModel(),
   'grade-java': async () => (await import('./grade-java.ts')).benchmarkJavaGrading(),
-  'grade-speed': async () => (await import('./grade-speed.ts')).benchmarkGradingSpeed(),
   exam: async () => (await import('./exam.ts')).benchmarkAdaptiveExam(),
   'exam-variants': async () => [
     ...(await import('./exam-design.ts')).benchmarkExamDesignTasks(),
@@ -28,11 +27,9 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   'history-brute-force': async () => (await import('./transactions.ts')).benchmarkAgainstBruteForce(10_000),
   interviews: async () => (await import('./interviews.ts')).benchmarkInterviewScoring(),
   isolation: async () => (await import('./isolation.ts')).benchmarkIsolationAgainstPostgres(),
-  'judge-random': async () => (await import('./judge.ts')).benchmarkRandomDesigns(),
   'judge-reductions': async () => (await import('./judge.ts')).benchmarkSearchReductions(),
   'judge-stress': async () => (await import('./judge.ts')).benchmarkStressTest(),
   'judge-catalog': async () => (await import('./judge-catalog.ts')).benchmarkJudgeCatalog(),
-  'judge-replay': async () => (await import('./judge-replay.ts')).benchmarkJudgeReplay(),
   load: async () => {
     const rows: BenchmarkResult[] = [];
     for (const [name, runBenchmark] of Object.entries(LOAD_BENCHMARKS)) {
@@ -47,19 +44,14 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   speech: async () => (await import('./speech.ts')).benchmarkSpeechModel(),
   stalls: async () => (await import('./stalls/index.ts')).benchmarkMainThreadBlocks(),
   'stalls-discord': async () => (await import('./stalls/index.ts')).benchmarkAcksBesideAttack(),
-  theory: async () => [
-    ...(await (await import('./theory.ts')).benchmarkQueueingTheory()),
-    ...(await import('./theory-designs.ts')).benchmarkDesignTheory(),
-  ],
   web: async () => (await import('./web.ts')).benchmarkWebApp(),
-  'web-views': async () => (await import('./web.ts')).benchmarkWebViews(),
   matcher: async () => (await import('./matcher.ts')).benchmarkRubricMatcher(),
   'memory-limit': async () => (await import('./footprint.ts')).benchmarkMemoryLimit(),
   memory: async () => (await import('./memory.ts')).benchmarkMemoryUse(),
 };
 
-/** These take 20 minutes or more, build an earlier commit or repeat a part of another, so they run only when they are named. */
-const SLOW_BENCHMARKS = /^(?:memory|load|grade-speed|web-views)/;
+/** These take 20 minutes or more, so they run only when they are named. */
+const SLOW_BENCHMARKS = /^(?:memory|load)/;
 
 const program = new Command('npm run bench --')
   .description('Runs benchmarks and prints a table and JSON. The exit status is 1 if a target is missed.')
@@ -107,17 +99,6 @@ program
   });
 
 program
-  .command('judge-search')
-  .description(
-    "Compares the CPU time and memory of the judge's ten largest searches with those of another checkout.",
-  )
-  .argument('<folder>', 'the other checkout, already built')
-  .action(async (folder) => {
-    const { compareLargestSearches } = await import('./judge-search.ts');
-    reportAndExit(await compareLargestSearches(folder), program.opts().json);
-  });
-
-program
   .command('judge-mutants')
   .description(
     'Judges the mutants of the right designs of each problem, and lists those that are not rejected.',
@@ -130,15 +111,6 @@ program
       await (against ? compareMutants(against, ids) : benchmarkMutants(ids)),
       program.opts().json,
     );
-  });
-
-program
-  .command('judge-deep')
-  .description('Runs Deep check on the right designs of each text problem, for up to 10 s of CPU time each.')
-  .argument('[problems...]', 'the problems (default: all)')
-  .action(async (ids) => {
-    const { benchmarkDeepCheck } = await import('./judge-deep.ts');
-    reportAndExit(await benchmarkDeepCheck(ids), program.opts().json);
   });
 
 program

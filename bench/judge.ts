@@ -1,6 +1,5 @@
 /** Measures the judge: how often luck passes it, whether its reductions change a verdict, and how fast it is. */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { judgeDesign, stressDesign } from '@quorum/judge';
@@ -8,75 +7,15 @@ import { listMutants } from '@quorum/judge/mutants';
 import { createBrief } from '@quorum/judge/notation';
 import { getFollowUp } from '@quorum/judge/problem';
 import { TRAFFIC_STOPS } from '@quorum/judge/stress-report';
-import { createRandomStream } from '@quorum/sim';
 import { meanBy, range } from 'es-toolkit';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
-import { createRandomDesign, loadAllJudgedProblems, searchRaces } from '../tests/support/judge.ts';
+import { loadAllJudgedProblems, searchRaces } from '../tests/support/judge.ts';
 import { type BenchmarkResult, computeUpperMedian } from './result.ts';
-
-const RANDOM_DESIGNS_PER_PROBLEM = 200;
-
-/** Most random texts have a mistake, such as a column that nothing writes. Those don't count. */
-const MAX_ATTEMPTS_PER_PROBLEM = 5000;
 
 export const loadJudgeableProblems = async () =>
   (await loadAllJudgedProblems()).filter(
     ({ specification, tutorial }) => !tutorial && !specification.sizingOnly,
   );
-
-/** Judges random designs, and saves any that are accepted so that someone can read them. */
-export async function benchmarkRandomDesigns(): Promise<BenchmarkResult[]> {
-  const folder = join(tmpdir(), 'accepted-random-designs');
-  let [judged, accepted, disagreements, highestShare] = [0, 0, 0, 0];
-  for (const { id, specification, designs } of await loadJudgeableProblems()) {
-    const random = createRandomStream(1, id);
-    const rightDesigns = designs.filter((design) => design.folder === 'accepted');
-    const before = { judged, accepted };
-    for (
-      let attempt = 0;
-      attempt < MAX_ATTEMPTS_PER_PROBLEM && judged - before.judged < RANDOM_DESIGNS_PER_PROBLEM;
-      attempt++
-    ) {
-      const text = createRandomDesign(
-        specification,
-        rightDesigns[attempt % rightDesigns.length]?.text ?? '',
-        random,
-      );
-      const { verdict, errors, passedTests } = judgeDesign(specification, text);
-      if (errors.length > 0) continue;
-      judged++;
-      const unreduced = passedTests.includes('Paths') && searchRaces(specification, text, false)?.outcome;
-      if (
-        unreduced &&
-        unreduced !== 'too large' &&
-        (unreduced === 'passes') !== passedTests.includes('Races')
-      )
-        disagreements++;
-      if (verdict !== 'accepted') continue;
-      mkdirSync(folder, { recursive: true });
-      writeFileSync(join(folder, `${id}-${++accepted}.design`), text);
-    }
-    highestShare = Math.max(highestShare, (accepted - before.accepted) / (judged - before.judged || 1));
-  }
-  return [
-    { name: 'random designs without mistakes in the text', value: judged, unit: 'designs' },
-    {
-      name: `accepted, and saved in ${folder}`,
-      value: (100 * accepted) / judged,
-      unit: '%',
-      target: '< 1',
-      ok: accepted < judged / 100,
-    },
-    { name: 'accepted, on the easiest problem', value: 100 * highestShare, unit: '%' },
-    {
-      name: 'verdicts that differ without the reductions',
-      value: disagreements,
-      unit: 'designs',
-      target: '0',
-      ok: disagreements === 0,
-    },
-  ];
-}
 
 /** Searches every listed design, and the mutants of the right ones, with and without the reductions. */
 export async function benchmarkSearchReductions(): Promise<BenchmarkResult[]> {

@@ -288,6 +288,3 @@ export function compareDesignWithTheory({
     }),
   );
 }
-
-export const benchmarkDesignTheory = (): BenchmarkResult[] =>
-  DESIGN_THEORY_CASES.flatMap(compareDesignWithTheory);

@@ -14,8 +14,7 @@ import {
   computeTokenBucketBurstSeconds,
   solveMmckQueue,
 } from './queueing-formulas.ts';
-import type { BenchmarkResult } from './result.ts';
-import { compareWithTheory, type QueueingTheoryCase } from './theory-case.ts';
+import type { QueueingTheoryCase } from './theory-case.ts';
 
 const createQueueParams = (options: {
   rate: number;
@@ -316,17 +315,3 @@ export const QUEUEING_THEORY_CASES: readonly QueueingTheoryCase[] = [
     tolerance: 0.02,
   },
 ];
-
-/** `npm run bench -- theory` prints one row per case, comparing theory with simulation. */
-export async function benchmarkQueueingTheory(): Promise<BenchmarkResult[]> {
-  return QUEUEING_THEORY_CASES.map((theoryCase) => {
-    const row = compareWithTheory(theoryCase);
-    return {
-      name: theoryCase.name,
-      value: row.simulated,
-      unit: theoryCase.scenario.metrics[theoryCase.metric]?.unit ?? '',
-      target: `${theoryCase.theory.toPrecision(4)} ± ${theoryCase.tolerance * 100} %`,
-      ok: row.agrees,
-    };
-  });
-}

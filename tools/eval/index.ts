@@ -7,10 +7,9 @@ import { evaluateBriefs } from './briefs.ts';
 import { evaluateDesigns } from './designs.ts';
 import { evaluateGraders } from './graders.ts';
 import { evaluateHistories } from './histories.ts';
-import { evaluateJudge, evaluateReaders, evaluateRejectionReaders, evaluateSyntax } from './judge.ts';
-import { evaluateNewcomers } from './newcomers.ts';
+import { evaluateJudge, evaluateReaders, evaluateSyntax } from './judge.ts';
 import { printPlans } from './plans.ts';
-import { evaluatePuzzles, evaluatePuzzleTrials } from './puzzles.ts';
+import { evaluatePuzzles } from './puzzles.ts';
 import { evaluateQuestions, QUESTION_MATCHERS } from './questions.ts';
 import { evaluateRubric, RUBRIC_MATCHERS } from './rubric.ts';
 import { evaluateTranslations } from './translations.ts';
@@ -50,27 +49,10 @@ program
   .argument('<file>', 'a TSV file with the columns id, question, expect and answer')
   .action((file) => evaluateReaders(resolveInput(file)));
 program
-  .command('rejections')
-  .description('Count the faulty lines that readers named from only a design and its verdict')
-  .argument('<file>', 'a JSONL file like tools/eval/rejections.jsonl')
-  .action((file) => evaluateRejectionReaders(resolveInput(file)));
-program
-  .command('newcomers')
-  .description('Report how newcomers did at their first puzzle and at Payments, and where they were stuck')
-  .argument('<file>', 'a TSV file like tools/eval/newcomers.tsv')
-  .action((file) => evaluateNewcomers(resolveInput(file)));
-program
   .command('puzzles')
   .description('Solve design review puzzles, and measure how far random play and guessing get')
   .argument('[ids...]', 'the puzzles (default: all)')
   .action(evaluatePuzzles);
-program
-  .command('puzzle-trials')
-  .description(
-    'Report how first-time players did at puzzles, and whether a blind reviewer named the same bugs',
-  )
-  .argument('<file>', 'a TSV file with the columns id, solved (yes or no), presses and kind')
-  .action((file) => evaluatePuzzleTrials(resolveInput(file)));
 program
   .command('translations')
   .description('Judge recorded translations of spoken designs, and score interviews with them')

@@ -11,7 +11,7 @@ import {
 } from '@quorum/judge/races';
 import type { Verdict } from '@quorum/judge/verdict';
 import { loadJudgedProblem } from '../../src/content/problems/judged.ts';
-import { formatRate, readCaseLines } from './cases.ts';
+import { readCaseLines } from './cases.ts';
 
 type Outcome = Pick<Verdict, 'verdict' | 'headline'>;
 
@@ -72,27 +72,6 @@ export function evaluateReaders(file: string): void {
   for (const [id, question, expected, answer] of misses)
     console.log(`✗ ${id}: ${question} ${answer}, not ${expected}`);
   console.log(`${rows.length - misses.length} of ${rows.length} answers are right.`);
-}
-
-/** A design with one mistake. Its writer gave `faultyLines`, and a reader of its verdict gave `answer`. Lines start at 1. */
-interface ReadRejection {
-  readonly problem: string;
-  readonly test: string;
-  readonly mistake: string;
-  readonly faultyLines: readonly number[];
-  readonly answer: number;
-}
-
-export function evaluateRejectionReaders(file: string): void {
-  const rejections = readCaseLines(
-    file,
-    'Each line needs problem, test, mistake, faultyLines and answer.',
-  ).map(({ text }): ReadRejection => JSON.parse(text));
-  const isFound = ({ faultyLines, answer }: ReadRejection) => faultyLines.includes(answer);
-  for (const { problem, mistake, faultyLines, answer } of rejections.filter((one) => !isFound(one)))
-    console.log(`✗ ${problem}: line ${answer}, not ${faultyLines.join(' or ')}. ${mistake}`);
-  for (const [name, group] of [...Map.groupBy(rejections, ({ test }) => test), ['All', rejections] as const])
-    console.log(`${name}: ${formatRate(group.filter(isFound).length, group.length)}`);
 }
 
 export async function evaluateJudge(file: string, isRacesOnly: boolean): Promise<void> {

@@ -5,7 +5,6 @@ import { createRandomStream } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
 import { isEqual, mean, meanBy, median, range, uniq } from 'es-toolkit';
 import { listPuzzles, readPuzzle } from '../../src/content/puzzles.ts';
-import { formatRate, readCaseLines } from './cases.ts';
 
 const RANDOM_ATTACKS = 100;
 const MOVES_OVER_PAR = 2;
@@ -119,23 +118,5 @@ export function evaluatePuzzles(ids: readonly string[]): void {
       `A right design is longer than a buggy one in ${compare((one) => one.split('\n').length)} of pairs by lines, and ${compare((one) => one.length)} by characters (chance 50%).`,
       `${results.length} puzzles (${levels.join(', ')}; ${right.length} right), ${uniq(results.map(({ puzzle }) => puzzle.kind)).length} kinds, median par ${median(results.map(({ par }) => par))}; random play completes ${formatShare(meanBy(results, ({ randomShare }) => randomShare))}.`,
     ].join('\n'),
-  );
-}
-
-/** Reports recorded trials. In `puzzle-trials.tsv`, the players and the reviewer were language models. */
-export function evaluatePuzzleTrials(file: string): void {
-  const trials = readCaseLines(file, 'It needs the columns id, solved, presses and kind.')
-    .slice(1)
-    .map(({ text }) => {
-      const [id = '', solved, presses, kind] = text.split('\t');
-      return { puzzle: readPuzzle(id), isSolved: solved === 'yes', presses: Number(presses), kind };
-    });
-  const rates = PUZZLE_LEVELS.map((level) => {
-    const own = trials.filter(({ puzzle }) => puzzle.level === level);
-    return `${level} ${formatRate(own.filter(({ isSolved }) => isSolved).length, own.length)}`;
-  });
-  const agreed = trials.filter(({ puzzle, kind }) => puzzle.kind.id === kind);
-  console.log(
-    `Solved: ${rates.join(', ')}; median presses ${median(trials.map(({ presses }) => presses))}; same bug named ${formatRate(agreed.length, trials.length)}.`,
   );
 }
