@@ -3,8 +3,8 @@ import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
 import { PROJECT_ROOT, resolveSubcommand, withCheckout } from '../tools/checkout.ts';
-import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 import type { Batch, BatchResult } from './run-batch.ts';
 
 /** Labels that were renamed on purpose, as `{ scenario: { oldLabel: newLabel } }`. */

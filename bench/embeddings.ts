@@ -1,5 +1,5 @@
 import { openConfiguredEmbeddingModel } from '../src/cli/configured-model.ts';
-import { type BenchmarkResult, computeUpperMedian } from './result.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
 
 const BYTES_PER_MB = 2 ** 20;
 const SENTENCE = 'I would shard the orders table by customer ID and put a cache in front of it.';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadExercise } from '../src/grader/index.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import { Guest } from './guest.ts';
-import type { BenchmarkResult } from './result.ts';
 
 const SETTLING_MS = 30_000;
 const QUIET_MS = 120_000;

@@ -1,7 +1,7 @@
 import { checkLinearizability, createSequentialSpec } from '@quorum/sim/checkers';
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from '@quorum/sim/testing';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { benchmarkRecordings } from './history-recordings.ts';
-import type { BenchmarkResult } from './result.ts';
 
 /**
  * Each case has a time budget in milliseconds. There is no warm-up, because a user who checks one file gets

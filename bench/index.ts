@@ -1,8 +1,8 @@
 import { Command } from '@commander-js/extra-typings';
 import { requireDefined } from '@quorum/util';
 import { EXIT_FAILURE, parseChoice, runCliProgram } from '../src/cli/command-line.ts';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { LOAD_BENCHMARKS } from './load.ts';
-import type { BenchmarkResult } from './result.ts';
 
 /**
  * The benchmarks that `npm run bench [-- part]` can run. Results that depend on the machine are reported as

@@ -4,6 +4,7 @@ import { getProblemCatalog, INTERVIEW_LEVELS, type Problem } from '../src/conten
 import type { InterviewState } from '../src/features/interview/interview.ts';
 import { hasDesignTask } from '../src/features/interview/submissions.ts';
 import type { EmbeddingModel } from '../src/infra/embeddings/index.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
 import {
   BLUFFING_CANDIDATE,
   CONFIDENTLY_WRONG_CANDIDATE,
@@ -13,8 +14,7 @@ import {
   PERFECT_CANDIDATE,
   playInterview,
   type SimulatedCandidate,
-} from './candidates.ts';
-import { type BenchmarkResult, computeUpperMedian } from './result.ts';
+} from '../tests/support/candidates.ts';
 
 const MAX_FALSE_SCORE = 35;
 const MIN_STRONG_SCORE = 75;

@@ -3,6 +3,7 @@ import { randomInt } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import scenario from '../scenarios/isolation/scenario.ts';
 import { ERROR_NAMES } from '../scenarios/isolation/sql.ts';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import {
   connectToPostgres,
   generateInterleaving,
@@ -13,7 +14,6 @@ import {
   POSTGRES_LEVELS,
 } from '../tests/support/isolation.ts';
 import { isPrivatePostgresUnavailable, startPrivatePostgres } from '../tests/support/postgres.ts';
-import type { BenchmarkResult } from './result.ts';
 
 const RANDOM_RUNS_PER_LEVEL = 200;
 

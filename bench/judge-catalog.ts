@@ -10,10 +10,10 @@ import type { Redis as Valkey } from 'iovalkey';
 import pg from 'pg';
 import { valkeyExperiment } from '../src/lab/experiments/valkey.ts';
 import { findServer } from '../src/lab/servers.ts';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { isPrivatePostgresUnavailable, startPrivatePostgres } from '../tests/support/postgres.ts';
 import { runInLab } from '../tests/support/servers/lab.ts';
 import { startValkey } from '../tests/support/servers/valkey.ts';
-import type { BenchmarkResult } from './result.ts';
 
 /**
  * A figure should be within a factor of 3 of the median of several runs. One run gets more room, because on a shared

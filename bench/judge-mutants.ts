@@ -6,8 +6,8 @@ import { getFollowUp } from '@quorum/judge/problem';
 import { pick, sumBy } from 'es-toolkit';
 import { parseChoice } from '../src/cli/command-line.ts';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { importJudge, loadJudgeableProblems } from './judge.ts';
-import type { BenchmarkResult } from './result.ts';
 
 function judgeMutants({ id, specification, designs }: JudgedProblem) {
   return designs

@@ -1,12 +1,12 @@
 /** Prints how the judge's contracts compare with real servers. `tests/support/servers/compare.ts` does the comparing. */
 import { parseChoice, parseInteger, UsageError } from '../src/cli/command-line.ts';
 import { LabError } from '../src/lab/lab-error.ts';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { CASSANDRA_UNDER_TEST } from '../tests/support/servers/cassandra.ts';
 import { compareWithServer, type ServerUnderTest } from '../tests/support/servers/compare.ts';
 import { compareFailover, POSTGRES_COPIES } from '../tests/support/servers/failover.ts';
 import { POSTGRES_UNDER_TEST } from '../tests/support/servers/postgres.ts';
 import { VALKEY_UNDER_TEST } from '../tests/support/servers/valkey.ts';
-import type { BenchmarkResult } from './result.ts';
 
 const SERVERS = { postgres: POSTGRES_UNDER_TEST, valkey: VALKEY_UNDER_TEST, cassandra: CASSANDRA_UNDER_TEST };
 const SERVER_NAMES = Object.keys(SERVERS) as (keyof typeof SERVERS)[];

@@ -1,4 +1,4 @@
-/** Measures the judge: how often luck passes it, whether its reductions change a verdict, and how fast it is. */
+/** Measures the judge: whether its reductions change a verdict, and how fast it is. */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -9,8 +9,8 @@ import { getFollowUp } from '@quorum/judge/problem';
 import { TRAFFIC_STOPS } from '@quorum/judge/stress-report';
 import { meanBy, range } from 'es-toolkit';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
 import { loadAllJudgedProblems, searchRaces } from '../tests/support/judge.ts';
-import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 
 export const loadJudgeableProblems = async () =>
   (await loadAllJudgedProblems()).filter(

@@ -1,8 +1,8 @@
 /** Measures whether a phone shows the whole of each lesson's figures. A figure's verdict is at its right edge. */
 import type { Page } from 'playwright-core';
 import type { CourseOutline } from '../src/features/course/api.ts';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { VIEWPORTS } from '../tests/support/workspace.ts';
-import type { BenchmarkResult } from './result.ts';
 
 /** Scrolls to each figure of the open lesson, and lists how many pixels of its width are cut off. */
 const MEASURE_HIDDEN_WIDTHS = `(async () => {

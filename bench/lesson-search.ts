@@ -1,24 +1,8 @@
-/**
- * Measures whether natural-language questions find the lessons that answer them, with keywords and, if it is installed,
- * with the local model. See tests/fixtures/search-queries/README.md.
- */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { openConfiguredEmbeddingModel } from '../src/cli/configured-model.ts';
 import { getLessonSearch } from '../src/features/course/course.ts';
-import { projectRoot } from '../src/infra/content-loader.ts';
-import { type AskCase, loadCourseContent, measureAskAccuracy, toLessonId } from '../tools/eval/ask.ts';
-import type { BenchmarkResult } from './result.ts';
-
-export function readSearchQueries(split: 'open' | 'apart'): AskCase[] {
-  return readFileSync(join(projectRoot, `tests/fixtures/search-queries/${split}.txt`), 'utf8')
-    .trim()
-    .split('\n')
-    .map((line, i) => {
-      const [question = '', labels = ''] = line.split('|');
-      return { id: `${split}-${i + 1}`, question, expected: (labels.match(/\S+/g) ?? []).map(toLessonId) };
-    });
-}
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import { readSearchQueries } from '../tests/support/search-queries.ts';
+import { loadCourseContent, measureAskAccuracy } from '../tools/eval/ask.ts';
 
 export async function benchmarkLessonSearch(): Promise<BenchmarkResult[]> {
   const content = await loadCourseContent();

@@ -1,8 +1,8 @@
 import { getElementOrThrow } from '@quorum/util';
 import { loadScenarios } from '../src/infra/content-loader.ts';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import { Guest } from './guest.ts';
-import type { BenchmarkResult } from './result.ts';
 
 const MINUTES = 20;
 const USER_COUNT = 6;

@@ -1,9 +1,4 @@
-import { findShortestFaultSequence, findViolationCausedByMutant } from '@quorum/sim/exploration';
-import {
-  applyBreakItMove,
-  listAvailableFaultMoves,
-  startBreakItGame,
-} from '../src/features/exercises/break-game.ts';
+import { findShortestFaultSequence } from '@quorum/sim/exploration';
 import {
   type BreakItTask,
   formatBreakItMoves,
@@ -11,7 +6,8 @@ import {
   listBreakItVariants,
 } from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import type { BenchmarkResult } from './result.ts';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import { replayBreakItAnswer } from '../tests/support/break-it.ts';
 
 /** Searches for the best solution with at most as many moves as the task's recorded par. */
 export function findPar(task: BreakItTask): { par?: BreakItTask['par']; runs: number } {
@@ -19,31 +15,6 @@ export function findPar(task: BreakItTask): { par?: BreakItTask['par']; runs: nu
   if (!solution) return { runs: runCount };
   const { faults, failsAtUs } = solution;
   return { par: { moves: faults.length, failsAtUs, answer: formatBreakItMoves(faults) }, runs: runCount };
-}
-
-/**
- * Plays an answer such as `pause.c1@67015 resume.c1@237909` by the rules of the game. Returns when the bug
- * shows, in µs, or undefined if it doesn't. With `nearest`, each move is made at the closest event instead, as
- * someone who copies the answer from another variant would do.
- */
-export function replayBreakItAnswer(
-  task: BreakItTask,
-  answer: string,
-  timing: 'exact' | 'nearest' = 'exact',
-): number | undefined {
-  let game = startBreakItGame(task);
-  for (const [id, time] of answer.split(' ').map((move) => move.split('@'))) {
-    const getDistance = (atUs: number) => Math.abs(atUs - Number(time));
-    const [nearestUs = 0] = game.moments
-      .map(({ atUs }) => atUs)
-      .sort((a, b) => getDistance(a) - getDistance(b));
-    const move = listAvailableFaultMoves(game, timing === 'exact' ? Number(time) : nearestUs).find(
-      (one) => one.id === id,
-    );
-    if (!move) return undefined;
-    game = applyBreakItMove(game, move);
-  }
-  return findViolationCausedByMutant(task, game.run)?.at;
 }
 
 /**

@@ -4,9 +4,9 @@ import { PuzzleGame } from '@quorum/judge/puzzle';
 import { NEW_PLAY, type Puzzle, type PuzzleAction } from '@quorum/judge/puzzle-play';
 import { getElementOrThrow } from '@quorum/util';
 import { listPuzzles } from '../src/content/puzzles.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
 import { startFakeDiscord } from '../tests/support/discord/index.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
-import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 
 const MEMBER_COUNT = 200;
 /** All members make each of their presses within this time: a brisk pace for a three-minute puzzle, and a frantic one. */

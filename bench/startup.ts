@@ -1,11 +1,11 @@
 /** Compares the CPU time that two checkouts take to start. It reads /proc, so it runs only on Linux. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import { expectAtMost } from './footprint.ts';
 import { readProcess } from './processes.ts';
-import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 
 const ROUNDS = 7;
 

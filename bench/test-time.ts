@@ -2,9 +2,9 @@
 import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sum } from 'es-toolkit';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
 import { listProcesses } from './processes.ts';
-import type { BenchmarkResult } from './result.ts';
 
 /** The target is relative to version 1.1.0. */
 const MAX_CPU_RATIO = 0.3;

@@ -3,12 +3,12 @@
 import { gzipSync } from 'node:zlib';
 import { sumBy } from 'es-toolkit/math';
 import type { Browser, Page } from 'playwright-core';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
 import { launchBrowser } from '../tests/support/browser.ts';
 import { VIEWPORTS } from '../tests/support/workspace.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import { measureLessonFigures } from './lesson-figures.ts';
-import { type BenchmarkResult, computeUpperMedian } from './result.ts';
 import { measureDragging, measureReadability } from './whiteboard.ts';
 
 const STEP_COUNT = 15;

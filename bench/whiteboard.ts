@@ -1,7 +1,7 @@
 /** Measures the whiteboard in a real browser. The scripts that run in the page are strings, as in `web.ts`. */
 import type { Page } from 'playwright-core';
 import type { JudgeApi } from '../src/features/design/api.ts';
-import type { BenchmarkResult } from './result.ts';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 
 const MIN_TEXT_PX = 11;
 const COMPONENT_COUNT = 30;

@@ -5,7 +5,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { simulate } from '@quorum/sim';
-import { findPar, replayBreakItAnswer } from '../bench/par.ts';
+import { findPar } from '../bench/par.ts';
 import {
   type BreakItTask,
   getBreakItVariantsPath,
@@ -13,6 +13,7 @@ import {
   listBreakItVariants,
 } from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
+import { replayBreakItAnswer } from '../tests/support/break-it.ts';
 
 const VARIANT_COUNT = 12;
 const CANDIDATE_SEEDS = Array.from({ length: 100 }, (_, i) => 101 + i);

@@ -1,5 +1,5 @@
 /** The measurements of `npm run bench -- load`, which `docs/operations/capacity.md` explains. */
-import { type BenchmarkResult, computeUpperMedian } from '../../bench/result.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../support/benchmark-result.ts';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
 import { type DatabaseEngine, TestDeployment } from './deployment.ts';
 import { createCpuTimeReader, getMaxResidentMb } from './resource-usage.ts';

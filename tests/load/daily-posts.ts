@@ -4,8 +4,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { extractDedupeKey } from '../../adapters/discord/outbox.ts';
-import type { BenchmarkResult } from '../../bench/result.ts';
 import { openStore } from '../../src/app/store/index.ts';
+import type { BenchmarkResult } from '../support/benchmark-result.ts';
 import { createDailySchedule } from '../support/daily.ts';
 import type { FakeDiscordChannel } from '../support/discord/entities.ts';
 import { REAL_DISCORD_LIMITS } from '../support/discord/limits.ts';

@@ -1,5 +1,4 @@
 import { parseKeyDistribution } from '@quorum/sim';
-import { estimateLruHitRatio } from '../../bench/queueing-formulas.ts';
 import type { DesignCall, DesignComponent, DesignFault } from '../../src/load-simulator/model/design.ts';
 import type { ComponentKindId } from '../../src/load-simulator/model/kinds/index.ts';
 import { LruCacheModel } from '../../src/load-simulator/model/mechanisms/cache-models.ts';
@@ -14,6 +13,7 @@ import type {
 } from '../../src/load-simulator/simulation/metrics.ts';
 import { compileDesignForEngine } from '../../src/load-simulator/simulation/plan.ts';
 import { createCall, createComponent, createDesign } from './design.ts';
+import { estimateLruHitRatio } from './queueing/formulas.ts';
 
 /**
  * A rule that a component type must satisfy in a given setup, with a mutant that lacks the mechanism behind

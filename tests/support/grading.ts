@@ -1,6 +1,5 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createHeadlessBot } from '../../bench/grading-bot.ts';
 import {
   CHAT_GRADING_LIMITS,
   createGradingService,
@@ -11,6 +10,7 @@ import {
 } from '../../src/grader/index.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
 import { allCommands, allScenarios } from './group.ts';
+import { createHeadlessBot } from './headless-bot.ts';
 import { createTestApp, type TestApp } from './test-app.ts';
 import { PIXEL_PICTURE, stubAllJobs } from './workers.ts';
 

@@ -377,6 +377,13 @@ describe('global state', () => {
   });
 });
 
+// A benchmark can then be changed or deleted without breaking a test. The code that both need is in tests/support.
+it('tests do not import benchmarks', () => {
+  const importsBenchmark = (file: string) =>
+    listLocalImports(root, file).some((imported) => imported.startsWith('bench/'));
+  expect(listSourceFiles('tests').filter(importsBenchmark)).toEqual([]);
+});
+
 // Node runs the tests from source, and its type stripping rejects this valid syntax.
 it('no loop variable is named `of`', () => {
   expect(findCode({ in: /^/, forbidden: /\b(?:const|let|var) of of\b/ })).toEqual([]);

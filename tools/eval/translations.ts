@@ -8,12 +8,12 @@ import { judgeDesign } from '@quorum/judge';
 import { createBrief } from '@quorum/judge/notation';
 import { median } from 'es-toolkit';
 import * as z from 'zod';
-import { PERFECT_CANDIDATE, playInterview } from '../../bench/candidates.ts';
 import { UsageError } from '../../src/cli/command-line.ts';
 import { requireJudgedTarget } from '../../src/content/problems/judged-targets.ts';
 import { reviewTranslation } from '../../src/features/design/translation/review.ts';
 import { translationSchema } from '../../src/features/design/translation/rules.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
+import { PERFECT_CANDIDATE, playInterview } from '../../tests/support/candidates.ts';
 import { type CaseLine, formatRate, readCaseLines, requireCaseProblem } from './cases.ts';
 
 const INTERVIEW_COUNT = 10;

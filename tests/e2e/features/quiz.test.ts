@@ -1,10 +1,10 @@
 // @module-tag slow
 
 import { expect, it, onTestFinished } from 'vitest';
-import { createHeadlessBot } from '../../../bench/grading-bot.ts';
 import type { Outbox } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createGradingTestApp } from '../../support/grading.ts';
+import { createHeadlessBot } from '../../support/headless-bot.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { TestUser } from '../../support/test-app.ts';
 

@@ -2,9 +2,9 @@
 
 import sharp from 'sharp';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { createHeadlessBot } from '../../../bench/grading-bot.ts';
 import type { SimulateApi } from '../../../src/features/simulate/api.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
+import { createHeadlessBot } from '../../support/headless-bot.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { expandReply } from '../../support/replies.ts';
 

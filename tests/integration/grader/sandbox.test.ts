@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { loadHostileSubmissions, submitHostileFile } from '../../../bench/hostile.ts';
 import { runAsRequester } from '../../../src/chat/request-context.ts';
 import { createGradingService, type GradingLimits, loadExercise } from '../../../src/grader/index.ts';
 import { planRuns } from '../../../src/grader/run-plan.ts';
@@ -8,6 +7,7 @@ import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { GradingTrialScheduler } from '../../../src/grader/seed-scheduler.ts';
 import type { SeedGradingResult } from '../../../src/grader/submission-runner.ts';
 import { createGradingAppWithStubImages, type GradingTestApp } from '../../support/grading.ts';
+import { loadHostileSubmissions, submitHostileFile } from '../../support/hostile-submissions.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const { id, reference } = await loadExercise('leader-election');

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { computeRetryAmplification } from '../../../bench/queueing-formulas.ts';
-import { compareDesignWithTheory, DESIGN_THEORY_CASES } from '../../../bench/theory-designs.ts';
 import type { DesignCall, DesignComponent } from '../../../src/load-simulator/model/design.ts';
 import { DesignSimulation, simulateDesign } from '../../../src/load-simulator/simulation/index.ts';
 import type { DesignRunMetrics } from '../../../src/load-simulator/simulation/metrics.ts';
 import { compileDesignForEngine } from '../../../src/load-simulator/simulation/plan.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
+import { compareDesignWithTheory, DESIGN_THEORY_CASES } from '../../support/queueing/design-cases.ts';
+import { computeRetryAmplification } from '../../support/queueing/formulas.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const createClient = (rate: number, timeoutMs = 3_600_000) =>

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { compareWithTheory } from '../../support/queueing/compare-scenario.ts';
 import {
   computeColdStartShare,
   computeErlangB,
@@ -8,9 +9,8 @@ import {
   computeRetryAmplification,
   computeTokenBucketBurstSeconds,
   solveMmckQueue,
-} from '../../../bench/queueing-formulas.ts';
-import { QUEUEING_THEORY_CASES } from '../../../bench/theory.ts';
-import { compareWithTheory } from '../../../bench/theory-case.ts';
+} from '../../support/queueing/formulas.ts';
+import { QUEUEING_THEORY_CASES } from '../../support/queueing/scenario-cases.ts';
 import { sampleSweep } from '../../support/sweep.ts';
 
 const roundTo = (value: number, digits = 6) => Number(value.toFixed(digits));

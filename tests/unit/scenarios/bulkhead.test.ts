@@ -1,7 +1,7 @@
 import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
-import { computeErlangB } from '../../../bench/queueing-formulas.ts';
 import bulkhead from '../../../scenarios/bulkhead/scenario.ts';
+import { computeErlangB } from '../../support/queueing/formulas.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(bulkhead, createRunConfig(bulkhead, preset, { settings, seed }));

@@ -1,8 +1,8 @@
 import { createRandomStream, createRunConfig, parseKeyDistribution, simulate } from '@quorum/sim';
 import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '@quorum/sim/aws/units';
 import { describe, expect, it } from 'vitest';
-import { computeTokenBucketBurstSeconds } from '../../../bench/queueing-formulas.ts';
 import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
+import { computeTokenBucketBurstSeconds } from '../../support/queueing/formulas.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(dynamodb, createRunConfig(dynamodb, preset, { settings, seed }));

@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { readSearchQueries } from '../../../../bench/lesson-search.ts';
 import { UsageError } from '../../../../src/cli/command-line.ts';
 import { getCurriculum, getGlossary, getLessonSearch } from '../../../../src/features/course/course.ts';
 import { createLessonSearch } from '../../../../src/features/course/search.ts';
@@ -13,6 +12,7 @@ import {
   isModelUnavailable,
   MODEL_REQUIRED_MESSAGE,
 } from '../../../support/embedding-model.ts';
+import { readSearchQueries } from '../../../support/search-queries.ts';
 
 const content = await loadCourseContent();
 const search = await getLessonSearch(content);

@@ -1,5 +1,10 @@
 import { mean } from 'es-toolkit/math';
 import { expect, it } from 'vitest';
+import { ABILITY_GRID, computeAbilityPosterior } from '../../../../src/features/exam/ability.ts';
+import { calibrateExamItemDifficulties } from '../../../../src/features/exam/calibration.ts';
+import { selectInformativeAnswers } from '../../../../src/features/exam/competency.ts';
+import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
+import { computeWilsonInterval } from '../../../../src/features/exam/satisfaction.ts';
 import {
   computeRootMeanSquare,
   getAbilityEstimateErrors,
@@ -10,12 +15,7 @@ import {
   measureKindShares,
   simulateExamCohort,
   simulatePartialKnowledge,
-} from '../../../../bench/exam.ts';
-import { ABILITY_GRID, computeAbilityPosterior } from '../../../../src/features/exam/ability.ts';
-import { calibrateExamItemDifficulties } from '../../../../src/features/exam/calibration.ts';
-import { selectInformativeAnswers } from '../../../../src/features/exam/competency.ts';
-import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
-import { computeWilsonInterval } from '../../../../src/features/exam/satisfaction.ts';
+} from '../../../support/exam-cohorts.ts';
 
 const pool = await loadExamItemPool();
 

@@ -5,7 +5,6 @@ import {
   listInjectableFaults,
 } from '@quorum/sim/exploration';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { replayBreakItAnswer } from '../../../../bench/par.ts';
 import type { ChatEvent } from '../../../../src/chat/index.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
@@ -22,6 +21,7 @@ import {
 } from '../../../../src/grader/break-tasks.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
+import { replayBreakItAnswer } from '../../../support/break-it.ts';
 import { FakePlatform } from '../../../support/daily.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';

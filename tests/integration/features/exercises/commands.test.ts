@@ -4,7 +4,6 @@ import {
   packBlocksIntoSlackMessages,
   encodeSlackBlocks as slack,
 } from '../../../../adapters/slack/encode.ts';
-import { buildCommandEvent } from '../../../../bench/grading-bot.ts';
 import type { MessageBlock } from '../../../../src/chat/index.ts';
 import { evaluateCertificateRequirements } from '../../../../src/features/exam/requirements.ts';
 import type {
@@ -26,6 +25,7 @@ import {
   type GradingTestApp,
   getBuggyRaftSource,
 } from '../../../support/grading.ts';
+import { buildCommandEvent } from '../../../support/headless-bot.ts';
 import { expectRejection, inOrder } from '../../../support/replies.ts';
 import { TestUser } from '../../../support/test-app.ts';
 

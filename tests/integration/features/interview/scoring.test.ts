@@ -1,17 +1,17 @@
 /** Plays whole interviews through the real matchers, to show that the score follows what a candidate knows. */
 import { expect, it } from 'vitest';
 import {
-  CONFIDENTLY_WRONG_CANDIDATE,
-  PERFECT_CANDIDATE,
-  playInterview,
-  type SimulatedCandidate,
-} from '../../../../bench/candidates.ts';
-import {
   getProblemCatalog,
   INTERVIEW_LEVELS,
   type InterviewStageId,
 } from '../../../../src/content/problems/index.ts';
 import { scoreInterview } from '../../../../src/features/interview/score.ts';
+import {
+  CONFIDENTLY_WRONG_CANDIDATE,
+  PERFECT_CANDIDATE,
+  playInterview,
+  type SimulatedCandidate,
+} from '../../../support/candidates.ts';
 import { getProblem } from '../../../support/interviews.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
-import { buildCommandEvent } from '../../../../bench/grading-bot.ts';
 import type { AppServices } from '../../../../src/app/services.ts';
 import { createBot } from '../../../../src/bot/index.ts';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
@@ -12,6 +11,7 @@ import round from '../../../../src/features/rounds/commands/index.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { createRecordingLog } from '../../../support/daily.ts';
 import { openStore, waitForIdleStores } from '../../../support/engine.ts';
+import { buildCommandEvent } from '../../../support/headless-bot.ts';
 import { storeOrphanedEvent } from '../../../support/orphaned-event.ts';
 import { createFakeWorkers } from '../../../support/workers.ts';
 

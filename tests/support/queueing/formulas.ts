@@ -116,7 +116,6 @@ export function computeColdStartShare(options: {
   return cold / total;
 }
 
-// biome-ignore-start lint/style/noNonNullAssertion: The loops index n-by-n matrices stored in typed arrays.
 /**
  * Computes P(T(m→m+1) > t) for the concurrency of an M/M/∞ queue. It takes the chain on 0…m with m+1
  * absorbing, builds its transition matrix for a short time by uniformization (Jensen 1953), and squares that
@@ -153,7 +152,6 @@ function computeSlowClimbProbability(m: number, rate: number, meanService: numbe
   for (let i = 0; i < n; i++) survives += matrix[m * n + i]!;
   return Math.min(1, survives);
 }
-// biome-ignore-end lint/style/noNonNullAssertion: See the start of the range.
 
 function createIdentityMatrix(n: number): Float64Array<ArrayBuffer> {
   const matrix = new Float64Array(n * n);
@@ -161,7 +159,6 @@ function createIdentityMatrix(n: number): Float64Array<ArrayBuffer> {
   return matrix;
 }
 
-// biome-ignore-start lint/style/noNonNullAssertion: The loops index n-by-n matrices stored in typed arrays.
 function squareMatrix(a: Float64Array<ArrayBuffer>, n: number): Float64Array<ArrayBuffer> {
   const out = new Float64Array(n * n);
   for (let i = 0; i < n; i++)
@@ -172,7 +169,6 @@ function squareMatrix(a: Float64Array<ArrayBuffer>, n: number): Float64Array<Arr
     }
   return out;
 }
-// biome-ignore-end lint/style/noNonNullAssertion: See the start of the range.
 
 /**
  * Computes how many seconds a full token bucket lasts. The result is Infinity unless the rate exceeds the
@@ -238,7 +234,6 @@ export const computeJacksonNetworkLatency = (
 export function estimateLruHitRatio(shares: ArrayLike<number>, size: number): number {
   const sum = (term: (p: number) => number) => {
     let total = 0;
-    // biome-ignore lint/style/noNonNullAssertion: This numeric loop stays within the array.
     for (let i = 0; i < shares.length; i++) total += term(shares[i]!);
     return total;
   };

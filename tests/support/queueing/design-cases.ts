@@ -1,9 +1,10 @@
 import { parseKeyDistribution } from '@quorum/sim';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { sum } from 'es-toolkit/math';
-import { parseRunnableDesign } from '../src/load-simulator/analysis/evaluate.ts';
-import { simulateDesign } from '../src/load-simulator/simulation/index.ts';
-import type { DesignRunMetrics } from '../src/load-simulator/simulation/metrics.ts';
+import { parseRunnableDesign } from '../../../src/load-simulator/analysis/evaluate.ts';
+import { simulateDesign } from '../../../src/load-simulator/simulation/index.ts';
+import type { DesignRunMetrics } from '../../../src/load-simulator/simulation/metrics.ts';
+import type { BenchmarkResult } from '../benchmark-result.ts';
 import {
   computeErlangB,
   computeJacksonNetworkLatency,
@@ -13,8 +14,7 @@ import {
   computeRetryAmplification,
   estimateLruHitRatio,
   solveMmckQueue,
-} from './queueing-formulas.ts';
-import type { BenchmarkResult } from './result.ts';
+} from './formulas.ts';
 
 /**
  * A design in the text format that users write, with the closed-form results that its simulation must match.

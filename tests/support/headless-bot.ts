@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { createAppCore } from '../src/app/create-core.ts';
-import type { AppServices } from '../src/app/services.ts';
-import { createBot } from '../src/bot/index.ts';
-import type { ChatEvent } from '../src/chat/index.ts';
-import { CHAT_GRADING_LIMITS, createGradingService, type GradingLimits } from '../src/grader/index.ts';
-import { timelineViewRenderJob } from '../src/infra/render/jobs.ts';
+import { createAppCore } from '../../src/app/create-core.ts';
+import type { AppServices } from '../../src/app/services.ts';
+import { createBot } from '../../src/bot/index.ts';
+import type { ChatEvent } from '../../src/chat/index.ts';
+import { CHAT_GRADING_LIMITS, createGradingService, type GradingLimits } from '../../src/grader/index.ts';
+import { timelineViewRenderJob } from '../../src/infra/render/jobs.ts';
 
 /**
  * Creates the whole bot, including worker threads and rendering, without a chat platform. Internal errors are

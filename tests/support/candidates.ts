@@ -6,31 +6,31 @@ import { judgeDesign } from '@quorum/judge';
 import { createBrief, readFlowDesign } from '@quorum/judge/notation';
 import { probeDesign } from '@quorum/judge/probes';
 import { requireDefined } from '@quorum/util';
-import { getProblemCatalog, type InterviewLevel, type Problem } from '../src/content/problems/index.ts';
-import { requireJudgedTarget } from '../src/content/problems/judged-targets.ts';
-import { OPTION_LETTERS } from '../src/content/questions/index.ts';
+import { getProblemCatalog, type InterviewLevel, type Problem } from '../../src/content/problems/index.ts';
+import { requireJudgedTarget } from '../../src/content/problems/judged-targets.ts';
+import { OPTION_LETTERS } from '../../src/content/questions/index.ts';
 import {
   findOpenEstimate,
   formatOpenQuestion,
   getChoiceQuestion,
-} from '../src/features/interview/conversation/questions.ts';
-import { listDesignFeatures } from '../src/features/interview/design/features.ts';
-import { interpretVerdict, listSeenProbeIds } from '../src/features/interview/design/task.ts';
-import { formatReplyText } from '../src/features/interview/effects.ts';
+} from '../../src/features/interview/conversation/questions.ts';
+import { listDesignFeatures } from '../../src/features/interview/design/features.ts';
+import { interpretVerdict, listSeenProbeIds } from '../../src/features/interview/design/task.ts';
+import { formatReplyText } from '../../src/features/interview/effects.ts';
 import {
   asksForDesign,
   type ChoiceQuestion,
   createInterviewState,
   type InterviewState,
   isInterviewOver,
-} from '../src/features/interview/interview.ts';
-import { type ReadingModels, readCandidateMessage } from '../src/features/interview/reading/index.ts';
-import { planSoloInterview } from '../src/features/interview/retakes.ts';
-import { scoreInterview } from '../src/features/interview/score.ts';
-import { applyInterviewMove, type InterviewMove } from '../src/features/interview/state-machine.ts';
-import { getFollowUpNumber } from '../src/features/interview/submissions.ts';
-import { projectRoot } from '../src/infra/content-loader.ts';
-import { FakeWorkers } from '../tests/support/workers.ts';
+} from '../../src/features/interview/interview.ts';
+import { type ReadingModels, readCandidateMessage } from '../../src/features/interview/reading/index.ts';
+import { planSoloInterview } from '../../src/features/interview/retakes.ts';
+import { scoreInterview } from '../../src/features/interview/score.ts';
+import { applyInterviewMove, type InterviewMove } from '../../src/features/interview/state-machine.ts';
+import { getFollowUpNumber } from '../../src/features/interview/submissions.ts';
+import { projectRoot } from '../../src/infra/content-loader.ts';
+import { FakeWorkers } from './workers.ts';
 
 export interface SimulatedCandidate {
   /** Answers an open question. */

@@ -1,8 +1,9 @@
-import bulkhead from '../scenarios/bulkhead/scenario.ts';
-import dynamodb from '../scenarios/dynamodb/scenario.ts';
-import lambda from '../scenarios/lambda/scenario.ts';
-import sqs from '../scenarios/sqs/scenario.ts';
-import timeoutRetry from '../scenarios/timeout-retry/scenario.ts';
+import bulkhead from '../../../scenarios/bulkhead/scenario.ts';
+import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
+import lambda from '../../../scenarios/lambda/scenario.ts';
+import sqs from '../../../scenarios/sqs/scenario.ts';
+import timeoutRetry from '../../../scenarios/timeout-retry/scenario.ts';
+import type { QueueingTheoryCase } from './compare-scenario.ts';
 import {
   computeColdStartShare,
   computeErlangB,
@@ -13,8 +14,7 @@ import {
   computeRetryAmplification,
   computeTokenBucketBurstSeconds,
   solveMmckQueue,
-} from './queueing-formulas.ts';
-import type { QueueingTheoryCase } from './theory-case.ts';
+} from './formulas.ts';
 
 const createQueueParams = (options: {
   rate: number;
