@@ -60,6 +60,7 @@ const PREREQUISITES: Readonly<Record<string, RawSettings>> = {
   'cache distinct': { ttl: 1000 },
   'dynamodb keys': { itemSize: 50, writeShare: 1, writes: 6000 },
   'service maxInstances': { startupTime: 1000 },
+  'queue retention': { visibilityTimeout: 65_000 },
   'queue brokers': { capacity: 40 },
   'dynamodb isNew': { capacity: 'on-demand', itemSize: 100, writeShare: 1 },
   'dynamodb quota': { capacity: 'on-demand', writeShare: 1 },
@@ -80,6 +81,7 @@ const CONTRASTING_VALUES: Readonly<Record<string, readonly [number, number]>> = 
   window: [0, 10_000],
   entries: [10, 1000],
   quota: [10, 1000],
+  'queue retention': [60_000, 600_000],
   'websocket connections': [1000, 500_000],
 };
 
@@ -179,6 +181,8 @@ it & others -> ws -> slow`).design!,
     const ineffective = Object.entries<ComponentSetting<unknown>>(componentKinds[kind].settings).filter(
       ([name, setting]) => {
         if (kind === 'client' && name in WRITTEN_CLIENT_SETTINGS) return false;
+        // A stream keeps records for at least a day, which only the long run in `mutants.test.ts` outlasts.
+        if (kind === 'stream' && name === 'retention') return false;
         const runs = getTestValues(kind, name, setting).map((value) =>
           captureVisibleResults(
             buildDesignAround(kind, {
