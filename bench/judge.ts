@@ -61,7 +61,7 @@ export async function benchmarkSearchReductions(): Promise<BenchmarkResult[]> {
 
 const SPEED_ROUNDS = 3;
 
-export function measureCpuMs(run: () => unknown): number {
+function measureCpuMs(run: () => unknown): number {
   const before = process.cpuUsage();
   run();
   const { user, system } = process.cpuUsage(before);
@@ -78,28 +78,13 @@ const listCases = (problems: readonly JudgedProblem[], applyFollowUp = getFollow
     })),
   );
 
-export type JudgeCase = ReturnType<typeof listCases>[number];
-
 /** Loads the judge and the listed designs of a checkout. Version 1.0 has no packages. */
 export async function importJudge(root: string) {
   const load = (path: string) => import(pathToFileURL(resolve(root, path)).href);
   const folder = existsSync(join(root, 'packages')) ? 'packages/judge/src' : 'src/design/judge';
-  const names = ['judge', 'notation/read', 'problem/brief', 'races/program', 'races/search'];
-  const api: typeof import('@quorum/judge') &
-    typeof import('@quorum/judge/notation') &
-    typeof import('@quorum/judge/races') = Object.assign(
-    {},
-    ...(await Promise.all(names.map((name) => load(`${folder}/${name}.ts`)))),
-  );
+  const api: typeof import('@quorum/judge') = await load(`${folder}/judge.ts`);
   return {
     judge: api.judgeDesign,
-    /** Runs only the Races test, without a limit. `onProgress` is called whenever the search stores something. */
-    search({ specification, text }: JudgeCase, onProgress: () => void = () => {}) {
-      const { design } = api.readFlowDesign(api.createBrief(specification), text);
-      return api.searchForViolation(api.compileProgram(specification, design), specification.scenarios, {
-        spend: onProgress,
-      });
-    },
     cases: listCases(
       await (await load('tests/support/judge.ts')).loadAllJudgedProblems(),
       (await load(`${folder}/problem/specification.ts`)).getFollowUp,

@@ -1,18 +1,13 @@
 /** Translates the judge's statements into PostgreSQL's SQL. Cassandra's CQL shares the expressions and conditions. */
 
-import {
-  type Assignment,
-  type Condition,
-  type Expression,
-  type FlowDesign,
-  isTableStatement,
-  listAssignments,
-  listColumns,
-  listStatements,
-  type Output,
-  type StatementOf,
-  type Table,
-  type TableStatement,
+import type {
+  Assignment,
+  Condition,
+  Expression,
+  Output,
+  StatementOf,
+  Table,
+  TableStatement,
 } from '@quorum/judge/notation';
 import { type Fields, START_TIME, type Value } from '@quorum/judge/problem';
 import pg from 'pg';
@@ -128,25 +123,3 @@ export const translateUniqueKeys = ({ name, uniqueKeys }: Table): string[] =>
     ({ columns, where }, index) =>
       `CREATE UNIQUE INDEX ${name}_${index} ON ${name} (${columns})${where ? ` WHERE ${translateCondition(where, {})}` : ''}`,
   );
-
-/** Creates a table with its first rows. A column is a number if it starts as one, or if a time or a sum is written to it. */
-export function translateTable(design: FlowDesign, table: Table, rows: readonly Fields[]): string {
-  const assignments = listStatements(design)
-    .filter((one) => isTableStatement(one) && one.table === table.name)
-    .flatMap(listAssignments);
-  const isNumber = (name: string) =>
-    rows.some((row) => typeof row[name] === 'number') ||
-    assignments.some(({ column, value }) => column === name && ['now', '+', '-'].includes(value.kind));
-  const columns = listColumns(design, table.name);
-  const definitions = [
-    ...columns.map((column) => `${column} ${isNumber(column) ? 'integer' : 'text'}`),
-    `PRIMARY KEY (${table.key})`,
-  ];
-  return [
-    `CREATE TABLE ${table.name} (${definitions})`,
-    ...translateUniqueKeys(table),
-    ...rows.map(
-      (row) => `INSERT INTO ${table.name} VALUES (${columns.map((column) => translateValue(row[column]))})`,
-    ),
-  ].join('; ');
-}
