@@ -176,7 +176,7 @@ describe('features', () => {
   });
 
   // The lab starts servers on the machine that runs it, so nothing that handles a remote request may reach it.
-  it('only the lab command imports the lab', () => {
+  it('only the lab command imports the lab [CODE-5]', () => {
     expect(
       findImports(
         (importer, imported) =>
@@ -391,24 +391,16 @@ it('no loop variable is named `of`', () => {
 
 describe('SECURITY.md', () => {
   it('cites an existing test for every threat', () => {
-    const files = listSourceFiles('tests');
-    // A test title is a string literal followed by a function.
-    const listTestTitles = (file: string) =>
-      files.includes(file) ? (read(file).match(/['"].*['"],\s+(?:async )?\(/g) ?? []) : [];
-    const threats = read('SECURITY.md').match(/^\| (?!threat).*/gm)!;
-    const problems = threats.flatMap((row) => {
-      const citedTests = [...row.matchAll(/\((tests\/.*?)\) “(.*?)”/g)];
-      if (citedTests.length === 0) return `no test: ${row}`;
-      return citedTests.flatMap(([citation, file, titleFragment]) =>
-        listTestTitles(file!).some((title) => title.includes(titleFragment!))
-          ? []
-          : `no such test: ${citation}`,
-      );
-    });
-    expect(problems).toEqual([]);
+    const threatIds = read('SECURITY.md').match(/(?<=^\| )(?!ID )\S+/gm)!;
+    // A title is a string that other arguments follow, and it can end in several IDs.
+    const testedIds = listSourceFiles('tests').flatMap(
+      (file) => read(file).match(/(?<= \[)[A-Z]+-\d+(?=\](?: \[[\w-]+\])*['"`],)/g) ?? [],
+    );
+    // Comparing lists also catches an ID that two threats share.
+    expect([...new Set(testedIds)].sort()).toEqual(threatIds.sort());
   });
 
-  it('correctly claims that packages are pinned, have integrity hashes and run no install scripts', () => {
+  it('correctly claims that packages are pinned, have integrity hashes and run no install scripts [CODE-6]', () => {
     const { dependencies, devDependencies } = JSON.parse(read('package.json'));
     expect(
       Object.values({ ...dependencies, ...devDependencies }).filter(
