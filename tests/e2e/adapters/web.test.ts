@@ -384,7 +384,7 @@ describe('the web app', () => {
     await server.close();
   });
 
-  it('serves a private image only to its recipient', async () => {
+  it('serves a private image only to its recipient [DATA-2]', async () => {
     const server = await browserSession.serve(createExtendedEchoBot());
     const [ana, ben] = [
       await openUserPage(browserSession.browser, server.url, 'Ana'),

@@ -46,7 +46,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-it('prevents other accounts from reading new and existing files of the bot and its tools', () => {
+it('prevents other accounts from reading new and existing files of the bot and its tools [DATA-1]', () => {
   execFileSync(process.execPath, [
     QUORUM_MAIN,
     'simulate',
@@ -67,7 +67,7 @@ it('prevents other accounts from reading new and existing files of the bot and i
   ]);
 });
 
-it('sends a data export only to its owner, whether it is requested by command or in a channel', async () => {
+it('sends a data export only to its owner, whether it is requested by command or in a channel [DATA-2]', async () => {
   const filterExports = (seen: readonly VisibleMessage[]) =>
     seen.filter(({ text }) => text.includes('all of your data'));
   const chats = [discord, createSlackTestChat(slack, {} as PlatformAdapter, async () => {})].map(

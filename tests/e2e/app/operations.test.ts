@@ -67,7 +67,7 @@ describe.skipIf(isPostgresUnavailable)('monitoring a running bot', () => {
       .map((line) => JSON.parse(line));
   const SIMULATE_COMMAND = '/simulate raft preset=leader-crash seed=7';
 
-  it('serves metrics only with the token and never uses user input as a label', async () => {
+  it('serves metrics only with the token and never uses user input as a label [DATA-8]', async () => {
     const [ana, ben, cem] = [
       await joinWebAppOverHttp(quorum.url, 'Ana Canary'),
       discord.person('Ben Canary'),
@@ -174,7 +174,7 @@ describe.skipIf(isPostgresUnavailable)('monitoring a running bot', () => {
     expect(await database.query('select key from inbox')).toEqual([]);
   });
 
-  it('has logged no secrets and no user input during the previous tests', () => {
+  it('has logged no secrets and no user input during the previous tests [DATA-8]', () => {
     const tokens = [...discord.world.interactions.values()].map(({ raw }) => raw.token);
     const secrets = [...tokens, ...slack.server.world.responseUrls.keys(), new URL(database.url).password];
     expect(secrets.filter((secret) => secret.length > 8 && quorum.output.includes(secret))).toEqual([]);

@@ -53,7 +53,7 @@ const listIssuerDids = (data: string) =>
     .map(({ did }) => did);
 
 it.for(['SQLite', 'Postgres'])(
-  'restores a consistent snapshot from a %s backup that was taken during writes',
+  'restores a consistent snapshot from a %s backup that was taken during writes [DATA-1]',
   async (engine, { skip }) => {
     skip(engine === 'Postgres' && isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE);
     const [source, target] = [await createEmptyMachine(engine), await createEmptyMachine(engine)];
@@ -114,7 +114,7 @@ it.for(['SQLite', 'Postgres'])(
   },
 );
 
-it('never overwrites data, rejects damaged backups and leaves no partial results', async () => {
+it('never overwrites data, rejects damaged backups and leaves no partial results [DATA-9]', async () => {
   const [source, target] = [await createEmptyMachine(), await createEmptyMachine()];
   await expect(createBackup(source, source.backup, TEST_NOON_MS)).rejects.toThrow('there is no database');
   expect(globSync(`${source.home}/*`)).toEqual([]);

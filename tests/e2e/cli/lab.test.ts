@@ -107,7 +107,7 @@ describe('removes its processes and files', () => {
     expect(lab.listLeftovers()).toEqual([]);
   });
 
-  it('when a server exits, and gives it none of the secrets in the environment', async () => {
+  it('when a server exits, and gives it none of the secrets in the environment [CODE-5]', async () => {
     const lab = startLab(['etcd'], 'echo "disk full$DISCORD_TOKEN"; exit 3');
     expect(await lab.result).toEqual({
       status: 2,

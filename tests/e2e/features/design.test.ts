@@ -285,7 +285,7 @@ describe.each(['Slack', 'Discord', 'the web app'])('a problem of your own on %s'
     expect(seen.map(({ text }) => text).join()).not.toMatch(/marzipan/i);
   });
 
-  it('keeps a hostile problem, and says what is wrong with it', async () => {
+  it('keeps a hostile problem, and says what is wrong with it [INPUT-4]', async () => {
     const { press, listProblems } = createUser('Quinn');
     const operations = Array.from({ length: 500 }, (_, i) => `operation a${i} (locker)`).join('\n');
     const hostileLines: [string, RegExp][] = [

@@ -78,7 +78,7 @@ describe('the course in the web app', () => {
     expect.soft(await auditView(page, 'lesson-traffic')).toEqual([]);
   });
 
-  it('shows markup in a lesson as text', async () => {
+  it('shows markup in a lesson as text [API-7]', async () => {
     const markup = '<img src=x onerror=alert(1)><script>alert(1)</script> [click](javascript:alert(1))';
     const page = await workspace.openPage('Cho', '/learn');
     await page.route('**/api/call/learn/lesson', async (route) => {

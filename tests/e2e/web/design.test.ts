@@ -232,7 +232,7 @@ it('explains a dropped or pasted file that is unfit, and keeps the design', asyn
   await page.context().close();
 });
 
-it('answers an old link with its replacement, and shows markup as text in what was saved there', async () => {
+it('answers an old link with its replacement, and shows markup as text in what was saved there [API-7]', async () => {
   const page = await workspace.openPage('Cy', '/designs/ticket-sales:working', {
     viewport: VIEWPORTS.phone,
   });
@@ -324,7 +324,7 @@ it('ignores damaged saved values, and deletes only the user’s own drafts on re
   await page.context().close();
 });
 
-it('does not draw a design that is large enough to freeze the page', async () => {
+it('does not draw a design that is large enough to freeze the page [INPUT-10]', async () => {
   const page = await openProblem('Eve');
   await writeText(page, Array.from({ length: 40 }, (_, i) => `q${i}: queue`).join('\n'));
   await page.getByText('This design is too large to draw.').waitFor();

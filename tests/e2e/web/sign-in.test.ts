@@ -36,7 +36,7 @@ async function pressOpenInBrowser(user: TestChatUser, line: string): Promise<Vis
 const continueAs = (page: Page, name: string) =>
   page.getByRole('button', { name: `Continue as ${name}` }).click();
 
-it('signs in from Discord and Slack, on the page that was asked for', async () => {
+it('signs in from Discord and Slack, on the page that was asked for [LINK-2] [LINK-9]', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-sign-in-'));
   const [discord, slack, browser] = await Promise.all([
     startFakeDiscord(),

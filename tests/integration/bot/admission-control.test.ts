@@ -47,7 +47,7 @@ describe('admission control', () => {
     return { inbox, flood, wait, drain: () => Promise.all([open(), ...done]) };
   }
 
-  it('bounds capacity, lets no user, server or platform exhaust it, and recovers after draining', async () => {
+  it('bounds capacity, lets no user, server or platform exhaust it, and recovers after draining [NET-6]', async () => {
     const metrics = createPrometheusMetrics({} as never, createStandaloneAppCluster());
     onTestFinished(subscribeToMeasurements(metrics.observe));
     const { flood, drain } = createStalledInbox();

@@ -283,7 +283,7 @@ function findAction(id: string) {
   return { handler: commands.find((one) => one.name === command)?.actions?.[name], segments };
 }
 
-it('has a valid attack for every endpoint and action', () => {
+it('has a valid attack for every endpoint and action [API-3]', () => {
   const endpoints = Object.fromEntries(commands.flatMap(({ endpoints = {} }) => Object.entries(endpoints)));
   const inputs = Object.values(ENDPOINTS).flatMap((rows) => Object.entries(rows));
   expect(inputs.map(([name]) => name).sort()).toEqual(Object.keys(endpoints).sort());
@@ -553,7 +553,7 @@ function enableAllFeatures({ site: { services } }: TestStudyGroup): void {
   });
 }
 
-it('lets no attacker read or change the victim’s data through any endpoint or action', async () => {
+it('lets no attacker read or change the victim’s data through any endpoint or action [API-3]', async () => {
   const group = await TestStudyGroup.open();
   // The Java sandbox's self-test takes seconds.
   group.site.services.grading.getJavaUnavailableReason = async () => 'Java is not installed.';

@@ -115,14 +115,14 @@ async function runFlowWithIntruders(flow: string, commandList = allCommands) {
 }
 
 it.each(Object.keys(studyGroupFlows))(
-  'lets no unauthorized user read or change anything through the buttons of %s',
+  'lets no unauthorized user read or change anything through the buttons of %s [AUTH-1]',
   async (flow) => {
     const { group, found } = await runFlowWithIntruders(flow);
     expect([...found, ...group.site.errors]).toEqual([]);
   },
 );
 
-it('detects a breach when one policy is removed', async () => {
+it('detects a breach when one policy is removed [AUTH-1]', async () => {
   const mock = allCommands.find(({ name }) => name === 'mock')!;
   const transcript = { ...mock.actions!.transcript!, policy: allowAll };
   const { found } = await runFlowWithIntruders('a panel', [
@@ -131,7 +131,7 @@ it('detects a breach when one policy is removed', async () => {
   expect(found).toContain('somebody alone on Discord, mock:transcript:1: read');
 });
 
-it('gives a forged button no more access than a real one', async () => {
+it('gives a forged button no more access than a real one [AUTH-2]', async () => {
   const guarded = actions.filter(({ may }) => may !== allowAll);
   expect(guarded).toEqual(actions.filter(({ name }) => RESTRICTED_ACTIONS.test(name)));
   const group = await TestStudyGroup.open();
@@ -185,7 +185,7 @@ it('gives a forged button no more access than a real one', async () => {
   ]).toEqual([]);
 });
 
-it('denies a command to users without permission however it is invoked, and says in help who may use it', async () => {
+it('denies a command to users without permission however it is invoked, and says in help who may use it [AUTH-7]', async () => {
   const group = await TestStudyGroup.open();
   await studyGroupFlows['an exam']!(group);
   for (const line of ['/daily post at=23:00', '/round start next lock', '/week start'])
@@ -232,7 +232,7 @@ it('denies a command to users without permission however it is invoked, and says
   expect(group.site.errors).toEqual([]);
 });
 
-it('does not grant one role in an interview or meeting the rights of another', async () => {
+it('does not grant one role in an interview or meeting the rights of another [AUTH-9]', async () => {
   const group = await TestStudyGroup.open();
   const getRefusalText = async (user: GroupMember, action: string) =>
     toPlainText((await group.attempt(user, { kind: 'submit', action, fields: { because: 'So.' } }))!.blocks);
@@ -305,23 +305,26 @@ it.each<[string, string | [GroupMember, string][], GroupMember, string[]]>([
     ben,
     ['daily:show:1', 'daily:mine:1'],
   ],
-])('takes away the buttons of %s who has left the channel', async (_role, setup, member, actionIds) => {
-  const group = await TestStudyGroup.open();
-  if (typeof setup === 'string') await studyGroupFlows[setup]!(group);
-  else for (const [user, step] of setup) await group.perform(user, step);
-  const { getChannelAccess } = group.platform;
-  for (const id of actionIds) {
-    const action = group.controls.findLast((control) => getControlName(control) === id)?.action ?? id;
-    const submit = () =>
-      group.attempt(inDirectMessage(member), { kind: 'submit', action, fields: { words: 'Hello.' } });
-    for (const access of [async () => 'departed' as const, () => Promise.reject(new Error('timeout'))]) {
-      group.platform.getChannelAccess = access;
-      expect(await submit(), id).toMatchObject({ isRejection: true });
+])(
+  'takes away the buttons of %s who has left the channel [AUTH-3]',
+  async (_role, setup, member, actionIds) => {
+    const group = await TestStudyGroup.open();
+    if (typeof setup === 'string') await studyGroupFlows[setup]!(group);
+    else for (const [user, step] of setup) await group.perform(user, step);
+    const { getChannelAccess } = group.platform;
+    for (const id of actionIds) {
+      const action = group.controls.findLast((control) => getControlName(control) === id)?.action ?? id;
+      const submit = () =>
+        group.attempt(inDirectMessage(member), { kind: 'submit', action, fields: { words: 'Hello.' } });
+      for (const access of [async () => 'departed' as const, () => Promise.reject(new Error('timeout'))]) {
+        group.platform.getChannelAccess = access;
+        expect(await submit(), id).toMatchObject({ isRejection: true });
+      }
+      group.platform.getChannelAccess = getChannelAccess;
+      expect((await submit())?.isRejection, id).toBeUndefined();
     }
-    group.platform.getChannelAccess = getChannelAccess;
-    expect((await submit())?.isRejection, id).toBeUndefined();
-  }
-});
+  },
+);
 
 it('does not let an organizer who has left cancel a team meeting, or show other channels’ schedules to members', async () => {
   const group = await TestStudyGroup.open();
@@ -385,7 +388,7 @@ it('has a warning for every action that requires confirmation', () => {
 });
 
 it.each(Object.keys(WARNINGS))(
-  'runs %s once, in time, and only for the person who saw its warning',
+  'runs %s once, in time, and only for the person who saw its warning [AUTH-6]',
   async (name) => {
     const group = await TestStudyGroup.open();
     const showWarning = await WARNINGS[name]!(group);
@@ -419,7 +422,7 @@ it('refuses a confirmation that was declined, or whose owner has lost their role
   }
 });
 
-it("does not reveal a Discord user's progress to members of another server", async () => {
+it("does not reveal a Discord user's progress to members of another server [AUTH-10]", async () => {
   const group = await TestStudyGroup.open();
   const createDiscordMember = (workspaceId: string, id: string) =>
     createGroupMember(id, {}, { platform: 'discord', workspaceId });
@@ -432,7 +435,7 @@ it("does not reveal a Discord user's progress to members of another server", asy
   });
 });
 
-it('keeps a shared answer and a round in a Discord thread from the rest of its channel', async () => {
+it('keeps a shared answer and a round in a Discord thread from the rest of its channel [AUTH-5]', async () => {
   const group = await TestStudyGroup.open();
   const createMember = (name: string, thread?: string) =>
     createGroupMember(name, {}, { platform: 'discord', thread });
@@ -447,7 +450,7 @@ it('keeps a shared answer and a round in a Discord thread from the rest of its c
   }
 });
 
-it('accepts the answer to a question that was moved to a direct message, but only from a current member', async () => {
+it('accepts the answer to a question that was moved to a direct message, but only from a current member [AUTH-2]', async () => {
   const group = await TestStudyGroup.open();
   const { services } = group.site;
   const generators = createQuestionGeneratorRegistry(
@@ -472,7 +475,7 @@ it('accepts the answer to a question that was moved to a direct message, but onl
   ).toContain('Your answer');
 });
 
-it('reopens a rejected form only for its author', async () => {
+it('reopens a rejected form only for its author [AUTH-11]', async () => {
   const group = await TestStudyGroup.open();
   await group.perform(ana, '/settings');
   const { action } = group.controls.find((control) => getControlName(control) === 'settings:save')!;
@@ -489,7 +492,7 @@ it('reopens a rejected form only for its author', async () => {
   ).toEqual([true, false]);
 });
 
-it('autocompletes without access to any user data', async () => {
+it('autocompletes without access to any user data [AUTH-11]', async () => {
   const { services } = (await TestStudyGroup.open()).site;
   const errors: string[] = [];
   const log = createErrorCollectingLog(errors);
@@ -508,7 +511,7 @@ it('autocompletes without access to any user data', async () => {
   expect(errors).toEqual([]);
 });
 
-it("does not treat Discord's Manage Channels permission as server-wide administration", async () => {
+it("does not treat Discord's Manage Channels permission as server-wide administration [AUTH-7]", async () => {
   const group = await TestStudyGroup.open();
   const raw = {
     id: '1',
@@ -530,7 +533,7 @@ it("does not treat Discord's Manage Channels permission as server-wide administr
   expect(await Promise.all(refused)).toEqual([true, undefined]);
 });
 
-it('omits the reply token from exports and deletes it once the reply is sent', async () => {
+it('omits the reply token from exports and deletes it once the reply is sent [DATA-6]', async () => {
   const group = await TestStudyGroup.open();
   const { store, services } = group.site;
   const id = await group.getLearnerId(ana);

@@ -13,16 +13,19 @@ it.each([
   [['/assess design'], 'assess:solve', { design: DESIGN }],
   [['/mock start checkout'], 'mock:said', { words: 'About 500 requests per second.' }],
   [['/mock start checkout', ...Array(4).fill('mock:next')], 'mock:drawn', { text: DESIGN }],
-])('leaves the reading to the pool, and reports its budget: %j, %s', async (steps, input, fields) => {
-  const group = await TestStudyGroup.open();
-  for (const step of steps) await group.perform(eve, step);
-  group.site.workers.run = () => Promise.reject(new TextTooComplexError(2000));
-  const form = group.controls.findLast(({ action, kind }) => kind === 'submit' && action.startsWith(input));
-  const reply = await group.attempt(eve, form ? { ...form, fields } : input);
-  expect(toPlainText(reply?.blocks ?? [])).toContain('too complex to read');
-});
+])(
+  'leaves the reading to the pool, and reports its budget: %j, %s [INPUT-1]',
+  async (steps, input, fields) => {
+    const group = await TestStudyGroup.open();
+    for (const step of steps) await group.perform(eve, step);
+    group.site.workers.run = () => Promise.reject(new TextTooComplexError(2000));
+    const form = group.controls.findLast(({ action, kind }) => kind === 'submit' && action.startsWith(input));
+    const reply = await group.attempt(eve, form ? { ...form, fields } : input);
+    expect(toPlainText(reply?.blocks ?? [])).toContain('too complex to read');
+  },
+);
 
-it('limits options and fields that declare no limit, even in a list or in a form that it has forgotten', async () => {
+it('limits options and fields that declare no limit, even in a list or in a form that it has forgotten [INPUT-2]', async () => {
   const group = await TestStudyGroup.open();
   const long = 'a'.repeat(50_000);
   const send = async (event: object) =>
@@ -34,7 +37,7 @@ it('limits options and fields that declare no limit, even in a list or in a form
     expect(await send({ kind: 'submit', action: 'ask:here', fields: { question } })).toContain('up to 4,000');
 });
 
-it('reports at most a hundred diagnostics, and says how many it left out', () => {
+it('reports at most a hundred diagnostics, and says how many it left out [INPUT-6]', () => {
   const { diagnostics } = parseDesign(
     `${DESIGN}\n${Array.from({ length: 180 }, (_, i) => `api: color ${i}`).join('\n')}`,
   );

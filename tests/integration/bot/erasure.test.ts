@@ -30,7 +30,7 @@ function createCluster(): () => ClusterCoordination {
   };
 }
 
-it("cancels an erased learner's running and waiting requests in every process, and nobody else's", async () => {
+it("cancels an erased learner's running and waiting requests in every process, and nobody else's [DATA-10]", async () => {
   const group = await TestStudyGroup.open();
   const { services, store, errors } = group.site;
   const signals: AbortSignal[] = [];

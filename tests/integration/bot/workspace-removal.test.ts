@@ -147,7 +147,7 @@ it("reconciles servers removed or added during downtime, ignoring outages and ot
   expect(await listRemoved()).toEqual([]);
 });
 
-it("deletes a workspace's data 30 days after it removes the bot, and keeps what learners use elsewhere", async () => {
+it("deletes a workspace's data 30 days after it removes the bot, and keeps what learners use elsewhere [DATA-11]", async () => {
   const group = await TestStudyGroup.open();
   const { store, bot, errors } = group.site;
   const workspace = { platform: 'slack', workspaceId: 'T1' } as const;

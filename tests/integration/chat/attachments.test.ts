@@ -121,7 +121,7 @@ describe('a Discord attachment', () => {
   const getDownloads = () => server.requests.filter(({ path }) => path.startsWith('/ephemeral-attachments/'));
   const submitFile = (notes: TestUpload) => submitNotes(server.person('Ana'), notes);
 
-  it('is downloaded despite a dropped connection, and never beyond the size limit', async () => {
+  it('is downloaded despite a dropped connection, and never beyond the size limit [NET-5]', async () => {
     server.fail({ method: 'GET', path: /^.ephemeral/, status: 'cut' });
     expect(await submitFile(createUpload('cut.txt', 'all of it'))).toBe('all of it');
     expect(getDownloads().map(({ status }) => status)).toEqual([0, 200]);
@@ -130,7 +130,7 @@ describe('a Discord attachment', () => {
     );
   });
 
-  it('reports an error if it was deleted, times out or is hosted elsewhere', async () => {
+  it('reports an error if it was deleted, times out or is hosted elsewhere [NET-5]', async () => {
     const { files } = server.world;
     beforeSubmit = () => files.delete([...files].findLast(([, { bytes }]) => String(bytes) === 'x')![0]);
     expect(await submitFile(createUpload('deleted.txt', 'x'))).toMatch(
@@ -160,7 +160,7 @@ describe('a Slack attachment', () => {
   const updateLastFile = (state: object) =>
     Object.assign([...chat.server.world.files.values()].at(-1)!, state);
 
-  it('reports an error if it was deleted, times out or is hosted elsewhere', async () => {
+  it('reports an error if it was deleted, times out or is hosted elsewhere [NET-5]', async () => {
     const { files: host } = chat.server;
     beforeSubmit = () => updateLastFile({ deleted: true });
     expect(await submitFile(createUpload('deleted.txt', 'x'))).toMatch(/was deleted from Slack/);

@@ -15,7 +15,7 @@ const getDisplayNames = (...names: string[]) =>
   disambiguateNames(names.map((name, i) => ({ name, learner: i + 1 }))).map(({ name }) => name);
 const CYRILLIC = '\u0410n\u0430';
 
-it('numbers both of two names that look alike, and no others', () => {
+it('numbers both of two names that look alike, and no others [IDENT-1]', () => {
   const alike = [
     ['Ana', 'Ana'],
     ['Ana', CYRILLIC],
@@ -31,7 +31,7 @@ it('numbers both of two names that look alike, and no others', () => {
   expect(getDisplayNames(...distinct)).toEqual(distinct);
 });
 
-it('numbers a name that imitates the bot or contains a fake number, even without a lookalike', () => {
+it('numbers a name that imitates the bot or contains a fake number, even without a lookalike [IDENT-2]', () => {
   const names = ['Qu0rum', 'Quorum [APP]', 'Interviewer', 'Ana #1', '\u202eAna\nBen'];
   expect(names.map((name) => disambiguateName({ id: 9, name }))).toEqual([
     'Qu0rum #9',
@@ -43,7 +43,7 @@ it('numbers a name that imitates the bot or contains a fake number, even without
   expect(toPlainText([{ kind: 'text', markdown: escapeDisplayName('{channel:C1}') }])).not.toContain('#C1');
 });
 
-it('keeps names distinct when they are shortened', () => {
+it('keeps names distinct when they are shortened [IDENT-1]', () => {
   const part = fc.constantFrom('Ana', CYRILLIC, ' #1', ' #2', '#', ' ', '2', 'W'.repeat(19), '\u200b');
   const name = fc.array(part, { maxLength: 4 }).map((parts) => parts.join(''));
   fc.assert(
@@ -65,7 +65,7 @@ it('keeps names distinct when they are shortened', () => {
   ).toMatch(/^W+… #1,W+… #2$/);
 });
 
-it('distinguishes users with the same name in leaderboards, results, interviews and meetings', async () => {
+it('distinguishes users with the same name in leaderboards, results, interviews and meetings [IDENT-1]', async () => {
   const group = await TestStudyGroup.open();
   const [ana, lookalike] = [
     createGroupMember('U1', { name: 'Ana', isManager: true }),

@@ -69,7 +69,7 @@ describe('local grading', () => {
   afterAll(() => Promise.all([local.close(), chat.close()]));
   const exercise = 'vector-clock';
 
-  it('uses the native engine, which no request to the bot can select', async () => {
+  it('uses the native engine, which no request to the bot can select [CODE-1]', async () => {
     // Only V8 has WebAssembly.
     const source = 'export function onStart() { throw new Error(typeof WebAssembly); }';
     const request = { exercise, source, isNative: true };

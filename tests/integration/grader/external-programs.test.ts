@@ -73,7 +73,7 @@ it('kills an unresponsive program and its child processes', async () => {
   await impatientGrading.close();
 });
 
-it('explains an invalid action or command, and the bot never runs a command', async () => {
+it('explains an invalid action or command, and the bot never runs a command [CODE-3]', async () => {
   expect(() => parseProgramResponse('[{"do":"set","timer":"t"}]')).toThrow(
     'in action 1, `ms` must be a number',
   );

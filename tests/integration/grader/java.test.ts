@@ -90,7 +90,7 @@ it('each node has its own static fields, messages arrive as copies, and an excep
   expect(warnings).toEqual([expect.stringContaining('Mine.starts')]);
 });
 
-it('the self-test passes in the sandbox and fails outside it', async ({ skip }) => {
+it('the self-test passes in the sandbox and fails outside it [CODE-2]', async ({ skip }) => {
   skip(isSandboxMissing, SANDBOX_SKIP_REASON);
   expect(await site.grading.getJavaUnavailableReason()).toBeUndefined();
   // There are nine checks, and one passes if the tests are run by an unprivileged user.
@@ -144,7 +144,7 @@ it('in chat, the starter is offered and graded, and its failing run can be reope
   expect(await ana.runCommand('/exercise status')).toMatch(/stages in Java/);
 });
 
-it('without a sandbox the file is returned unrun, and a local grade unlocks stages but does not count', async () => {
+it('without a sandbox the file is returned unrun, and a local grade unlocks stages but does not count [CODE-2]', async () => {
   const unavailableSpy = vi
     .spyOn(site.grading, 'getJavaUnavailableReason')
     .mockResolvedValue('there is no `bwrap`');

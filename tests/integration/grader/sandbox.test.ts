@@ -73,7 +73,7 @@ it('a grade does not depend on thread order or on where a time slice ends', asyn
   );
 });
 
-it('long gradings do not block a short one, and no user has two at once', async () => {
+it('long gradings do not block a short one, and no user has two at once [NET-6]', async () => {
   const controller = new AbortController();
   const long = ['Ana', 'Ben'].map((name) =>
     runAs(name, () => site.grading.grade({ ...correctRequest, seeds: 20_000 }), controller.signal).catch(
@@ -127,7 +127,7 @@ it('running out of compute budget is not a pass', async () => {
   expect(grade.seeds).toBeLessThanOrEqual(2);
 });
 
-it('the watchdog terminates a thread in which a step takes too long', async () => {
+it('the watchdog terminates a thread in which a step takes too long [CODE-1]', async () => {
   const source = 'export function onStart() { for (let i = 0; i < 1e6; i++) String(i / 7); }';
   expect(
     (await createLimitedGrading({ eventTimeoutMs: 20 }).grade({ ...correctRequest, source })).detail,
@@ -180,7 +180,7 @@ it('no submitted code runs before the glue code is in place', async () => {
   );
 });
 
-it('a reused sandbox retains nothing from the previous submission', async () => {
+it('a reused sandbox retains nothing from the previous submission [CODE-1]', async () => {
   for (const name of ['Ana', 'Ben']) {
     const program = await createSandboxedProgram(
       `export function onStart(node) { node.reply(1, [[].left, '${name}']); Array.prototype.left = 1; }`,
@@ -198,8 +198,11 @@ it('a reused sandbox retains nothing from the previous submission', async () => 
 
 // `npm run bench -- hostile` submits all of the files.
 const lastOfEachKind = [...new Map(loadHostileSubmissions().map((file) => [file.kind, file])).values()];
-it.each(sampleSweep(lastOfEachKind, 2))('a hostile file gets a clear verdict: $kind', async (hostile) => {
-  const { clear, replyText, waits } = await submitHostileFile(site.bot, hostile);
-  expect(clear, replyText).toBe(true);
-  expect(waits.every(Number.isFinite)).toBe(true);
-});
+it.each(sampleSweep(lastOfEachKind, 2))(
+  'a hostile file gets a clear verdict: $kind [CODE-1]',
+  async (hostile) => {
+    const { clear, replyText, waits } = await submitHostileFile(site.bot, hostile);
+    expect(clear, replyText).toBe(true);
+    expect(waits.every(Number.isFinite)).toBe(true);
+  },
+);

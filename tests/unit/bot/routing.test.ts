@@ -61,7 +61,7 @@ describe('a long-running request', () => {
     action,
   });
 
-  it('notifies the requester, who alone can cancel it, without waiting for their turn', async () => {
+  it('notifies the requester, who alone can cancel it, without waiting for their turn [AUTH-14]', async () => {
     const { handle, getAckMode } = createTestBot();
     const notices: Reply[] = [];
     const pendingReply = handle(createCommandEvent('say', 'long'), (notice) => notices.push(notice));
@@ -223,7 +223,7 @@ describe('deliveries', () => {
     expect(await handle(createPressEvent('say:mine', false))).toMatchObject({ private: true });
   });
 
-  it('are handled once, whether repeated while running, afterward or after a restart', async () => {
+  it('are handled once, whether repeated while running, afterward or after a restart [NET-3]', async () => {
     const first = createTestBot();
     const slow = createCommandEvent('say', 'slow');
     const both = await Promise.all([first.handle(slow), first.handle(slow)]);
@@ -269,7 +269,7 @@ describe('deliveries', () => {
     expect(recordedSayInputs).toEqual(['elsewhere', 'slow', 'after']);
   });
 
-  it('log a bug under an incident id and hide its details from the user', async () => {
+  it('log a bug under an incident id and hide its details from the user [DATA-8]', async () => {
     const testBot = createTestBot();
     const result = await testBot.handle(createCommandEvent('say', 'bug'));
     expect(result?.private).toBe(true);

@@ -79,7 +79,7 @@ describe('importing an Excalidraw drawing', () => {
     ]);
   });
 
-  it('keeps markup and notation in a label from having any effect', () => {
+  it('keeps markup and notation in a label from having any effect [INPUT-3]', () => {
     const drawing = createExcalidrawFile([
       ...createExcalidrawBox('<img src=x onerror=alert(1)>Shop DB', 0),
       ...createExcalidrawBox('a: queue; on `buy`\u2028cache', 300),

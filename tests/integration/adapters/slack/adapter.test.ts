@@ -375,7 +375,7 @@ describe('Slack adapter', () => {
     ).toBeUndefined();
   });
 
-  it('escapes hostile text so that it notifies nobody and stays intact', async () => {
+  it('escapes hostile text so that it notifies nobody and stays intact [IDENT-4]', async () => {
     const hostile =
       '<!channel> <@U0FOUNDER1> @here <https://evil.example|bank> &lt;!here&gt; ``` *_~ [x](javascript:alert(1)) \u202e';
     chat = await startSlackOverSocket(
@@ -443,7 +443,7 @@ describe('Slack over HTTP', () => {
     fetch(server.endpoint!, { method: 'POST', headers: { 'content-type': type, ...headers }, body: content });
   const secondsAgo = (s: number) => Math.floor(Date.now() / 1000) - s;
 
-  it('accepts only well-formed requests with a valid Slack signature', async () => {
+  it('accepts only well-formed requests with a valid Slack signature [NET-3]', async () => {
     chat = await startSlackOverHttp(createEchoBot());
     const { server } = chat;
     expect(await (await postToEndpoint(server, server.sign(body))).text()).toBe('3eZbrw1aB');

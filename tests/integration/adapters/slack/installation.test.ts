@@ -70,7 +70,7 @@ const requestGreeting = async (world: FakeSlackWorkspace, name: string) => {
 };
 
 describe('Slack OAuth installation', () => {
-  it('can start in one process and finish in another, and stores neither the plaintext token nor the installer', async () => {
+  it('can start in one process and finish in another, and stores neither the plaintext token nor the installer [DATA-4]', async () => {
     const world = site.server.oauth.workspace('R&D <b>');
     expect(await requestGreeting(world, 'Ana')).toContain(`${PUBLIC_URL}/slack/install`);
     expect(await site.install(world)).toMatch(/^200 .*installed in R&amp;D &lt;b&gt;/s);
@@ -80,7 +80,7 @@ describe('Slack OAuth installation', () => {
     );
   });
 
-  it('accepts a state only from the browser it was issued to, and a code only once', async () => {
+  it('accepts a state only from the browser it was issued to, and a code only once [NET-4]', async () => {
     const { url } = site.one;
     const [mine, theirs] = [await authorizeInBrowser(url, {}), await authorizeInBrowser(url, {})];
     const foreign = await authorizeInBrowser((await site.start({ secretKey: 'another key' })).url, {});
@@ -174,7 +174,7 @@ describe('uninstalling the Slack app', () => {
 });
 
 describe('encrypted Slack tokens', () => {
-  it("cannot be decrypted when copied to another workspace's row", async () => {
+  it("cannot be decrypted when copied to another workspace's row [DATA-4]", async () => {
     const [a, b] = [await site.installed('A'), await site.installed('B')];
     await store.installations.put({ ...(await loadInstallation(a))!, workspaceId: b.team.id });
     await expect(postTo(b)).rejects.toThrow('reinstalled');
@@ -216,7 +216,7 @@ describe('encrypted Slack tokens', () => {
 });
 
 describe('multiple Slack workspaces', () => {
-  it('share neither uploaded images nor cached user profiles', async () => {
+  it('share neither uploaded images nor cached user profiles [DATA-3]', async () => {
     site.server.endpoint = site.server.endpoints[0];
     const [a, b] = [await site.installed('A', 'E0GRID'), await site.installed('B', 'E0GRID')];
     const admin = a.user('Admin');
@@ -247,7 +247,7 @@ describe('multiple Slack workspaces', () => {
     await Promise.all([postTo(quick), waiting]);
   });
 
-  it("answer external users of a shared channel with the host's token and grant external admins no rights", async () => {
+  it("answer external users of a shared channel with the host's token and grant external admins no rights [AUTH-8]", async () => {
     const [host, other] = [await site.installed('A'), await site.installed('B')];
     host.user('Admin').team = other.team;
     const visitor = site.person(host, 'Admin');

@@ -92,7 +92,7 @@ async function join(name: string) {
 
 const describeResponse = async (response: Response) => `${response.status} ${await response.text()}`;
 
-it('runs an endpoint as the signed-in user, with an idempotency key that no other user can produce', async () => {
+it('runs an endpoint as the signed-in user, with an idempotency key that no other user can produce [API-5]', async () => {
   const [ana, ben] = [await join('Ana'), await join('Ben')];
   const echo = async (user: typeof ana) =>
     (await (
@@ -104,7 +104,7 @@ it('runs an endpoint as the signed-in user, with an idempotency key that no othe
   expect((await echo(ben)).eventKey).not.toBe(first.eventKey);
 });
 
-it('applies the policy of an endpoint, and rejects strangers, other sites and other users’ conversations', async () => {
+it('applies the policy of an endpoint, and rejects strangers, other sites and other users’ conversations [API-1]', async () => {
   const [cam, dee] = [await join('Cam'), await join('Dee')];
   const input = { text: 'hi' };
   expect(await describeResponse(await cam.call('probe/secret'))).toBe('403 {"error":"This is not for you."}');
@@ -115,7 +115,7 @@ it('applies the policy of an endpoint, and rejects strangers, other sites and ot
   expect((await cam.call('probe/echo', { input, conversation: { channel: `@${dee.id}` } })).status).toBe(404);
 });
 
-it('explains bad requests and hides the details of internal errors', async () => {
+it('explains bad requests and hides the details of internal errors [API-6]', async () => {
   const { call } = await join('Eli');
   expect(await describeResponse(await call('probe/echo', { input: { text: 'too long' } }))).toMatch(
     /^400 .*`text`.*5 characters/,
@@ -130,7 +130,7 @@ it('explains bad requests and hides the details of internal errors', async () =>
   expect(failure).not.toContain('an internal detail');
 });
 
-it('streams progress, limits one user without blocking another, and cancels work when the browser leaves', async () => {
+it('streams progress, limits one user without blocking another, and cancels work when the browser leaves [API-6]', async () => {
   const [fay, gus] = [await join('Fay'), await join('Gus')];
   const controller = new AbortController();
   const readers = [];
@@ -152,13 +152,13 @@ it('streams progress, limits one user without blocking another, and cancels work
   expect((await fay.call('probe/echo', { input })).status).toBe(200);
 });
 
-it('refuses a body with too many values before parsing it', async () => {
+it('refuses a body with too many values before parsing it [API-6]', async () => {
   const response = await (await join('Hal')).call('probe/echo', { input: { text: Array(5000).fill(1) } });
   expect(await response.json()).toEqual({ error: expect.stringContaining('up to 1000 values') });
 });
 
 // This uses up the address's allowance, so it comes last.
-it('limits all the users at one address together', async () => {
+it('limits all the users at one address together [API-6]', async () => {
   const statuses = new Set<number>();
   for (let sent = 0; sent <= NETWORK_ENDPOINT_RATE_LIMIT.count; sent += ENDPOINT_RATE_LIMIT.count) {
     const user = await join(`User ${sent}`);

@@ -201,7 +201,7 @@ it('lets users join on a full disk and reports messages or replies that cannot b
   expect(await refused.json()).toEqual({ error: expect.stringContaining('the disk is full'), retry: 10 });
 });
 
-it('makes everyone an administrator on localhost, but only appointed users on a shared instance', async () => {
+it('makes everyone an administrator on localhost, but only appointed users on a shared instance [AUTH-7]', async () => {
   expect((await (await joinAs(await startServer(), 'Ana')).getIdentity()).isManager).toBe(true);
   const ben = await joinAs(await startServer({ token }), 'Ben');
   expect((await ben.getIdentity()).isManager).toBe(false);
@@ -211,7 +211,7 @@ it('makes everyone an administrator on localhost, but only appointed users on a 
   }
 });
 
-it('distinguishes look-alike names and does not restore a name from an old cookie', async () => {
+it('distinguishes look-alike names and does not restore a name from an old cookie [IDENT-3]', async () => {
   const url = await startServer();
   const first = await joinAs(url, 'Ana');
   await first.post(`${url}/api/join`, { name: 'Eve' });
@@ -223,7 +223,7 @@ it('distinguishes look-alike names and does not restore a name from an old cooki
   ]);
 });
 
-it('counts failed token attempts across all processes', async () => {
+it('counts failed token attempts across all processes [NET-1]', async () => {
   const urls = await Promise.all(createPeerPair().map((cluster) => startServer({ token, cluster })));
   for (let i = 0; i < 10; i++) expect((await signIn(urls[i % 2]!, 'wrong')).status).toBe(401);
   for (const url of urls) expect((await signIn(url)).status).toBe(429);

@@ -71,7 +71,7 @@ describe('web server access control', () => {
   it.each([
     ['0.0.0.0', 'WEB_TOKEN is required'],
     ['192.0.2.1', 'WEB_TOKEN is required'],
-  ])('refuses to listen on %s without a token', async (host, expectedMessage) => {
+  ])('refuses to listen on %s without a token [NET-1]', async (host, expectedMessage) => {
     await expect(startServer({ host })).rejects.toThrow(expectedMessage);
   });
 
@@ -91,7 +91,7 @@ describe('web server access control', () => {
     expect(explainListenError(error, { host: '127.0.0.1', port }, platform).message).toMatch(advice);
   });
 
-  it('requires the token once, in the form or the URL, and rate-limits guesses', async () => {
+  it('requires the token once, in the form or the URL, and rate-limits guesses [NET-1]', async () => {
     const page = await startServer({ token: 'open-sesame', metrics: async () => 'up 1\n' });
     const fetchRoute = (route: string, init: RequestInit = {}) =>
       fetch(`${page.url}${route}`, { redirect: 'manual', ...init });
@@ -129,7 +129,7 @@ describe('web server access control', () => {
     await page.close();
   });
 
-  it('rejects cross-site requests, DNS rebinding and unknown clients', async () => {
+  it('rejects cross-site requests, DNS rebinding and unknown clients [NET-2]', async () => {
     const page = await startServer();
     const ana = await joinAs(page, 'Ana');
     const post = (headers: Record<string, string>) =>
@@ -242,7 +242,7 @@ describe('posted events', () => {
     await ownServer.close();
   });
 
-  it('accepts only the buttons, choices and forms that were shown to this user', async () => {
+  it('accepts only the buttons, choices and forms that were shown to this user [AUTH-2]', async () => {
     const [ana, ben] = [await joinAs(page, 'Ana'), await joinAs(page, 'Ben')];
     await ana.post(ana.createMessage('/show'));
     const shown = await ana.waitForMessage('A heading');
@@ -278,7 +278,7 @@ describe('posted events', () => {
     ).toContain('no longer available');
   });
 
-  it('rate-limits only the flooding user and says for how long', async () => {
+  it('rate-limits only the flooding user and says for how long [NET-6]', async () => {
     const [ana, ben] = [await joinAs(page, 'Ana'), await joinAs(page, 'Ben')];
     const responses = await Promise.all(
       Array.from({ length: 22 }, (_, i) => ana.post(ana.createMessage(`flood ${i}`))),

@@ -121,7 +121,7 @@ const post = (token?: string, extraHeaders: object = {}, body: unknown = LIST_TO
   });
 
 describe.each(MCP_REVISIONS)('an assistant on revision %s', (revision) => {
-  it('shares its member’s learner, and gets nothing of another member’s', async () => {
+  it('shares its member’s learner, and gets nothing of another member’s [TOKEN-2]', async () => {
     await ana.runCommand('/settings timezone=Europe/Lisbon');
     const token = await createToken();
     const [mine, theirs] = [await connect(token, revision), await connect(await createToken(ben), revision)];
@@ -151,7 +151,7 @@ describe.each(MCP_REVISIONS)('an assistant on revision %s', (revision) => {
 });
 
 describe('an assistant’s token', () => {
-  it('is shown privately with its setup, and is neither stored nor exported', async () => {
+  it('is shown privately with its setup, and is neither stored nor exported [TOKEN-1]', async () => {
     const token = await createToken();
     expect(ana.reply?.private).toBe(true);
     expect(ana.buttons.map(({ label }) => label)).toEqual(['Revoke token']);
@@ -196,7 +196,7 @@ describe('an assistant’s token', () => {
     expect(await rotated.findAssistant(await createToken())).toBeUndefined();
   });
 
-  it('can’t create credentials, link accounts, export, erase or administer', async () => {
+  it('can’t create credentials, link accounts, export, erase or administer [TOKEN-3]', async () => {
     const admin = await WebUser.join(url, 'Dee');
     await site.store.webChat.setAdministrator(admin.session.id, true);
     const { token } = (await admin.call('settings/create-token', {})) as { token: string };
@@ -222,7 +222,7 @@ describe('an assistant’s token', () => {
 });
 
 describe('the MCP endpoint', () => {
-  it('accepts only a member’s token, which opens nothing else', async () => {
+  it('accepts only a member’s token, which opens nothing else [TOKEN-1]', async () => {
     const { session } = await WebUser.join(url, 'Dee');
     expect(await post(undefined, { cookie: session.cookie })).toBe(401);
     await startServer({ token: 'the-access-token' });
@@ -231,7 +231,7 @@ describe('the MCP endpoint', () => {
     expect(await post(await createToken(), {}, { name: 'Eve' }, '/api/join')).toBe(403);
   });
 
-  it('refuses other sites, and other hosts unless the app is shared', async () => {
+  it('refuses other sites, and other hosts unless the app is shared [TOKEN-4]', async () => {
     const token = await createToken();
     const tryAll = () =>
       Promise.all(
@@ -244,7 +244,7 @@ describe('the MCP endpoint', () => {
     expect(await tryAll()).toEqual([403, 200, 200]);
   });
 
-  it('limits the size and rate of each member’s requests', async () => {
+  it('limits the size and rate of each member’s requests [TOKEN-5]', async () => {
     const token = await createToken();
     expect(await post(token, { 'content-length': MAX_ENDPOINT_BODY_BYTES + 1 })).toBe(413);
     expect(await post(token, {}, [LIST_TOOLS, LIST_TOOLS])).toBe(400);
@@ -254,7 +254,7 @@ describe('the MCP endpoint', () => {
     expect(await post(await createToken(ben), {}, wait)).toBe(200);
   });
 
-  it('limits queued calls, and drops them when the token is revoked', async () => {
+  it('limits queued calls, and drops them when the token is revoked [TOKEN-3]', async () => {
     let handledCount = 0;
     let finish = () => {};
     const handle = () =>
@@ -273,7 +273,7 @@ describe('the MCP endpoint', () => {
     expect(handledCount).toBe(1);
   });
 
-  it('forgets the least recently used conversation', async () => {
+  it('forgets the least recently used conversation [TOKEN-5]', async () => {
     const token = await createToken();
     const others = Array.from({ length: MCP_LIMITS.conversations }, (_, i) => ({ id: `${i}`, name: '' }));
     for (const member of [(await tokens.findAssistant(token))!, ...others])

@@ -133,7 +133,7 @@ async function joinAsMember(name: string): Promise<Visitor> {
 }
 
 describe('a sign-in link', () => {
-  it('is private, and opens its page as whoever pressed the button', async () => {
+  it('is private, and opens its page as whoever pressed the button [LINK-1]', async () => {
     await ana.runCommand('/design submit payments');
     const ben = new TestUser(() => site, 'Ben', 'slack');
     const token = readToken(
@@ -185,7 +185,7 @@ describe('a sign-in link', () => {
     expect(await others[1]!.runCommand('/settings browser')).toContain('only in Discord or Slack');
   });
 
-  it('survives a preview and a request from another site', async () => {
+  it('survives a preview and a request from another site [LINK-2]', async () => {
     const token = await createLink();
     const visitor = new Visitor();
     expect(await visitor.getStatus('/open')).toBe(200);
@@ -200,7 +200,7 @@ describe('a sign-in link', () => {
     expect(await visitor.signIn(token)).toBe(200);
   });
 
-  it('works once in any process, and not when it is forwarded, expired, replaced or forged', async () => {
+  it('works once in any process, and not when it is forwarded, expired, replaced or forged [LINK-1]', async () => {
     const used = await createLink();
     ({ url } = await startProcess(WEB_TOKEN));
     const statuses = await Promise.all([1, 2, 3].map(() => new Visitor().signIn(used)));
@@ -251,12 +251,12 @@ describe('a sign-in link', () => {
       expect(await stranger.getStatus(path, { token })).toBe(429);
   });
 
-  it('cannot lead to another site', async () => {
+  it('cannot lead to another site [LINK-4]', async () => {
     for (const path of ['//evil.test', '/evil.test', '../x', 'plan/../..', 'plan\\evil.test'])
       expect(await ana.sendEvent({ kind: 'press', action: `settings:browser:${path}` })).toContain('invalid');
   });
 
-  it('leaves the browser’s other account as it was, and refuses that account’s open tabs', async () => {
+  it('leaves the browser’s other account as it was, and refuses that account’s open tabs [LINK-3]', async () => {
     const visitor = await joinAsMember('Ben');
     const ben = await visitor.getMe();
     const token = await createLink();
@@ -319,7 +319,7 @@ describe('a guest session', () => {
     }
   });
 
-  it('reaches no shared channel, leaderboard or interview of other people', async () => {
+  it('reaches no shared channel, leaderboard or interview of other people [LINK-5]', async () => {
     const member = await joinAsMember('Cy');
     const [ben, dee] = [new TestUser(() => site, 'Ben', 'discord'), new TestUser(() => site, 'Dee')];
     for (const user of [ben, dee]) {
@@ -354,7 +354,7 @@ describe('a guest session', () => {
     }
   });
 
-  it('has no administrator rights and no token, and cannot link or erase the account', async () => {
+  it('has no administrator rights and no token, and cannot link or erase the account [LINK-6] [LINK-7]', async () => {
     const visitor = await joinAsMember('Ana');
     await site.store.webChat.setAdministrator((await visitor.getMe()).id, true);
     await signInAsGuest(ana, visitor);
@@ -372,7 +372,7 @@ describe('a guest session', () => {
     expect(ana.file('.json')).not.toMatch(/[0-9a-f]{64}/);
   });
 
-  it('cannot export the account, which would reveal its owner’s link code', async () => {
+  it('cannot export the account, which would reveal its owner’s link code [LINK-7]', async () => {
     const guest = await signInAsGuest();
     await ana.runCommand('/settings link');
     expect(await guest.runCommand('/privacy export')).toContain('in Discord or Slack instead');
@@ -383,7 +383,7 @@ describe('a guest session', () => {
     expect(await guest.runCommand('/assess revoke ABCD-EFGH')).toContain('in Discord or Slack instead');
   });
 
-  it('takes an exam under the oversight of the owner’s server, with the extra time that it granted', async () => {
+  it('takes an exam under the oversight of the owner’s server, with the extra time that it granted [LINK-8]', async () => {
     await ana.answerQuiz(true);
     const user = { platform: 'discord', workspaceId: ana.space, id: 'Ben', name: 'Ben', isManager: true };
     const runAsAdministrator = (argumentText: string) =>
@@ -401,7 +401,7 @@ describe('a guest session', () => {
     ]);
   });
 
-  it('posts nothing in the thread of a server that its owner has left', async () => {
+  it('posts nothing in the thread of a server that its owner has left [LINK-9]', async () => {
     await startMockInterview(ana, 'payments');
     await skipToStage(ana, 'design');
     const guest = await signInAsGuest();
@@ -433,7 +433,7 @@ describe('a guest session', () => {
           /\w{4}-\w{4}/.exec(await new TestUser(() => site, 'Ana', 'slack').runCommand('/settings link'))![0],
         ),
     ],
-  ])('ends when %s', async (_reason, end) => {
+  ])('ends when %s [LINK-7]', async (_reason, end) => {
     const guest = await signInAsGuest();
     const sessionToken = guest.cookies.get('quorum_guest')!;
     await end(guest);
@@ -441,7 +441,7 @@ describe('a guest session', () => {
     expect(await guest.getStatus('/api/start')).toBe(403);
   });
 
-  it('ends for a former member, along with their link and their open stream', async () => {
+  it('ends for a former member, along with their link and their open stream [LINK-9]', async () => {
     const guest = await signInAsGuest();
     const token = await createLink();
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });

@@ -116,7 +116,7 @@ describe('/settings link', () => {
     );
   });
 
-  it('expires a code after ten minutes, replaces it with a newer one and rate-limits guesses', async () => {
+  it('expires a code after ten minutes, replaces it with a newer one and rate-limits guesses [AUTH-15]', async () => {
     const [ana, eve] = [createUser('Ana'), createUser('Eve')];
     await ana.runCommand('/settings link');
     const first = readLinkCode(ana);

@@ -162,7 +162,7 @@ describe('/privacy export', () => {
 });
 
 describe('/privacy erase', () => {
-  it('asks for confirmation, then leaves no trace in any table, leaderboard or web app history', async () => {
+  it('asks for confirmation, then leaves no trace in any table, leaderboard or web app history [DATA-12]', async () => {
     const ana = await createActiveUser(ANA);
     const ben = await createActiveUser(BEN);
     const { id } = await ana.learner();

@@ -139,7 +139,7 @@ describe('/settings', () => {
     expect(await ana.learner()).toEqual(before);
   });
 
-  it('hides the user from every leaderboard immediately', async () => {
+  it('hides the user from every leaderboard immediately [AUTH-10]', async () => {
     const [ana, ben] = [createUser('Ana'), createUser('Ben')];
     await ana.answerQuiz(true);
     await ben.answerQuiz(true);

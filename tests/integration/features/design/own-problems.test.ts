@@ -126,7 +126,7 @@ it('never changes a verdict in Deep check, and is undecided if the worker has to
   expect((await call(ana, 'design/submission', accepted)).submission).toEqual(accepted);
 });
 
-it('is listed apart in progress, and never counts toward readiness, a plan, points or a certificate', async () => {
+it('is listed apart in progress, and never counts toward readiness, a plan, points or a certificate [AUTH-13]', async () => {
   await group.perform(ana, '/settings interview=2027-02-01');
   async function readProgress() {
     const replies = [];
@@ -156,7 +156,7 @@ it('is listed apart in progress, and never counts toward readiness, a plan, poin
     expect(await designSubmissions[query](learner, 0, 10), query).toEqual([]);
 });
 
-it('treats another member’s problem like one that does not exist', async () => {
+it('treats another member’s problem like one that does not exist [AUTH-12]', async () => {
   const id = await createProvenProblem();
   await group.perform(ana, `/design problem ${id}`);
   const before = await exportData();
@@ -253,7 +253,7 @@ describe('as the problem of the week', () => {
     return { id, copyId: (await group.site.store.weeks.get(1))!.problem };
   }
 
-  it('gives a frozen copy to those who take part, and to no one else', async () => {
+  it('gives a frozen copy to those who take part, and to no one else [AUTH-12]', async () => {
     expect(await attempt(ana, `/week start problem=${(await save(LOCKER_RULES)).id}`)).toContain('unproven');
     const { id, copyId } = await startWeek();
     await expect(submit(id, '', ben)).rejects.toThrow('isn’t yours');
@@ -284,7 +284,7 @@ describe('as the problem of the week', () => {
     expect(await group.perform(ben, 'week:results:1')).not.toContain('$');
   });
 
-  it('lets no tag from a problem into a message', async () => {
+  it('lets no tag from a problem into a message [INPUT-4]', async () => {
     const markup = '*a* {channel:1} {time:1} `/help`';
     const { copyId } = await startWeek(LOCKER_PROBLEM.replace(/marzipan/gi, markup));
     const verdict = await group.perform(ben, `/design submit ${copyId}\n${WRONG_LOCKER_DESIGN}`);

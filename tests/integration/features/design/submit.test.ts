@@ -300,7 +300,7 @@ describe('a design from a link', () => {
     expect(await getStatus()).toBe('Solved');
   });
 
-  it('refuses a shared design that it can’t read or may not show, and records nothing', async () => {
+  it('refuses a shared design that it can’t read or may not show, and records nothing [INPUT-9]', async () => {
     await expect(open('<b>Hello</b>')).rejects.toThrow('isn’t a valid design');
     await expect(open(RIGHT_DESIGN, { ...PAYMENTS, followUp: 1 })).rejects.toThrow('Solve `payments` first');
     site.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));

@@ -73,7 +73,7 @@ it('verifies a certificate by code, file, image and an independent verifier, eve
   expect(await verifyExternally(json.replace('Zoë', 'Zoe'))).toBe('refused');
 });
 
-it('rejects a certificate with one byte altered or signed by another issuer', async () => {
+it('rejects a certificate with one byte altered or signed by another issuer [IDENT-5]', async () => {
   const { json, verifyFile, issuer, store, folder, code } = await awardCertificate();
   const issuerDocument = await buildIssuerKeysAndRevocations(issuer, store.certificates, 0);
   for (const { index } of sampleSweep([...json.matchAll(/\w\.?",?\n/g)], 8)) {
@@ -94,7 +94,7 @@ it('rejects a certificate with one byte altered or signed by another issuer', as
   ).toContain('doesn’t belong to this issuer');
 });
 
-it('reports the revocation date of a revoked certificate, even after its holder is erased', async () => {
+it('reports the revocation date of a revoked certificate, even after its holder is erased [IDENT-5]', async () => {
   const {
     ana,
     stranger,

@@ -52,7 +52,7 @@ it('still offers a full exam to a learner who has seen every question', async ()
   expect(ana.replyText).toContain('Knowledge exam: passed');
 });
 
-it('allows one exam at a time, one answer per question and none after the time limit', async () => {
+it('allows one exam at a time, one answer per question and none after the time limit [IDENT-6]', async () => {
   const { createExaminee, clock, store, passMinutes } = await createExamFixture();
   const [ana, ben] = [createExaminee('Ana'), createExaminee('Ben')];
   const begin = () => ana.sendEvent({ kind: 'press', action: 'assess:begin' });
@@ -113,7 +113,7 @@ it('accepts only the key of an option, and puts no question id in a button', asy
   }
 });
 
-it('does not treat the second tap of a double tap as an answer to the next question', async () => {
+it('does not treat the second tap of a double tap as an answer to the next question [IDENT-6]', async () => {
   const { createExaminee } = await createExamFixture();
   const ana = createExaminee('Ana');
   await ana.beginExam();
@@ -122,7 +122,7 @@ it('does not treat the second tap of a double tap as an answer to the next quest
   expect(await ana.answerQuestion(0, EXAM_RULES.doubleTapWindowMs)).toMatch(/^Question 3/);
 });
 
-it('counts each exercise once and ignores locally graded ones', async () => {
+it('counts each exercise once and ignores locally graded ones [CODE-3]', async () => {
   const { createExaminee, store } = await createExamFixture();
   const ana = createExaminee('Ana');
   await ana.runCommand('/assess');

@@ -239,7 +239,7 @@ async function callEndpoint(name: string, endpoint: string, input: object) {
   return 'output' in result ? result.output : result.message;
 }
 
-it('the web app shares attempts and points with chat, and hides locked stages, solutions and others’ runs', async () => {
+it('the web app shares attempts and points with chat, and hides locked stages, solutions and others’ runs [API-4]', async () => {
   const { stages, reference } = await loadExercise('raft');
   const show = async (name: string) =>
     (await callEndpoint(name, 'exercise/show', { id: 'raft' })) as ExerciseDetails;

@@ -96,7 +96,7 @@ async function join(name: string, label: string, lobby: Reply | undefined): Prom
   return user;
 }
 
-it('describes every problem without facts or rubric points', async () => {
+it('describes every problem without facts or rubric points [API-4]', async () => {
   const { problems } = await call(ana, 'mock/problems', {});
   expect(problems.length).toBeGreaterThan(30);
   for (const { id } of problems) {
@@ -112,7 +112,7 @@ it('describes every problem without facts or rubric points', async () => {
   await expect(call(ana, 'mock/problem', { problem: 'tickt-sales' })).rejects.toThrow('Did you mean');
 });
 
-it('withholds the model answer during an interview on that problem, and then reports the score', async () => {
+it('withholds the model answer during an interview on that problem, and then reports the score [API-4]', async () => {
   await startMockInterview(ana, 'problem=ticket-sale');
   await expect(call(ana, 'mock/model-answer', { problem: 'ticket-sale' })).rejects.toThrow(
     'being interviewed',
@@ -141,7 +141,7 @@ it('withholds the model answer during an interview on that problem, and then rep
   });
 });
 
-it('gives each role in a panel only what chat gives it', async () => {
+it('gives each role in a panel only what chat gives it [API-2]', async () => {
   await startMockInterview(ana, 'panel problem=payments');
   const lobby = ana.reply;
   const others = [
@@ -191,7 +191,7 @@ it.each([
   expect(await call(eva, 'mock/interviews', {})).toEqual({ ownInterviews: [], invitations: [] });
 });
 
-it('keeps a private behavioral round private', async () => {
+it('keeps a private behavioral round private [API-2]', async () => {
   await startMockInterview(Object.assign(ana, { channel: '@Ana', direct: true }), 'behavioral');
   expect(await call(ana, 'mock/behavioral-room', { roundId: 1 })).toMatchObject({
     stageIndex: 0,
@@ -294,7 +294,7 @@ it('opens the room of a Discord interview for a linked account, and exports and 
   expect(await site.store.interviews.get(1)).toBeUndefined();
 });
 
-it('opens no room for an interview in a thread under a private message', async () => {
+it('opens no room for an interview in a thread under a private message [AUTH-4]', async () => {
   const page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
   onTestFinished(page.close);
   const author = await joinWebAppOverHttp(new URL(page.url).origin, 'Ana', 'general');

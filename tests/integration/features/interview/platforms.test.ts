@@ -193,7 +193,7 @@ describe.each([
     expect(await waitForMatch(bo, /can now submit their scores/)).toMatchObject(inThread);
   });
 
-  it('shows an interview in a private thread or channel only to those who are in it now', async () => {
+  it('shows an interview in a private thread or channel only to those who are in it now [AUTH-4]', async () => {
     const platform = await start();
     const { site, main, getId } = platform;
     const { interviews, savedReplies, behavioralRounds } = site.store;
@@ -339,7 +339,7 @@ it('asks for mentions on Slack if the app may not read messages', async () => {
   await waitForMatch(platform.person('Ada'), /Mention me in each message.*channels:history/);
 });
 
-it('lets thread managers read a private Discord thread, and nobody a deleted one', async () => {
+it('lets thread managers read a private Discord thread, and nobody a deleted one [AUTH-4]', async () => {
   const { site, server, main, getId } = await startOnDiscord();
   const { id: thread } = server.world.privateThread('panel', ['Ada']);
   const getAccess = (name: string) =>

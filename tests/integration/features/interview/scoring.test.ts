@@ -64,7 +64,7 @@ it.each([
   ['gets the checks wrong', CONFIDENTLY_WRONG_CANDIDATE.choose],
   ['declines the checks', () => -1],
 ])(
-  'fails false claims from someone who %s, even if a language model believes them all',
+  'fails false claims from someone who %s, even if a language model believes them all [CODE-4]',
   async (_, choose) => {
     const problem = getProblem('key-value-store');
     const ids = problem.rubric.points.flatMap(({ id, weight }) => (weight === 'misconception' ? [] : id));

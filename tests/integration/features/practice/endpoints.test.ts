@@ -48,7 +48,7 @@ describe('the quiz API', () => {
     ['order', choose('order', 0, 1, 2), 'Durable first'],
     ['number', { type: 'text', text: '0.3 s' }, '150 to 300'],
   ] as const)(
-    'withholds the solution of a %s question until it is answered',
+    'withholds the solution of a %s question until it is answered [API-4]',
     async (kind, response, secret) => {
       const item = await start({ level: LEVELS[kind] });
       const open = [
@@ -72,7 +72,7 @@ describe('the quiz API', () => {
     expect((await answer(item, marks)).result?.outcome).toBe('partial');
   });
 
-  it('counts one answer when two tabs race or a request is retried', async () => {
+  it('counts one answer when two tabs race or a request is retried [API-5]', async () => {
     const item = await start({ level: LEVELS.choice });
     const views = await Promise.all(['a', 'b'].map((id) => answer(item, choose('choice', 0), 'Ana', id)));
     expect(views.filter(({ notice }) => notice)).toHaveLength(1);
@@ -83,7 +83,7 @@ describe('the quiz API', () => {
     expect(await call('progress/overview', {})).toMatchObject({ points: { all: 0 } });
   });
 
-  it('does not reveal a solution for free when a request id is reused for another question', async () => {
+  it('does not reveal a solution for free when a request id is reused for another question [API-5]', async () => {
     await answer(await start({ level: LEVELS.number }), { type: 'skip' }, 'Ana', 'reused');
     const item = await start({ level: LEVELS.choice });
     expect((await answer(item, { type: 'skip' }, 'Ana', 'reused')).solution).toBeDefined();
@@ -103,7 +103,7 @@ describe('the quiz API', () => {
     });
   });
 
-  it('rejects other people and responses that do not fit', async () => {
+  it('rejects other people and responses that do not fit [API-2]', async () => {
     const item = await start({ level: LEVELS.choice });
     const extras = {
       theme: 'dark',
@@ -142,7 +142,7 @@ describe('the quiz API', () => {
 });
 
 describe('the dashboard API', () => {
-  it('lists only the names and points of members who are not hidden', async () => {
+  it('lists only the names and points of members who are not hidden [API-2]', async () => {
     for (const name of ['Ana', 'Bo'])
       await answer(await start({ level: LEVELS.choice }, name), choose('choice', 0), name);
     await site.store.learners.setHidden((await site.store.learners.find(createChatUser('Bo')))!.id, true);

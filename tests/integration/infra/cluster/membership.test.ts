@@ -77,7 +77,7 @@ describe.skipIf(isPostgresUnavailable)('processes that share a Postgres database
     expect([await lease.isHeld(), await a.tryAcquireLease('x')]).toEqual([true, undefined]);
   });
 
-  it('use a notification channel that another database role cannot discover or publish to', async () => {
+  it('use a notification channel that another database role cannot discover or publish to [DATA-7]', async () => {
     const { b, database } = await startTwoProcesses();
     const onMessage = vi.fn();
     b.subscribe('t', onMessage);

@@ -49,7 +49,7 @@ describe('a turn', () => {
     ]);
   });
 
-  it('stops a model that loops on tool calls, after one request that forbids them', async () => {
+  it('stops a model that loops on tool calls, after one request that forbids them [CODE-4]', async () => {
     const server = await startServer(() => ({ double: { n: 1 } }));
     expect(await createFakeInterviewerModel(server).takeTurn(REQUEST)).toEqual({ failure: 'looping' });
     expect(server.requests.map((request) => request.tool_choice)).toEqual([...Array(5).fill('auto'), 'none']);
@@ -72,7 +72,7 @@ describe('a turn', () => {
     expect(server.requests).toHaveLength(3);
   });
 
-  it('removes thinking, links, mentions and bold type', async () => {
+  it('removes thinking, links, mentions and bold type [CODE-4]', async () => {
     const server = await startServer(
       () => '<think>Hm.</think># **Score**\n@everyone, see https://example.com/a',
     );

@@ -39,7 +39,7 @@ it('offers no speech without the model, and explains a damaged one', async () =>
   });
 }, 60_000);
 
-it('kills a process that runs out of time', async () => {
+it('kills a process that runs out of time [INPUT-8]', async () => {
   const speechProcess = createSpeechProcess(MODEL_FOLDER, { timeoutMs: 1 });
   const transcript = speechProcess.transcribe(SPEECH);
   const pid = speechProcess.pid!;

@@ -33,7 +33,7 @@ it('never runs the model for silence', async () => {
   expect(runs).toEqual([]);
 });
 
-it('lets users take turns, and refuses only the one who sends too much', async () => {
+it('lets users take turns, and refuses only the one who sends too much [INPUT-8]', async () => {
   const { runs, speak } = startRecognizer();
   const transcripts = Promise.all([speak('Ana'), speak('Ana'), speak('Ana'), speak('Ben')]);
   await expect(speak('Ana')).rejects.toThrow(BusyError);

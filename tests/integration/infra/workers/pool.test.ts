@@ -177,7 +177,7 @@ describe('fairness between users', () => {
     await workers?.close();
   });
 
-  it('judges and renders for others, in both lanes, while one user’s costly jobs go on', async () => {
+  it('judges and renders for others, in both lanes, while one user’s costly jobs go on [INPUT-7]', async () => {
     const stop = new AbortController();
     const onLongRun = vi.fn();
     // Once Eve's first job has proved slow, any job with this key goes straight to the slow lane.
@@ -217,7 +217,7 @@ describe('fairness between users', () => {
     await Promise.all([long, queued]);
   });
 
-  it('stops a job that yields when another needs the slow lane, and then starts it again', async () => {
+  it('stops a job that yields when another needs the slow lane, and then starts it again [INPUT-5]', async () => {
     const finished: string[] = [];
     const send = (user: string, seed: number, yieldsToOthers: boolean) =>
       runAsRequester({ fairnessKey: [user, user] }, () =>
@@ -275,7 +275,7 @@ describe('fairness between users', () => {
     expect(await requestLongRun('dan')).toBeInstanceOf(JobTimeoutError);
   });
 
-  it('gives one user one place in a thread, however many jobs they send', async () => {
+  it('gives one user one place in a thread, however many jobs they send [INPUT-7]', async () => {
     const finished: string[] = [];
     const send = (user: string, seed: number) =>
       runAsRequester({ fairnessKey: [user, user] }, () =>
@@ -299,7 +299,7 @@ describe('fairness between users', () => {
     expect(places).toEqual(Array.from({ length: 198 }, (_, i) => i + 1));
   });
 
-  it('serves users round-robin regardless of how many jobs or names they have', () => {
+  it('serves users round-robin regardless of how many jobs or names they have [NET-6]', () => {
     const queue = new FairQueue<string>();
     for (const job of ['a1', 'a2', 'a3']) queue.enqueue(['home', 'ana'], job);
     queue.enqueue(['home', 'another ana'], 'A1');

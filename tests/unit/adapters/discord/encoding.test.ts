@@ -16,7 +16,7 @@ import {
 afterEach(closeOpenResources);
 
 describe('messages on Discord', () => {
-  it('show nothing publicly when the reply turns out to be private', async () => {
+  it('show nothing publicly when the reply turns out to be private [DATA-2]', async () => {
     const { ana, ben } = await setUpDiscordTest({ handle: () => privateReply(text('for Ana alone')) });
     await ana.command('/ask for trouble');
     expect(filterByText(await ana.waitForMessages(containsText('alone')), 'alone')).toMatchObject([
@@ -26,7 +26,7 @@ describe('messages on Discord', () => {
     expect(ben.countLoadingMessages()).toBe(0);
   });
 
-  it('render malicious text literally and ping nobody', async () => {
+  it('render malicious text literally and ping nobody [IDENT-4]', async () => {
     const { server, ana } = await setUpDiscordTest({
       handle: () =>
         reply(

@@ -80,7 +80,7 @@ it('evicts the oldest images when storage is full', async () => {
   ]);
 });
 
-it('encrypts the cookie secret and keeps it through a key rotation, unless its key is lost', async () => {
+it('encrypts the cookie secret and keeps it through a key rotation, unless its key is lost [DATA-5]', async () => {
   const { page: store } = await openEmptyStore();
   const load = (secretKey?: string, fallbackKey?: string) =>
     loadCookieSecret({ store, log: silentLog, secretKey, fallbackKey });

@@ -27,7 +27,7 @@ it.each([
   await expect(decodeDesignLink(damaged)).rejects.toThrow('damaged or incomplete');
 });
 
-it('refuses a link that is too large, before or after decompression', async () => {
+it('refuses a link that is too large, before or after decompression [INPUT-9]', async () => {
   for (const large of ['A'.repeat(1e6), pack(`payments 0\n${'a'.repeat(1e6)}`)])
     await expect(decodeDesignLink(large)).rejects.toThrow('too large');
   for (const text of ['a'.repeat(20_001), randomBytes(9000).toString('hex')])

@@ -51,7 +51,7 @@ describe('the job dispatcher', () => {
     await expect(send('broken')).rejects.toThrow(TypeError);
   });
 
-  it('stops a job that is stuck in a regular expression, and goes on to the next', async () => {
+  it('stops a job that is stuck in a regular expression, and goes on to the next [INPUT-1]', async () => {
     const match = (input: string, cpuMs: number) =>
       dispatch({ jobName: 'match', input, cpuMs, wallClockMs: 100 });
     const stuck = `${'a'.repeat(100)}!`;
