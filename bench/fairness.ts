@@ -1,4 +1,4 @@
-/** Times ordinary verdicts on a real server, alone and while another member keeps sending costly input. */
+/** Times ordinary verdicts on a real server, alone and while other members keep sending costly input. */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -140,6 +140,18 @@ async function timeBesideAttack(url: string, inputs: readonly CostlyInput[]): Pr
   return times;
 }
 
+const describeTimesAlone = (aloneMs: readonly number[]): BenchmarkResult[] =>
+  ORDINARY_DESIGNS.map(({ problem }, i) => ({
+    name: `${problem} alone`,
+    value: Number(aloneMs[i]),
+    unit: 'ms',
+  }));
+
+const describeSlowdowns = (rival: string, besideMs: readonly number[], aloneMs: readonly number[]) =>
+  ORDINARY_DESIGNS.map(({ problem }, i) =>
+    expectAtMost(`${problem} beside ${rival}`, Number(besideMs[i]) / Number(aloneMs[i]), 'x', MAX_SLOWDOWN),
+  );
+
 /** The ratios mean something only on a quiet machine with at least two cores. */
 export async function benchmarkFairness(): Promise<BenchmarkResult[]> {
   const server = await BenchmarkBotProcess.start();
@@ -147,23 +159,10 @@ export async function benchmarkFairness(): Promise<BenchmarkResult[]> {
     // The first round starts the threads and warms them up.
     await timeOrdinaryVerdicts(server.url);
     const aloneMs = await timeOrdinaryVerdicts(server.url);
-    const rows: BenchmarkResult[] = ORDINARY_DESIGNS.map(({ problem }, i) => ({
-      name: `${problem} alone`,
-      value: Number(aloneMs[i]),
-      unit: 'ms',
-    }));
+    const rows = describeTimesAlone(aloneMs);
     for (const [name, inputs] of Object.entries(ATTACKS)) {
       process.stderr.write(`  ${name} …\n`);
-      const besideMs = await timeBesideAttack(server.url, inputs);
-      for (const [i, { problem }] of ORDINARY_DESIGNS.entries())
-        rows.push(
-          expectAtMost(
-            `${problem} beside ${name}`,
-            Number(besideMs[i]) / Number(aloneMs[i]),
-            'x',
-            MAX_SLOWDOWN,
-          ),
-        );
+      rows.push(...describeSlowdowns(name, await timeBesideAttack(server.url, inputs), aloneMs));
     }
     // The searches above were interrupted, so this one runs to its end, in threads that have done all that work.
     const isExhausted = await exhaustRaceSearch(server);
@@ -173,6 +172,50 @@ export async function benchmarkFairness(): Promise<BenchmarkResult[]> {
       expectAtMost('peak RSS', server.readPeakResidentMemoryMb(), 'MB', MEMORY_LIMIT_MB),
     ];
   } finally {
+    server.stop();
+  }
+}
+
+const ACCOUNT_COUNT = 5;
+
+/**
+ * Times ordinary verdicts while five accounts keep submitting exhausting designs: at once, when the server knows nothing
+ * about those accounts, and again when each has had a verdict. It needs a quiet machine too.
+ */
+export async function benchmarkFairnessAmongAccounts(): Promise<BenchmarkResult[]> {
+  const server = await BenchmarkBotProcess.start();
+  const stop = new AbortController();
+  try {
+    await timeOrdinaryVerdicts(server.url);
+    const aloneMs = await timeOrdinaryVerdicts(server.url);
+    const calls = await Promise.all(range(ACCOUNT_COUNT).map(() => joinAsNewMember(server.url, stop.signal)));
+    const submit = async (call: Call) => {
+      const response = await call('design/submit', toUniqueInput('checkout', EXHAUSTING_DESIGN));
+      if (!/too many orders|ran out of time/.test(response))
+        throw new Error(`The design was not searched: ${response}`);
+    };
+    const startMs = performance.now();
+    const firstVerdicts = calls.map(submit);
+    const loops = calls.map(async (call, i): Promise<never> => {
+      await firstVerdicts[i];
+      for (;;) await submit(call);
+    });
+    const measure = async (): Promise<BenchmarkResult[]> => {
+      const besideNewMs = await timeOrdinaryVerdicts(server.url);
+      await Promise.all(firstVerdicts);
+      const seconds = (performance.now() - startMs) / 1000;
+      const besideKnownMs = await timeOrdinaryVerdicts(server.url);
+      return [
+        ...describeTimesAlone(aloneMs),
+        ...describeSlowdowns(`${ACCOUNT_COUNT} new accounts`, besideNewMs, aloneMs),
+        ...describeSlowdowns(`${ACCOUNT_COUNT} known accounts`, besideKnownMs, aloneMs),
+        { name: 'until each of those accounts had a verdict', value: seconds, unit: 's' },
+        expectAtMost('peak RSS', server.readPeakResidentMemoryMb(), 'MB', MEMORY_LIMIT_MB),
+      ];
+    };
+    return await Promise.race([measure(), ...loops]);
+  } finally {
+    stop.abort();
     server.stop();
   }
 }

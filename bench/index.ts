@@ -19,6 +19,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
     ...(await (await import('./par.ts')).benchmarkBreakItVariants()),
   ],
   fairness: async () => (await import('./fairness.ts')).benchmarkFairness(),
+  'fairness-accounts': async () => (await import('./fairness.ts')).benchmarkFairnessAmongAccounts(),
   hostile: async () => (await import('./hostile.ts')).benchmarkHostileSubmissions(),
   history: async () => [
     ...(await (await import('./history.ts')).benchmarkHistoryChecker()),

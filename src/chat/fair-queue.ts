@@ -21,18 +21,15 @@ export class FairQueue<T> {
     return [groupSize, users?.get(userKey)?.length ?? 0];
   }
 
-  /** Returns the keys of the users who have an item queued. */
-  listUsers(): string[] {
-    return [...this.#groups.values()].flatMap((users) => [...users.keys()]);
-  }
-
-  /** Removes and returns the next item. Users for whom `isBusy` is true are passed over, but keep their place. */
-  dequeue(isBusy?: (userKey: string) => boolean): T | undefined {
+  /** Removes and returns the next eligible item. Users who have none are passed over, but keep their place. */
+  dequeue(isEligible: (item: T) => boolean = () => true): T | undefined {
     for (const [groupKey, users] of this.#groups)
-      for (const [userKey, [item, ...rest]] of users) {
-        if (isBusy?.(userKey)) continue;
+      for (const [userKey, items] of users) {
+        const index = items.findIndex(isEligible);
+        if (index === -1) continue;
+        const [item] = items.splice(index, 1);
         users.delete(userKey);
-        if (rest.length > 0) users.set(userKey, rest);
+        if (items.length > 0) users.set(userKey, items);
         this.#groups.delete(groupKey);
         if (users.size > 0) this.#groups.set(groupKey, users);
         this.size--;

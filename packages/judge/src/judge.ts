@@ -52,7 +52,7 @@ import { createUnjudgedVerdict, type TestFailure, type TestName, type Verdict } 
 
 export interface JudgeOptions {
   /** Called often. Once it returns true, the verdict is `not-judged`. */
-  readonly shouldStop?: () => boolean;
+  readonly shouldStop?: (searchBytes?: number) => boolean;
   /** Replaces the catalog's figures, to see whether a verdict depends on them. */
   readonly catalog?: Catalog;
 }

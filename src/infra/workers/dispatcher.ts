@@ -27,7 +27,7 @@ export function createWorkerJobDispatcher(
     handlersByName.set(handler.jobName, handler);
   }
 
-  async function respond(request: JobAttempt, isExhausted: () => boolean): Promise<JobResponse> {
+  async function respond(request: JobAttempt, isExhausted: JobBudget['isExhausted']): Promise<JobResponse> {
     const handler = handlersByName.get(request.jobName);
     if (!handler) throw new Error(`Job "${request.jobName}" has no handler in the worker thread.`);
     try {
@@ -47,8 +47,10 @@ export function createWorkerJobDispatcher(
   return async (attempt) => {
     const stopwatch = new CpuStopwatch();
     let isInterrupted = false;
-    const response = await respond(attempt, () => {
-      if (stopwatch.hasExceeded(attempt.cpuMs, attempt.wallClockMs)) return true;
+    let isTooLarge = false;
+    const response = await respond(attempt, (searchBytes = 0) => {
+      isTooLarge ||= searchBytes > (attempt.maxSearchBytes ?? Number.POSITIVE_INFINITY);
+      if (isTooLarge || stopwatch.hasExceeded(attempt.cpuMs, attempt.wallClockMs)) return true;
       isInterrupted ||= stopwatch.hasExceeded(Atomics.load(attempt.allowanceMs, 0));
       return isInterrupted;
     });
@@ -59,7 +61,7 @@ export function createWorkerJobDispatcher(
 
 function createBudget(
   { cpuMs, wallClockMs, readingMs = cpuMs }: JobAttempt,
-  isExhausted: () => boolean,
+  isExhausted: JobBudget['isExhausted'],
 ): JobBudget {
   return {
     cpuMs,

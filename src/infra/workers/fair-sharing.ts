@@ -7,8 +7,6 @@ import { BusyError } from '../../chat/user-error.ts';
 /** Proof that work was admitted. It says whose turn the work uses, and its signal aborts when the work is no longer wanted. */
 export type AdmissionTicket = Required<Pick<Requester, 'fairnessKey' | 'signal'>>;
 
-export type WaitingTasks = Pick<FairQueue<unknown>, 'size' | 'countWaiting'>;
-
 interface JobAdmissionLimits {
   readonly maxConcurrent: number;
   /** This applies where anyone can create a new identity. */
@@ -47,42 +45,23 @@ export function createAdmissionGate(limits: JobAdmissionLimits) {
 
 /**
  * Creates a function that runs at most `size` tasks at once. Users take turns, and a task whose ticket was aborted while it
- * waited rejects with the signal's reason. `beforeWait` is called if a task has to wait, and can throw to refuse it.
+ * waited rejects with the signal's reason.
  *
  * @param queueName The label under which the running and waiting tasks are counted in the metrics.
- * @param maxPerUser How many of the places one user may hold. Background work may hold them all.
  */
-export function createFairSemaphore(
-  size: number,
-  queueName: (typeof MONITORED_QUEUES)[number],
-  maxPerUser = size,
-) {
+export function createFairSemaphore(size: number, queueName: (typeof MONITORED_QUEUES)[number]) {
   const waiting = new FairQueue<() => void>();
-  const runningUsers: string[] = [];
-  const isBusy = (user: string) =>
-    user !== '' && runningUsers.filter((other) => other === user).length >= maxPerUser;
-  async function runInTurn<T>(
-    { fairnessKey, signal }: AdmissionTicket,
-    work: () => Promise<T>,
-    beforeWait?: (waiting: WaitingTasks) => void,
-  ): Promise<T> {
-    const [, user] = fairnessKey;
-    if (runningUsers.length < size && !isBusy(user)) runningUsers.push(user);
-    else {
-      beforeWait?.(waiting);
-      await new Promise<void>((resolve) =>
-        waiting.enqueue(fairnessKey, () => {
-          runningUsers.push(user);
-          resolve();
-        }),
-      );
-    }
+  let runningCount = 0;
+  async function runInTurn<T>({ fairnessKey, signal }: AdmissionTicket, work: () => Promise<T>): Promise<T> {
+    if (runningCount < size) runningCount++;
+    else await new Promise<void>((resolve) => waiting.enqueue(fairnessKey, resolve));
     try {
       signal.throwIfAborted();
       return await work();
     } finally {
-      runningUsers.splice(runningUsers.indexOf(user), 1);
-      waiting.dequeue(isBusy)?.();
+      const startNext = waiting.dequeue();
+      if (startNext) startNext();
+      else runningCount--;
     }
   }
   return <T>(...args: Parameters<typeof runInTurn<T>>) => trackQueueDepth(queueName, runInTurn(...args));

@@ -36,8 +36,8 @@ export interface WorkerJobDescriptor<Input, Output> {
    */
   readonly skipsCache?: boolean;
   /**
-   * True if a whole group may ask for this job at once. Such jobs wait in a queue of their own, in which users are told
-   * their place, so that they neither fill the lanes nor hold up other jobs there.
+   * True for a verdict, which a whole group may ask for at once. Many such jobs may wait, and users are told their
+   * place. They take only one place in the fast lane, so that other jobs get past them.
    */
   readonly comesInBursts?: boolean;
   /**
@@ -74,8 +74,10 @@ export interface JobBudget {
   /**
    * Whether either limit has passed, or the job has to give way to another user's, in which case the pool discards its
    * result and runs it again. It is cheap enough to call at every step.
+   *
+   * @param searchBytes The memory that a race search holds. Too much for this thread exhausts the budget too.
    */
-  readonly isExhausted: () => boolean;
+  readonly isExhausted: (searchBytes?: number) => boolean;
   /**
    * Returns the result of `read`, which parses or searches untrusted text. It is stopped wherever it is when its time
    * runs out, even inside a regular expression. It may be restarted, so it must have no side effects.

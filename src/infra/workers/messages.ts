@@ -1,16 +1,12 @@
 /** The messages that the main thread and a worker thread exchange. */
 import type { JobProgressAtTimeout } from './errors.ts';
 
-/** The budget starts when the worker picks the job up, so time spent in the queue is free. */
-export interface JobRequest {
+/** One try at a job. The budget starts when the worker picks the job up, so time spent in the queue is free. */
+export interface JobAttempt {
   readonly jobName: string;
   readonly input: unknown;
   readonly cpuMs: number;
   readonly wallClockMs: number;
-}
-
-/** One try at a job. */
-export interface JobAttempt extends JobRequest {
   /**
    * Its one element is the CPU time after which the attempt is interrupted. It is in shared memory, because the main
    * thread changes it as other jobs come and go, and a thread that is computing reads no messages.
@@ -18,6 +14,8 @@ export interface JobAttempt extends JobRequest {
   readonly allowanceMs: Int32Array;
   /** The CPU time for reading one text, if that is less than the whole budget. */
   readonly readingMs?: number;
+  /** The attempt times out if it reports a search that holds more than this. */
+  readonly maxSearchBytes?: number;
 }
 
 export interface JobAttemptResult {

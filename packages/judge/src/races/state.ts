@@ -97,7 +97,7 @@ export class SearchLimitError extends Error {
  */
 const MAX_SEARCH_BYTES = 140e6;
 
-export function createSearchBudget(shouldStop?: () => boolean): SearchBudget {
+export function createSearchBudget(shouldStop?: (searchBytes?: number) => boolean): SearchBudget {
   let spentBytes = 0;
   let calls = 0;
   return {
@@ -108,7 +108,7 @@ export function createSearchBudget(shouldStop?: () => boolean): SearchBudget {
         throw new SearchLimitError(
           'The design can run in too many orders to try them all. Those that were tried broke no rule. Fewer steps, queues or timers would make the search smaller.',
         );
-      if (calls++ % 256 === 0 && shouldStop?.())
+      if (calls++ % 256 === 0 && shouldStop?.(spentBytes))
         throw new SearchLimitError('The judge ran out of time before it had tried every order of events.');
     },
   };
