@@ -51,7 +51,7 @@ import { createSearchBudget, SearchLimitError } from './races/state.ts';
 import { createUnjudgedVerdict, type TestFailure, type TestName, type Verdict } from './verdict.ts';
 
 export interface JudgeOptions {
-  /** Called often. Once it returns true, the verdict is `not-judged`. */
+  /** Called often, by a search with the bytes that it holds. Once it returns true, the verdict is `not-judged`. */
   readonly shouldStop?: (searchBytes?: number) => boolean;
   /** Replaces the catalog's figures, to see whether a verdict depends on them. */
   readonly catalog?: Catalog;

@@ -72,8 +72,8 @@ interface Job extends JobSubmission {
   readonly allowanceMs: Int32Array;
   lane: LaneName;
   isRunning: boolean;
-  /** What its own attempts have shown. */
-  provenRank: number;
+  /** The best rank that it can still have. */
+  baseRank: number;
   /** This also reflects the user's other jobs. */
   rank: number;
   /** How often it was interrupted or overtaken while it was its lane's oldest. */
@@ -119,7 +119,7 @@ export class JobScheduler {
         allowanceMs: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
         lane: isInteractive ? 'interactive' : isSlow ? 'slow' : 'fast',
         isRunning: false,
-        provenRank: isSlow ? RANK.medium : RANK.quick,
+        baseRank: isSlow ? RANK.medium : RANK.quick,
         rank: RANK.quick,
         passCount: 0,
         resolve,
@@ -200,13 +200,13 @@ export class JobScheduler {
   #updateRanks(): void {
     const now = this.#options.now();
     const rankByUser = new Map<string, number>();
-    for (const { user, provenRank } of this.#jobs) {
-      const rank = (this.#demotedUntil.peek(user) ?? 0) > now ? RANK.long : provenRank;
+    for (const { user, baseRank } of this.#jobs) {
+      const rank = (this.#demotedUntil.peek(user) ?? 0) > now ? RANK.long : baseRank;
       if (user !== '') rankByUser.set(user, Math.max(rank, rankByUser.get(user) ?? rank));
     }
     for (const job of this.#jobs)
       if (job.descriptor.yieldsToOthers) job.rank = RANK.yielding;
-      else if (job.lane !== 'interactive') job.rank = rankByUser.get(job.user) ?? job.provenRank;
+      else if (job.lane !== 'interactive') job.rank = rankByUser.get(job.user) ?? job.baseRank;
   }
 
   /** Returns the best rank among the jobs that a job in this lane would delay, or infinity if there are none. */
@@ -297,7 +297,7 @@ export class JobScheduler {
   #settleAttempt(job: Job, { response, spentCpuMs }: JobAttemptResult): void {
     const lane = this.#lanes[job.lane];
     if (spentCpuMs >= MEDIUM_MS) {
-      job.provenRank = RANK.long;
+      job.baseRank = RANK.long;
       this.#demotedUntil.set(job.user, this.#options.now() + DEMOTION_MS);
     }
     const hasOutlastedTurn = response
@@ -319,7 +319,8 @@ export class JobScheduler {
   #moveToSlowLane(job: Job): void {
     if (job.workloadKey !== undefined) this.#slowWorkloads.set(job.workloadKey, true);
     job.lane = 'slow';
-    job.provenRank = Math.max(job.provenRank, RANK.medium);
+    // It keeps its user's rank, or it would interrupt other long jobs once that demotion had expired.
+    job.baseRank = Math.max(job.baseRank, job.rank, RANK.medium);
     job.passCount = 0;
     // A burst's limits cover both lanes, so such a job already has its place.
     if (!job.descriptor.comesInBursts) this.#assertRoomToWait(job);

@@ -12,6 +12,7 @@ class OutOfBudgetError extends Error {}
 
 const squareRootJob: WorkerJobDescriptor<number, number> = { name: 'square-root' };
 const endlessJob: WorkerJobDescriptor<void, void> = { name: 'endless' };
+const searchJob: WorkerJobDescriptor<number, boolean[]> = { name: 'search' };
 const brokenJob: WorkerJobDescriptor<void, void> = { name: 'broken' };
 const matchJob: WorkerJobDescriptor<string, boolean> = { name: 'match' };
 
@@ -27,6 +28,7 @@ const runAttempt = createWorkerJobDispatcher(
     defineJobHandler(endlessJob, (_, budget) => {
       for (;;) if (budget.isExhausted()) throw new OutOfBudgetError();
     }),
+    defineJobHandler(searchJob, (bytes, { isExhausted }) => [isExhausted(bytes), isExhausted()]),
     defineJobHandler(brokenJob, () => {
       throw new TypeError('a bug');
     }),
@@ -71,6 +73,13 @@ describe('the job dispatcher', () => {
     expect(
       await dispatch({ jobName: 'endless', input: undefined, cpuMs: 1e9, wallClockMs: 1e9 }, 1),
     ).toBeUndefined();
+  });
+
+  it('exhausts the budget for good once a search is too large for its thread', async () => {
+    const search = (input: number) =>
+      dispatch({ jobName: 'search', input, cpuMs: 1e9, wallClockMs: 1e9, maxSearchBytes: 100 });
+    expect(await search(100)).toMatchObject({ output: [false, false] });
+    expect(await search(101)).toMatchObject({ output: [true, true] });
   });
 
   it('does not blame a text for a shortened reading time', async () => {

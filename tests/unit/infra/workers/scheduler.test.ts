@@ -17,13 +17,18 @@ interface RunningAttempt extends JobAttempt {
 function createPool({ isMemoryScarce = false } = {}) {
   let now = 0;
   const fast: RunningAttempt[] = [];
-  const threads: Record<LaneName, RunningAttempt[]> = { fast, slow: isMemoryScarce ? fast : [], interactive: [] };
+  const threads: Record<LaneName, RunningAttempt[]> = {
+    fast,
+    slow: isMemoryScarce ? fast : [],
+    interactive: [],
+  };
   const scheduler = new JobScheduler({
     maxQueuedJobs: 400,
     slowJobBudgetMs: 10_000,
     isMemoryScarce,
     now: () => now,
-    execute: (lane, attempt) => new Promise((resolve) => threads[lane].push({ ...attempt, spentCpuMs: 0, resolve })),
+    execute: (lane, attempt) =>
+      new Promise((resolve) => threads[lane].push({ ...attempt, spentCpuMs: 0, resolve })),
   });
 
   async function advance(ms: number) {
@@ -33,7 +38,8 @@ function createPool({ isMemoryScarce = false } = {}) {
         if (!thread[0]) continue;
         thread[0].spentCpuMs += STEP_MS;
         const { spentCpuMs, input, cpuMs, allowanceMs } = thread[0];
-        const end = (response?: JobAttemptResult['response']) => thread.shift()!.resolve({ response, spentCpuMs });
+        const end = (response?: JobAttemptResult['response']) =>
+          thread.shift()!.resolve({ response, spentCpuMs });
         if (spentCpuMs >= Number(input)) end({ status: 'completed', output: null });
         else if (spentCpuMs >= cpuMs) end({ status: 'timed-out' });
         else if (spentCpuMs >= allowanceMs[0]!) end();
@@ -115,14 +121,17 @@ it('gives a known account’s next job no turn ahead of others, until a minute h
   expect(await time('ana', 300)).toBe(700);
 });
 
-it.each([false, true])('interrupts a long job, but lets it finish (scarce memory: %s)', async (isMemoryScarce) => {
-  const { advance, send, time } = createPool({ isMemoryScarce });
-  const long = send('eve', 9000);
-  await advance(4000);
-  expect(await time('ana', 1000, {})).toBeLessThanOrEqual(1600);
-  for (const _ of range(12)) await time('ana', 1000, {});
-  expect(long.outcome).toBe('completed');
-});
+it.each([false, true])(
+  'interrupts a long job, but lets it finish (scarce memory: %s)',
+  async (isMemoryScarce) => {
+    const { advance, send, time } = createPool({ isMemoryScarce });
+    const long = send('eve', 9000);
+    await advance(4000);
+    expect(await time('ana', 1000, {})).toBeLessThanOrEqual(1600);
+    for (const _ of range(12)) await time('ana', 1000, {});
+    expect(long.outcome).toBe('completed');
+  },
+);
 
 it('finishes an old job although newer slow ones keep coming', async () => {
   const { advance, send } = createPool();
