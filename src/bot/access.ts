@@ -2,8 +2,8 @@
  * Building blocks for authorization policies. The user's permissions and channel arrive with each event and
  * are never stored.
  */
+
 import type { Outbox } from '../chat/adapter.ts';
-import { isAssistantId } from '../chat/assistant-tokens.ts';
 import { isGuest } from '../chat/guest-sessions.ts';
 import type { ChannelRef, Platform } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
@@ -13,6 +13,7 @@ import {
   toPlatformIdentity,
   type WorkspaceIdentity,
 } from '../infra/db/index.ts';
+import { assertSenderCan } from './assistant-policy.ts';
 import { type AuthorizationPolicy, PermissionError, type RequestContext, UserError } from './command.ts';
 
 type AccessContext = Pick<RequestContext, 'user' | 'channelRef'>;
@@ -110,11 +111,8 @@ export const adminsOnlyPolicy: AuthorizationPolicy<unknown, unknown> = {
  *
  * @throws UserError if the request comes from a guest session or from an assistant with a token.
  */
-export function assertFullAccountAccess({ user }: Pick<RequestContext, 'user'>): void {
-  if (isGuest(user))
+export function assertFullAccountAccess(context: AccessContext): void {
+  if (isGuest(context.user))
     throw new UserError('You signed in with a link, so please do this in Discord or Slack instead.');
-  if (isAssistantId(user.id))
-    throw new UserError(
-      'An assistant can’t do this for you. Please use the web app, Discord or Slack instead.',
-    );
+  assertSenderCan('manage-account', context);
 }

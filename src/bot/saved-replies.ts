@@ -20,6 +20,7 @@ import type { SavedReply } from '../infra/db/index.ts';
 import { assertCanReadChannel, isRequestFromChannel } from './access.ts';
 import { bindActionHandlers } from './action-handlers.ts';
 import { defineActions } from './action-id.ts';
+import { assertSenderCan } from './assistant-policy.ts';
 import { type ActionInteraction, type Command, type RequestContext, UserError } from './command.ts';
 import { deserializeBlocks, serializeBlocks } from './reply-serialization.ts';
 import type { BotServices } from './services.ts';
@@ -139,6 +140,7 @@ export const savedReplyCommand: Command<BotServices> = {
       policy: {
         audienceDescription: 'the person who made the request',
         async check(interaction, context) {
+          assertSenderCan('share-in-channel', context);
           const { learner, channelRef } = await requireSavedReply('share', interaction, context);
           if (learner !== context.learner.id) throw new UserError('You can share only your own replies.');
           await assertCanReadChannel(channelRef, context);

@@ -16,6 +16,12 @@ interface PlatformTraits {
   readonly hasMembersOnlyThreads?: true;
   /** True if users can click a command that appears in message text. */
   readonly hasClickableCommands?: true;
+  /** True if a language model reads the replies. It needs whole texts where a person gets a summary, a button or a file. */
+  readonly isReadByModel?: true;
+  /** True if the user is alone there, with no group and no administrator. */
+  readonly isSingleUser?: true;
+  /** True if messages arrive only while the user's client is open, so that one may wait for a long time. */
+  readonly deliversOnlyWhileOpen?: true;
   /** The most characters that a form's text field can hold. */
   readonly maxFieldLength: number;
   /** The most characters in one message, where that is few enough to affect a layout. */
@@ -66,6 +72,9 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
   },
   mcp: {
     name: 'your assistant',
+    isReadByModel: true,
+    isSingleUser: true,
+    deliversOnlyWhileOpen: true,
     maxFieldLength: 100_000,
     hasClickableCommands: true,
     formatCommand: (command) => command,

@@ -354,6 +354,18 @@ describe('deterministic simulation', () => {
   });
 });
 
+// A reader can then see all that an assistant may do in one place. Other code asks that policy about an activity, or
+// `PLATFORM_TRAITS` about presentation. It may still sort a learner's stored accounts by their `userId`.
+it('only the assistant policy asks whether a request comes from an assistant', () => {
+  expect(
+    findCode({
+      in: /^src\/(?!app\/|cli\/)/,
+      except: /^src\/(bot\/assistant-policy|chat\/(index|assistant-tokens))\.ts$/,
+      forbidden: /['"`]mcp[:'"`]|['"^]@?assistant-|isAssistantId\((?!userId\))/,
+    }),
+  ).toEqual([]);
+});
+
 describe('global state', () => {
   // Configuration is validated once at startup and passed down, so a bad value cannot surface hours later. The
   // exceptions set a variable for a library that has no other way to be configured: fonts, the time zone and

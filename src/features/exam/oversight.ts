@@ -3,8 +3,10 @@
  * was taken always may. An exam that was taken where there are none, such as in a Discord direct message, falls
  * to every workspace of which the learner is a member. One workspace can never overrule another.
  */
+
 import { isWorkspaceAdmin } from '../../bot/access.ts';
 import type { ChannelRef } from '../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
 import type { CertificateRecord, ExamAttempt } from './records.ts';
 import type { ExamContext } from './services.ts';
@@ -20,7 +22,7 @@ export const isUnmanagedPlace = ({
   isDirect,
   isBotAbsent,
 }: ChannelRef): boolean =>
-  platform === 'mcp' ||
+  PLATFORM_TRAITS[platform].isSingleUser === true ||
   isBotAbsent === true ||
   (isDirect === true && (platform === 'discord' || workspaceId === channel));
 

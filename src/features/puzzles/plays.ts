@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { NEW_PLAY, type Puzzle, type PuzzleView } from '@quorum/judge/puzzle-play';
 import { JUDGE_VERSION } from '@quorum/judge/verdict';
 import { memoize } from 'es-toolkit';
+import { canSender } from '../../bot/assistant-policy.ts';
 import { UserError } from '../../bot/command.ts';
 import { findPuzzle, listPuzzles } from '../../content/puzzles.ts';
 import type { PuzzleRequest, PuzzleState, PuzzleSummary } from './api.ts';
@@ -121,7 +122,7 @@ export async function actOnPuzzle(
     action.kind === 'edit' ? editPuzzleJob : playPuzzleJob,
     action.kind === 'replay' ? { puzzle, play: NEW_PLAY } : { puzzle, play: row.play, action },
   );
-  const usedAssistant = !row.score && (row.play.usedAssistant || context.channelRef.platform === 'mcp');
+  const usedAssistant = !row.score && (row.play.usedAssistant || !canSender('compete', context));
   const mark = usedAssistant ? { usedAssistant } : {};
   const next: StoredPuzzlePlay = {
     ...row,

@@ -6,6 +6,7 @@
 import { canReadChannel, isRequestFromChannel } from '../../../bot/access.ts';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import type { ActionHandler } from '../../../bot/command.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
@@ -70,10 +71,7 @@ const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<Dai
     const post = await loadPost(interaction, context);
     const postChannel = (await store.schedules.get(post.schedule))?.channelRef;
     if (postChannel && isRequestFromChannel(postChannel, context)) return;
-    if (channelRef.platform === 'mcp')
-      throw new UserError(
-        'This counts toward your group’s leaderboard, so an assistant can’t send it. Use `/daily now` in the channel.',
-      );
+    assertSenderCan('answer-channel-question', context);
     if (postChannel && channelRef.isDirect && (await canReadChannel(postChannel, context))) return;
     throw new UserError(
       'That question was posted in another channel. Use `/daily now` to see today’s question.',

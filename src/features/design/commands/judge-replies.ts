@@ -5,6 +5,7 @@ import { createFollowUpStarter, LOST_LINE_BREAKS_MESSAGE } from '@quorum/judge/n
 import { canAbridge, describeDeepCheck, formatVerdictTitle } from '@quorum/judge/report';
 import type { TestName } from '@quorum/judge/verdict';
 import { capitalize, truncateAtWord } from '@quorum/util';
+import { canSender } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
 import {
   cacheFormText,
@@ -131,10 +132,10 @@ function createHintButtons(target: ResolvedTarget, request: HintRequest = { inde
 /** An assistant translates for itself, so nothing that comes over MCP is sent to the operator's model. */
 export const createDescribeButtons = (
   target: JudgeTarget,
-  { translatorModel, channelRef }: DesignContext,
+  context: DesignContext,
   step?: 'change',
 ): Button[] =>
-  translatorModel && channelRef.platform !== 'mcp'
+  context.translatorModel && canSender('use-language-model', context)
     ? [
         {
           action: translationActions.describe.id({ ...toActionArgs(target), step }),
@@ -256,8 +257,8 @@ async function buildShownVerdictBlocks(
 ): Promise<MessageBlock[]> {
   const verdict = getShownVerdict(submission);
   // An assistant needs every step to explain the verdict, and its arguments can have line breaks.
-  const isAssistant = context.channelRef.platform === 'mcp';
-  const isAbridged = !showsAllSteps && !isAssistant && canAbridge(verdict);
+  const { isReadByModel } = PLATFORM_TRAITS[context.channelRef.platform];
+  const isAbridged = !showsAllSteps && !isReadByModel && canAbridge(verdict);
   return [
     ...(isNoLongerPassing(submission) ? [text(`**${NO_LONGER_PASSES_EXPLANATION}**`)] : []),
     ...(await buildVerdictBlocks(verdict, context, {
@@ -272,7 +273,7 @@ async function buildShownVerdictBlocks(
           }),
         ]
       : []),
-    ...(!isAssistant && verdict.errors[0]?.message === LOST_LINE_BREAKS_MESSAGE
+    ...(!isReadByModel && verdict.errors[0]?.message === LOST_LINE_BREAKS_MESSAGE
       ? [
           text(
             `Press **${EDIT_LABEL}** and paste your design into the form, which keeps line breaks, or upload it as a file.`,
@@ -290,13 +291,13 @@ const buildWholeBriefBlocks = ({ summary: { brief, deepDives } }: ResolvedTarget
 /** A person gets the summary first. An assistant gets everything, because it has to know all that is judged. */
 const buildProblemBlocks = (target: ResolvedTarget, { channelRef }: DesignContext): MessageBlock[] => [
   ...splitCodeBlocks(target.statement),
-  ...(channelRef.platform === 'mcp'
+  ...(PLATFORM_TRAITS[channelRef.platform].isReadByModel
     ? buildWholeBriefBlocks(target)
     : buildBriefSummaryBlocks(target.summary.brief, target.statement)),
 ];
 
 const createDetailsButtons = (target: JudgeTarget, { channelRef }: DesignContext): Button[] =>
-  channelRef.platform === 'mcp'
+  PLATFORM_TRAITS[channelRef.platform].isReadByModel
     ? []
     : [{ action: judgeActions.requirements.id(toActionArgs(target)), label: 'Details' }];
 

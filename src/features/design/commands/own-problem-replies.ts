@@ -176,7 +176,8 @@ export async function buildTemplateReply(templateId: string, context: DesignCont
 /** The reference has tables, which chat can't show, so it is a file. An assistant reads Markdown as it is. */
 export async function buildFormatReply({ channelRef }: DesignContext): Promise<Reply> {
   const reference = await readFile(join(projectRoot, 'docs/reference/problem-format.md'), 'utf8');
-  if (channelRef.platform === 'mcp') return privateReply(code(reference, 'markdown'), buttons(NEW_BUTTON));
+  if (PLATFORM_TRAITS[channelRef.platform].isReadByModel)
+    return privateReply(code(reference, 'markdown'), buttons(NEW_BUTTON));
   const [, example = ''] = reference.split(/^```.*\n/m);
   return privateReply(
     heading('The problem format'),

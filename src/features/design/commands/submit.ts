@@ -23,6 +23,7 @@ import {
   type SelectOption,
   text,
 } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { listJudgedTitles, parseTargetName } from '../../../content/problems/judged-targets.ts';
 import { DRAWING_FILE_EXTENSIONS, looksLikeDrawing } from '../../../drawings/formats.ts';
@@ -168,7 +169,8 @@ export async function replyWithVerdict(
 ): Promise<Reply> {
   // An assistant needs the steps to explain the verdict.
   const offersAttack =
-    context.channelRef.platform !== 'mcp' && (await attackSubmission(submission, [], context)) !== undefined;
+    !PLATFORM_TRAITS[context.channelRef.platform].isReadByModel &&
+    (await attackSubmission(submission, [], context)) !== undefined;
   return buildSubmissionReply(submission, context, {
     notice: [...(reward ? [text(reward)] : []), ...notice],
     offersAttack,

@@ -2,6 +2,7 @@
 
 import { listProblemHints } from '@quorum/judge/hints';
 import type { TestName, Verdict } from '@quorum/judge/verdict';
+import { canSender } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { listJudgedTitles } from '../../../content/problems/judged-targets.ts';
@@ -146,11 +147,12 @@ export async function submitDesign(
 async function findOrigin(
   target: JudgeTarget,
   text: string,
-  { store, learner, channelRef }: JudgeContext,
+  context: JudgeContext,
 ): Promise<DesignSubmission['origin']> {
+  const { store, learner } = context;
   const earlier = await store.designSubmissions.list(learner.id, target);
   const original = earlier.find((one) => one.origin && hashDesign(one.text) === hashDesign(text));
-  return original?.origin ?? (channelRef.platform === 'mcp' ? 'assistant' : undefined);
+  return original?.origin ?? (canSender('compete', context) ? undefined : 'assistant');
 }
 
 async function checkIsAssisted(target: ResolvedTarget, text: string, { store, learner, now }: JudgeContext) {

@@ -35,8 +35,11 @@ export const buildConfirmationButtons = (confirmAction: string, correctAction: s
   );
 
 /** An assistant takes the answers and corrections itself, so it gets no form. */
-export const buildAssistantTranslationBlocks = ({ id, review }: PendingTranslation): MessageBlock[] => [
-  ...buildTranslationBlocks(review, 'mcp'),
+export const buildAssistantTranslationBlocks = (
+  { id, review }: PendingTranslation,
+  platform: Platform,
+): MessageBlock[] => [
+  ...buildTranslationBlocks(review, platform),
   ...(review.kind === 'readback'
     ? [buildConfirmationButtons(translationActions.confirm.id({ id }), translationActions.amend.id({ id }))]
     : []),

@@ -3,6 +3,7 @@
 import { requireDefined } from '@quorum/util';
 import { assertFullAccountAccess } from '../../../bot/access.ts';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import {
   type AuthorizationPolicy,
   allowAll,
@@ -11,7 +12,6 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
-import { isAssistantId } from '../../../chat/assistant-tokens.ts';
 import { buttons, footnote, formatTimeTag, type Reply, reply, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
 import type { IssuedCertificate } from '../api.ts';
@@ -64,9 +64,7 @@ export async function findCertificateInForce(context: ExamContext): Promise<Issu
  */
 export async function issueCertificate(typedName: string, context: ExamContext): Promise<IssuedCertificate> {
   const { store, learner, now } = context;
-  // The name becomes public, and it can be changed only a few times.
-  if (isAssistantId(context.user.id))
-    throw new UserError('Please enter the name for your certificate in the web app, Discord or Slack.');
+  assertSenderCan('issue-certificate', context);
   const name = parseHolderName(typedName);
   const existing = await findCertificateInForce(context);
   if (existing) return existing;

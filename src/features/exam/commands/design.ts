@@ -2,6 +2,7 @@
 
 import { extractDesign, MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { allowAll, getFormFieldValue } from '../../../bot/command.ts';
 import { cacheFormText, getFormDraft, refreshFormDraft, saveChatDraft } from '../../../bot/form-drafts.ts';
 import {
@@ -17,12 +18,7 @@ import { DESIGN_EXAM_DRAFT_NAME } from '../../../lib/drafts.ts';
 import { buildBriefBlocks, buildVerdictBlocks } from '../../design/index.ts';
 import { examActions } from '../actions.ts';
 import type { DesignExam } from '../api.ts';
-import {
-  assertCanTakeDesignExam,
-  DESIGN_EXAM_CHANGED_NOTICE,
-  openDesignExam,
-  submitExamDesign,
-} from '../design/attempt.ts';
+import { DESIGN_EXAM_CHANGED_NOTICE, openDesignExam, submitExamDesign } from '../design/attempt.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
 import { examStatusButton } from './result.ts';
 
@@ -119,7 +115,7 @@ export const designTaskHandlers = {
       // The button reaches this handler if its form could not open, because the draft was no longer in memory.
       if (context.chatEvent.kind !== 'submit') return showExamDesignTask(context);
       // A refused design must not become the draft that the web app submits.
-      assertCanTakeDesignExam(context);
+      assertSenderCan('take-design-exam', context);
       const { taskId, draftHash } = interaction.args;
       const design = extractDesign(getFormFieldValue(interaction, 'design'));
       await saveChatDraft(DESIGN_EXAM_DRAFT_NAME, design, draftHash, context);

@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto';
 import { formatApproximateDuration, getElementOrThrow, InvalidInputError } from '@quorum/util';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import type { ActionHandler } from '../../../bot/command.ts';
 import {
   type ActionInteraction,
@@ -14,7 +15,6 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
-import { isAssistantId } from '../../../chat/assistant-tokens.ts';
 import {
   buttons,
   footnote,
@@ -96,17 +96,9 @@ export async function showExamIntroOrProgress(context: ExamContext): Promise<Rep
   );
 }
 
-/** An assistant with a token would otherwise earn this server's certificate in its member's name. */
-function assertNotAssistant({ user }: ExamContext): void {
-  if (isAssistantId(user.id))
-    throw new UserError(
-      'The exam counts toward a certificate, so please take it in the web app, Discord or Slack.',
-    );
-}
-
 /** Returns undefined if the learner is free to start an attempt. */
 async function showRunningExamOrWaitingPeriod(context: ExamContext): Promise<Reply | undefined> {
-  assertNotAssistant(context);
+  assertSenderCan('take-knowledge-exam', context);
   const { store, learner, now } = context;
   const lastAttempt = await syncAndFindLatestAttempt(learner.id, context);
   if (lastAttempt?.endedAt === null)
@@ -217,7 +209,7 @@ export async function loadOwnAttempt(
   { attemptId }: ExamAttemptArgs,
   context: ExamContext,
 ): Promise<ExamAttempt> {
-  assertNotAssistant(context);
+  assertSenderCan('take-knowledge-exam', context);
   const attempt = (await context.store.exams.listByLearner(context.learner.id)).find(
     (one) => one.id === attemptId,
   );

@@ -2,6 +2,7 @@
 import { createBrief, createStarter } from '@quorum/judge/notation';
 import { createUnjudgedVerdict, type Verdict } from '@quorum/judge/verdict';
 import { formatApproximateDuration, formatCountWithNoun, getElementOrThrow } from '@quorum/util';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
 import { formatTimeTag } from '../../../chat/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
@@ -30,17 +31,9 @@ const RULES = [
 export const DESIGN_EXAM_CHANGED_NOTICE =
   'The design exam has changed: the judge now grades it, in the notation of the practice problems. Your work on the old task used up no attempt unless it was graded.';
 
-/** @throws UserError if the request comes from an assistant. */
-export function assertCanTakeDesignExam({ channelRef }: ExamContext): void {
-  if (channelRef.platform === 'mcp')
-    throw new UserError(
-      'The design exam counts toward a certificate, so it takes no design from an assistant. Take it in the web app, Discord or Slack. This didn’t use up your attempt.',
-    );
-}
-
 /** Returns the learner's current attempt, and begins one if they have none. */
 export async function openDesignExam(context: ExamContext): Promise<DesignExam> {
-  assertCanTakeDesignExam(context);
+  assertSenderCan('take-design-exam', context);
   const { store, learner, workers, now } = context;
   const attempts = await store.exams.listDesignAttempts(learner.id);
   let attempt = findCurrentDesignAttempt(attempts, now());
@@ -66,7 +59,7 @@ export async function submitExamDesign(
   context: ExamContext,
 ): Promise<DesignExam> {
   const { store, learner, now } = context;
-  assertCanTakeDesignExam(context);
+  assertSenderCan('take-design-exam', context);
   let attempt = findCurrentDesignAttempt(await store.exams.listDesignAttempts(learner.id), now());
   if (attempt?.task && attempt.seed === taskId && attempt.passed === null) {
     const verdict = await judgeInWorker(attempt.task, text, context);

@@ -1,5 +1,6 @@
 import { eq } from 'drizzle-orm';
 import { upgradeChatUser } from '../../../chat/legacy-events.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import { defineTables, type Transaction } from '../../../infra/db/sql/index.ts';
 import type { ExamAccount } from '../records.ts';
@@ -60,15 +61,16 @@ export async function queueExamNotice(
     .from(identities)
     .where(eq(identities.learner, learner))
     .orderBy(identities.platform, identities.userIdScope, identities.userId);
-  const getRank = ({ platform, workspaceId, id }: ExamAccount) =>
-    [
+  const getRank = ({ platform, workspaceId, id }: ExamAccount) => {
+    const isPrompt = !PLATFORM_TRAITS[platform].deliversOnlyWhileOpen;
+    return [
       platform === origin.account?.platform && id === origin.account.id,
-      // An MCP client receives messages only while it is open, so a notice could wait there for a long time.
-      platform !== 'mcp' && origin.scope === `${platform}:${workspaceId}`,
-      platform !== 'mcp' && origin.scope.startsWith(`${platform}:`),
-      platform !== 'mcp',
+      isPrompt && origin.scope === `${platform}:${workspaceId}`,
+      isPrompt && origin.scope.startsWith(`${platform}:`),
+      isPrompt,
       true,
     ].indexOf(true);
+  };
   const recipients = accounts.sort((a, b) => getRank(a) - getRank(b));
   if (recipients.length > 0)
     await tx.insert(examNoticeTables(tx).examNotices).values({ learner, subject, recipients });

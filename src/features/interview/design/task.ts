@@ -24,6 +24,7 @@ import {
   markChatOnly,
   text,
 } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/index.ts';
 import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
@@ -147,7 +148,7 @@ export function buildTaskSummaryBlocks(
   interviewId: number,
   { channelRef }: InterviewContext,
 ): MessageBlock[] {
-  if (channelRef.platform === 'mcp') return buildDesignTaskBlocks(task);
+  if (PLATFORM_TRAITS[channelRef.platform].isReadByModel) return buildDesignTaskBlocks(task);
   const action = mockInterviewActions.brief.id({ interviewId, view: 'details' });
   return [
     ...buildBriefSummaryBlocks(task.brief),

@@ -8,6 +8,7 @@ import {
 } from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun, requireDefined } from '@quorum/util';
 import type { ActionArgs } from '../../../bot/action-id.ts';
+import { canSender } from '../../../bot/assistant-policy.ts';
 import type { RequestContext } from '../../../bot/command.ts';
 import { createBrowserButtons, crossFeatureActions } from '../../../bot/links.ts';
 import { createRewindButtons } from '../../../bot/stepper.ts';
@@ -184,7 +185,7 @@ export const formatSharedResult = (
 
 function presentEnd({ view, score, credit, isReplay, wording, toAction, context }: Turn): Stage {
   const result = requireDefined(view.result, 'the result');
-  const { isDirect, platform } = context.channelRef;
+  const { isDirect } = context.channelRef;
   const shareAction = puzzleActions.result.id({ playerId: context.learner.id, puzzleId: view.id });
   return {
     name: 'Done',
@@ -202,7 +203,9 @@ function presentEnd({ view, score, credit, isReplay, wording, toAction, context 
     controls: [
       { action: puzzleActions.review.id({ wording }), label: 'Next puzzle', style: 'primary' },
       { action: crossFeatureActions.learn.open.id({ lessonId: result.kind.lesson }), label: 'Lesson' },
-      ...(isDirect || platform === 'mcp' ? [] : [{ action: shareAction, label: 'Share in channel' }]),
+      ...(isDirect || !canSender('share-in-channel', context)
+        ? []
+        : [{ action: shareAction, label: 'Share in channel' }]),
       { action: toAction('replay'), label: 'Play again' },
     ],
   };

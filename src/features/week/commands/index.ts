@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { assertCanReadChannel } from '../../../bot/access.ts';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import { integerArg } from '../../../bot/action-id.ts';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import {
   type ActionInteraction,
   type AuthorizationPolicy,
@@ -102,6 +103,7 @@ const weekCommand: Command<WeekServices> = defineCommandGroup({
       policy: memberPolicy,
       ackMode: 'update',
       async run(interaction, context) {
+        assertSenderCan('change-privacy', context);
         const { store, learner, user, chatEvent, channelRef } = context;
         // A forged button on a public message must not replace it with the member's entry.
         const toReply = chatEvent.private || channelRef.isDirect ? reply : privateReply;

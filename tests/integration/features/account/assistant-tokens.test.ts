@@ -134,7 +134,8 @@ describe.each(MCP_REVISIONS)('an assistant on revision %s', (revision) => {
     expect(getResultText(await mine.follow(getResultMessages(shown), 'Hide from leaderboards'))).toContain(
       'For Ana',
     );
-    expect(await ana.learner()).toMatchObject({ hidden: true, name: 'Ana' });
+    await mine.run('/settings timezone=Asia/Tokyo');
+    expect(await ana.learner()).toMatchObject({ timezone: 'Asia/Tokyo', hidden: false, name: 'Ana' });
     expect((await ben.learner()).timezone).toBeUndefined();
     await ana.press('Revoke token');
     await expect(mine.run('/settings')).rejects.toThrow();
@@ -194,6 +195,24 @@ describe('an assistant’s token', () => {
   it('stops working when the access token changes', async () => {
     const rotated = createAssistantTokens({ url, accessToken: 'new' }, site.services);
     expect(await rotated.findAssistant(await createToken())).toBeUndefined();
+  });
+
+  it('can’t change what others see of its member [TOKEN-3]', async () => {
+    await ana.runCommand('/settings public=off');
+    const token = await createToken();
+    const { run, call, follow } = await connect(token);
+    const shown = getResultMessages(await call('command', { line: '/settings' }));
+    const forger = new TestUser(() => site, (await tokens.findAssistant(token))!.id, 'mcp');
+    for (const answer of [
+      await run('/settings public=on'),
+      await run('/settings set timezone=Asia/Tokyo public=true'),
+      getResultText(await call('say', { text: 'settings public=on' })),
+      getResultText(await follow(shown, 'Show on leaderboards')),
+      await forger.sendEvent({ kind: 'press', action: 'reply:share:1' }),
+    ])
+      expect(answer).toContain('An assistant can’t do this');
+    const { hidden, timezone } = await ana.learner();
+    expect([hidden, timezone]).toEqual([true, undefined]);
   });
 
   it('can’t create credentials, link accounts, export, erase or administer [TOKEN-3]', async () => {

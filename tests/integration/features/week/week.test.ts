@@ -222,6 +222,12 @@ it('runs empty weeks with new problems until it is stopped', async () => {
   expect(await group.perform(ana, '/week')).toContain('no problem of the week');
 });
 
+it('takes no consent from an assistant with a token', async () => {
+  const assistant = createGroupMember('assistant-0123456789abcdef');
+  for (const choice of ['show', 'hide'])
+    expect(await press(assistant, `week:consent:1:${choice}`)).toContain('An assistant can’t do this');
+});
+
 it('counts a design that was still in the queue at the close', async () => {
   const verdict = Promise.withResolvers<void>();
   group.site.workers.stub(judgeJob, (input) => verdict.promise.then(() => judge(input)));

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
+import { assertSenderCan } from '../../../../bot/assistant-policy.ts';
 import type { Command } from '../../../../bot/command.ts';
 import {
   allowAll,
@@ -253,10 +254,11 @@ export default settingsCommand;
 
 /**
  * Validates every change before applying any, so that a request is never applied in part.
- * @throws UserError if a value is invalid.
+ * @throws UserError if a value is invalid, or the sender may not change it.
  */
 async function applySettingsChanges(changes: LearnerSettingsInput, context: AccountContext): Promise<Reply> {
   const { store, learner, now } = context;
+  if (changes.public !== undefined) assertSenderCan('change-privacy', context);
   const cities = changes.timezone === undefined ? [] : findCityTimeZones(changes.timezone);
   if (changes.timezone !== undefined && cities.length > 1 && resolveTimeZone(changes.timezone) === undefined)
     return buildCityPicker(changes.timezone, cities);

@@ -1,6 +1,7 @@
 import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
+import { canSender } from '../../../../bot/assistant-policy.ts';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommand, getFormFieldValue, UserError } from '../../../../bot/command.ts';
 import { formatUnknownCommandMessage as formatUnknownCommandReply } from '../../../../bot/fallback-reply.ts';
@@ -148,8 +149,7 @@ async function answerQuestion(
   const warning = isLooseMatch
     ? [text('*This is only a loose match, so the course may not cover your question.*')]
     : [];
-  // An assistant that asks over MCP writes its own answer.
-  const model = context.channelRef.platform === 'mcp' ? undefined : context.model;
+  const model = canSender('use-language-model', context) ? context.model : undefined;
   const written = model && (await generateAnswer(model, question, sources));
   if (written)
     return reply(

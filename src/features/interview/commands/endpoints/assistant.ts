@@ -6,7 +6,8 @@
 
 import { formatJudgeNotationHelp } from '@quorum/judge/notation';
 import * as z from 'zod';
-import { type Endpoint, PermissionError, UserError } from '../../../../bot/command.ts';
+import { assistantsOnlyPolicy } from '../../../../bot/assistant-policy.ts';
+import { type Endpoint, UserError } from '../../../../bot/command.ts';
 import { type MessageBlock, toPlainText } from '../../../../chat/index.ts';
 import { sanitizeTurnText } from '../../../../infra/llm/interviewer-model.ts';
 import { TRANSLATION_RULES } from '../../../design/index.ts';
@@ -231,17 +232,9 @@ const toolInput = z.strictObject({
 const describeAction = ([name, { input, description }]: [string, AssistantAction]) =>
   `- ${name}(${Object.keys(input.shape).join(', ')}): ${description}`;
 
-export const assistantPolicy: Endpoint['policy'] = {
-  audienceDescription: 'an MCP assistant',
-  check(_input, { channelRef }) {
-    if (channelRef.platform !== 'mcp')
-      throw new PermissionError('This is available only to an MCP assistant.');
-  },
-};
-
 export const assistantInterviewerEndpoint: Endpoint<InterviewServices> = {
   input: toolInput,
-  policy: assistantPolicy,
+  policy: assistantsOnlyPolicy,
   assistantTool: {
     name: TOOL_NAME,
     description: `Conduct a practice system design interview yourself, with Quorum as the referee. Its actions are:\n${Object.entries(ASSISTANT_ACTIONS).map(describeAction).join('\n')}`,

@@ -1,5 +1,6 @@
 /** The MCP tool that takes a translation. It serves practice too, but lives here because interviews build on designs. */
 import * as z from 'zod';
+import { assistantsOnlyPolicy } from '../../../../bot/assistant-policy.ts';
 import { type Endpoint, UserError } from '../../../../bot/command.ts';
 import { footnote, type MessageBlock } from '../../../../chat/index.ts';
 import { getProblemCatalog } from '../../../../content/problems/index.ts';
@@ -17,7 +18,6 @@ import type { InterviewContext, InterviewServices } from '../../services.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
 import { applyAndSaveMove, buildReplyContent, requireInterviewProblem } from '../../turn.ts';
 import { buildReadbackButtons } from '../../views/interview.ts';
-import { assistantPolicy } from './assistant.ts';
 
 const input = z.object({
   problem: z
@@ -62,7 +62,7 @@ async function translateInInterview(
 
 export const translateEndpoint: Endpoint<InterviewServices> = {
   input,
-  policy: assistantPolicy,
+  policy: assistantsOnlyPolicy,
   assistantTool: {
     name: 'design_translate',
     description:
@@ -76,6 +76,11 @@ export const translateEndpoint: Endpoint<InterviewServices> = {
     if (!request)
       throw new UserError('No interview is in progress, so name the problem, such as `payments`.');
     const received = await receiveTranslation(request, translation, context);
-    return { blocks: [...buildAssistantTranslationBlocks(received), buildAssistantNote(received)] };
+    return {
+      blocks: [
+        ...buildAssistantTranslationBlocks(received, context.channelRef.platform),
+        buildAssistantNote(received),
+      ],
+    };
   },
 };
