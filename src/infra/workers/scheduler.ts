@@ -55,7 +55,7 @@ interface SchedulerOptions {
   execute(lane: LaneName, attempt: JobAttempt, signal: AbortSignal): Promise<JobAttemptResult>;
 }
 
-export interface JobSubmission {
+interface JobSubmission {
   readonly descriptor: WorkerJobDescriptor<unknown, unknown>;
   readonly input: unknown;
   /** Both keys are empty for background work. */
