@@ -1,4 +1,3 @@
-import { judgeDesign } from '@quorum/judge';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createInbox } from '../../../../src/bot/inbox.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
@@ -10,6 +9,7 @@ import { waitForIdleStores } from '../../../support/engine.ts';
 import { createGroupMember, type GroupMember, TestStudyGroup } from '../../../support/group.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
 import { silentLog } from '../../../support/log.ts';
+import { FakeWorkers } from '../../../support/workers.ts';
 
 const organizer = createGroupMember('Olga', { isManager: true, managesChannelOnly: true });
 const [ana, ben, cho, dev] = ['Ana', 'Ben', 'Cho', 'Dev'].map((name) => createGroupMember(name)) as [
@@ -28,15 +28,9 @@ const WEEK_MINUTES = 7 * 24 * 60;
 /** The first week opens on a Thursday at 18:00, and closes on Monday at 09:00. */
 const FIRST_WEEK_MINUTES = (3 * 24 + 15) * 60;
 
-/** The judge is real, but each design is judged only once in this file. */
-const verdicts = new Map<string, ReturnType<typeof judgeDesign>>();
-const judge = ({ text }: { text: string }) =>
-  verdicts.get(text) ?? verdicts.set(text, judgeDesign(payments.specification, text)).get(text)!;
-
 let group: TestStudyGroup;
 beforeEach(async () => {
   group = await TestStudyGroup.open();
-  group.site.workers.stub(judgeJob, judge);
   await group.perform(organizer, '/week start problem=payments');
 });
 afterEach(async () => {
@@ -230,7 +224,7 @@ it('takes no consent from an assistant with a token', async () => {
 
 it('counts a design that was still in the queue at the close', async () => {
   const verdict = Promise.withResolvers<void>();
-  group.site.workers.stub(judgeJob, (input) => verdict.promise.then(() => judge(input)));
+  group.site.workers.stub(judgeJob, (input) => verdict.promise.then(() => new FakeWorkers().run(judgeJob, input)));
   await group.advanceMinutes(FIRST_WEEK_MINUTES - 1);
   const event = group.createEvent(ana, createSubmission(RIGHT_DESIGN));
   const { persisted, done } = createInbox({ ...group.site.services, log: silentLog }).accept(
