@@ -33,7 +33,9 @@ function listLoadedPackages(file: string): string[] {
 }
 
 // The project's own workspaces are in the bundle. No registry has them, so listing one would break an installation.
-it('lists as dependencies exactly the third-party packages that the server and the command line load', () => {
+it('lists as dependencies exactly the third-party packages that the server and the command line load', {
+  tags: 'slow',
+}, () => {
   const loaded = globSync(RUNTIME_FILES, { cwd: root })
     .flatMap(listLoadedPackages)
     .filter((name) => !name.startsWith('@quorum/'));

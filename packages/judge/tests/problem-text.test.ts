@@ -22,7 +22,7 @@ function judge(problem: string, flows: string): string {
 const reference = readFileSync(new URL('../../../docs/reference/problem-format.md', import.meta.url), 'utf8');
 const [, WORKSHOP = '', , STORY = ''] = reference.split('```');
 
-it('can solve the example in the reference, with its scenario', () => {
+it('can solve the example in the reference, with its scenario', { tags: 'slow' }, () => {
   const design = `table workshops in db, key (workshop), starts with (:workshop, :seats)
 table tickets in db, key (workshop, ticket)
 on enroll:
@@ -264,7 +264,7 @@ it.each(['full', 'retry'])('vouches for no capacity if the load only gets `%s`',
   ]);
 });
 
-it('gives no verdict if the rules are too costly to check', () => {
+it('gives no verdict if the rules are too costly to check', { tags: 'slow' }, () => {
   const views = repeatLines(15, (i) => `view v${i + 1}: v${i} union v${i} union v${i} union v${i}`);
   const problem = `${withCheck('exists (v15)')}\nview v0: hold\n${views}`;
   expect(judgeDesign(compile(problem), 'on hold:\n  return ok')).toMatchObject({
@@ -273,7 +273,7 @@ it('gives no verdict if the rules are too costly to check', () => {
   });
 });
 
-it('never throws, whichever word is missing', () => {
+it('never throws, whichever word is missing', { tags: 'slow' }, () => {
   const words = (WORKSHOP + STORY).split(/(?<=\W)/);
   for (const index of range(words.length))
     parseProblem(words.toSpliced(index, 1).join(''), { isTrusted: true });

@@ -98,7 +98,9 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     expect(getResultText(presets)).toContain('leader-crash');
   });
 
-  it('reads the problem format, saves a problem, judges against it and runs Deep check', async () => {
+  it('reads the problem format, saves a problem, judges against it and runs Deep check', {
+    tags: 'slow',
+  }, async () => {
     expect(getResultText(await call('design_problem', { problem: 'format' }))).toContain('## Rules');
     const save = (content: string, problem?: string) =>
       call('design_problem', { problem, file: { name: 'lockers.problem', content } }).then(getResultText);
@@ -115,7 +117,9 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     );
   });
 
-  it('simulates a protocol with an image and verdicts, and reports invalid input as an error', async () => {
+  it('simulates a protocol with an image and verdicts, and reports invalid input as an error', {
+    tags: 'slow',
+  }, async () => {
     const run = await call('simulate', { scenario: 'raft', preset: 'leader-crash', seed: '7', set: null });
     expect(run.isError).toBe(false);
     expect(getResultText(run)).toMatch(/seed\W+7\b/i);
@@ -128,7 +132,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     ]);
   });
 
-  it('judges a design, with a diagram of the counterexample', async () => {
+  it('judges a design, with a diagram of the counterexample', { tags: 'slow' }, async () => {
     const { tools } = await client.listTools();
     expect(tools.find(({ name }) => name === 'design_submit')?.annotations?.readOnlyHint).not.toBe(true);
     const result = await call('design_submit', { problem: 'payments', design: LOST_CHARGE_DESIGN });
@@ -144,7 +148,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     expect(getResultText(result)).toMatch(/Accepted.*searched.*Warning:.*deadlock.*is blocked at/s);
   });
 
-  it('accepts the examples in its own tool descriptions', async () => {
+  it('accepts the examples in its own tool descriptions', { tags: 'slow' }, async () => {
     const { tools } = await client.listTools();
     const { description = '' } = tools.find(({ name }) => name === 'command')!;
     for (const line of description.match(/(?<=")\/[^"]+/g)!)
@@ -182,7 +186,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     expect(await checkRead(0)).toMatch(/Not linearizable.*line 1.*line 2.*consistent: yes/s);
   });
 
-  it('conducts an interview through messages, buttons and forms', async () => {
+  it('conducts an interview through messages, buttons and forms', { tags: 'slow' }, async () => {
     await call('mock_start', { problem: 'ticket-sales' });
     const [first, second] = [getRequirement('ticket-sales'), getRequirement('ticket-sales', 1)];
     const reply = await call('say', { text: first.question });

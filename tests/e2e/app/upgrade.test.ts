@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /**
  * Starts the current server on the databases that earlier commits left behind when they were killed. The fixtures come
  * from tools/create-upgrade-fixture.ts. Each user's cookie and every button pressed here were issued by the old server.
@@ -81,7 +83,7 @@ function useDatabaseOf(commit: string): void {
   });
 }
 
-describe('a database created by 1566209', { tags: 'slow' }, () => {
+describe('a database created by 1566209', () => {
   useDatabaseOf('1566209');
 
   it('answers each pending delivery exactly once, even after another restart', async () => {
@@ -177,7 +179,7 @@ describe('a database created by 1566209', { tags: 'slow' }, () => {
   });
 });
 
-describe('a database created by 02cd3e9b', { tags: 'slow' }, () => {
+describe('a database created by 02cd3e9b', () => {
   useDatabaseOf('02cd3e9b');
 
   it('answers the pending deliveries', async () => {

@@ -25,7 +25,7 @@ const RAFT_ARGS = ['raft', '--preset', 'leader-crash', '--seed', '7'];
 describe('quorum', () => {
   const projectRoot = path.join(import.meta.dirname, '../../..');
 
-  it('has help for every subcommand that it lists', async () => {
+  it('has help for every subcommand that it lists', { tags: 'slow' }, async () => {
     const { text } = await commands.run('--help');
     const names = text.match(/(?<=^ {2})[a-z][a-z-]+(?= {2})/gm) ?? [];
     expect(names).toEqual(expect.arrayContaining(['start', 'simulate', 'migrate-store']));
@@ -62,13 +62,17 @@ describe('quorum', () => {
   it.each([
     ['the binary', process.execPath, [path.join(projectRoot, 'bin/quorum.mjs'), 'simulate']],
     ['an npm alias', 'npm', ['--prefix', projectRoot, 'run', '-s', 'simulate', '--']],
-  ])("resolves relative paths against the caller's directory when run as %s", (_, executable, args) => {
-    const cwd = mkdtempSync(path.join(folder, 'caller-'));
-    expect(spawnSync(executable, [...args, '--list', '--out', 'list.txt'], { cwd }).status).toBe(0);
-    expect(existsSync(path.join(cwd, 'list.txt'))).toBe(true);
-  });
+  ])(
+    "resolves relative paths against the caller's directory when run as %s",
+    { tags: 'slow' },
+    (_, executable, args) => {
+      const cwd = mkdtempSync(path.join(folder, 'caller-'));
+      expect(spawnSync(executable, [...args, '--list', '--out', 'list.txt'], { cwd }).status).toBe(0);
+      expect(existsSync(path.join(cwd, 'list.txt'))).toBe(true);
+    },
+  );
 
-  it('points stack traces at the TypeScript sources', () => {
+  it('points stack traces at the TypeScript sources', { tags: 'slow' }, () => {
     const failingWrite = `import fs from 'node:fs';
       import { syncBuiltinESMExports } from 'node:module';
       fs.writeSync = () => { throw new Error('injected'); };
@@ -90,7 +94,7 @@ describe('design', () => {
     return commands.run('design', 'judge', 'stripe', file, ...options);
   }
 
-  it('exits with status 0 only if the judge accepts a design', async () => {
+  it('exits with status 0 only if the judge accepts a design', { tags: 'slow' }, async () => {
     const starter = await commands.run('design', 'starter', 'payments');
     expect(await judge(starter.text)).toMatchObject({
       status: 1,
@@ -171,7 +175,7 @@ describe('design', () => {
     expect(err.trim().split('\n')).toEqual([expect.stringMatching(/payments\.txt:4:3: error: .*upsert/)]);
   });
 
-  it('lists a disputed verdict for the operator, without control characters', async () => {
+  it('lists a disputed verdict for the operator, without control characters', { tags: 'slow' }, async () => {
     const url = `file:${path.join(folder, 'disputes.db')}`;
     const store = await openStore(url);
     const learner = (await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS)).id;
@@ -217,7 +221,9 @@ describe('design', () => {
     );
   });
 
-  it('reports the results of a design and exits with status 1 if a target is missed', () => {
+  it('reports the results of a design and exits with status 1 if a target is missed', {
+    tags: 'slow',
+  }, () => {
     const file = path.join(folder, 'shop.design');
     writeFileSync(
       file,
@@ -235,7 +241,7 @@ describe('design', () => {
 });
 
 describe('simulate', () => {
-  it('produces byte-identical JSON and SVG in two separate processes', () => {
+  it('produces byte-identical JSON and SVG in two separate processes', { tags: 'slow' }, () => {
     for (const format of ['json', 'svg']) {
       const [first, second] = [1, 2].map(() =>
         runCliCommand('simulate', ...RAFT_ARGS, '--format', format),
@@ -451,7 +457,9 @@ describe('check-history', () => {
 });
 
 describe('rebuild', () => {
-  it('rebuilds leaderboards from the answer log in the database that DATABASE_URL names', async () => {
+  it('rebuilds leaderboards from the answer log in the database that DATABASE_URL names', {
+    tags: 'slow',
+  }, async () => {
     const file = `file:${path.join(folder, 'q.db')}`;
     const board = { scope: 'page:page', period: 'all' };
     const store = await openStore(file);

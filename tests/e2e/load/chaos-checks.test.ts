@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import Database from 'better-sqlite3';
 import { expect, it } from 'vitest';
 import { POSSIBLE_DUPLICATE_NOTICE } from '../../../adapters/slack/answer.ts';
@@ -72,7 +74,7 @@ it('the audit of `npm run task -- chaos` accepts tolerated faults and detects ev
     expect(listAuditResults().join('\n')).toMatch(/doubled Ana Slack 0: points on the board/);
   }));
 
-it('the audit detects lost or duplicated submissions, disputes, drafts and sessions', { tags: 'slow' }, () =>
+it('the audit detects lost or duplicated submissions, disputes, drafts and sessions', () =>
   TestDeployment.run('sqlite', async (deployment) => {
     const pairs = createUserPairs([deployment.platforms[1]], 2);
     const flows = [submission, createGuestFlow(deployment)];
@@ -108,5 +110,4 @@ it('the audit detects lost or duplicated submissions, disputes, drafts and sessi
         'lost Ana Slack 1: browser sessions: 0 of 1',
       ]),
     );
-  }),
-);
+  }));

@@ -47,7 +47,9 @@ describe('admission control', () => {
     return { inbox, flood, wait, drain: () => Promise.all([open(), ...done]) };
   }
 
-  it('bounds capacity, lets no user, server or platform exhaust it, and recovers after draining [NET-6]', async () => {
+  it('bounds capacity, lets no user, server or platform exhaust it, and recovers after draining [NET-6]', {
+    tags: 'slow',
+  }, async () => {
     const metrics = createPrometheusMetrics({} as never, createStandaloneAppCluster());
     onTestFinished(subscribeToMeasurements(metrics.observe));
     const { flood, drain } = createStalledInbox();

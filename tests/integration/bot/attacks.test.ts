@@ -27,7 +27,6 @@ import { ana, ben, PRIVATE_MARKER, studyGroupFlows } from '../../support/group-f
 import { createTestGuestSessions, signInAsGuest } from '../../support/guests.ts';
 import { createUnlistedDesign, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { findOwnProblemId, LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../../support/own-problems.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 /**
  * - `victim`: it concerns the victim's data, so every attacker must be refused.
@@ -553,7 +552,9 @@ function enableAllFeatures({ site: { services } }: TestStudyGroup): void {
   });
 }
 
-it('lets no attacker read or change the victim’s data through any endpoint or action [API-3]', async () => {
+it('lets no attacker read or change the victim’s data through any endpoint or action [API-3]', {
+  tags: 'slow',
+}, async () => {
   const group = await TestStudyGroup.open();
   // The Java sandbox's self-test takes seconds.
   group.site.services.grading.getJavaUnavailableReason = async () => 'Java is not installed.';
@@ -629,14 +630,11 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   // Erasure comes last, because it would cut the former member's ties to the victim.
   await expectNoBreach(
     'anyone',
-    listAttacks('anyone').filter((name) =>
-      IS_FULL_SWEEP ? name !== 'privacy:erase:' : PROBES.includes(name),
-    ),
+    listAttacks('anyone').filter((name) => name !== 'privacy:erase:'),
   );
   // Ballots, reviews and scorecards open only after the interview.
   await group.perform(ana, 'mock:end');
   for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);
-  if (!IS_FULL_SWEEP) return;
 
   // Qualifying any earlier would have closed the exam to the attackers.
   for (const id of new Set(await Promise.all(attackers.map(([, user]) => group.getLearnerId(user)))))

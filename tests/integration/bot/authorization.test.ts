@@ -19,7 +19,6 @@ import {
 } from '../../support/group.ts';
 import { ana, ben, PRIVATE_MARKER, studyGroupFlows } from '../../support/group-flows.ts';
 import { createErrorCollectingLog, silentLog } from '../../support/log.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 const CHANNEL_MANAGER = { isManager: true, managesChannelOnly: true } as const;
 const bystander = createGroupMember('a member of the channel');
@@ -131,7 +130,7 @@ it('detects a breach when one policy is removed [AUTH-1]', async () => {
   expect(found).toContain('somebody alone on Discord, mock:transcript:1: read');
 });
 
-it('gives a forged button no more access than a real one [AUTH-2]', async () => {
+it('gives a forged button no more access than a real one [AUTH-2]', { tags: 'slow' }, async () => {
   const guarded = actions.filter(({ may }) => may !== allowAll);
   expect(guarded).toEqual(actions.filter(({ name }) => RESTRICTED_ACTIONS.test(name)));
   const group = await TestStudyGroup.open();
@@ -172,7 +171,7 @@ it('gives a forged button no more access than a real one [AUTH-2]', async () => 
   const forgedControls = [...guarded, { name: 'quiz:constructor', definition: undefined }].flatMap(
     ({ name, definition }) =>
       partition(forgeries, (args) => Boolean(definition?.parse(args.split(':'))))
-        .flatMap((similar) => sampleSweep(similar, 1))
+        .flatMap((similar) => similar)
         .map((forgedArgs): ShownControl => ({ kind: 'submit', action: `${name}:${forgedArgs}`, fields: {} })),
   );
   expect([...(await findBreaches(group, forgedControls)), ...group.site.errors]).toEqual([]);

@@ -366,7 +366,9 @@ describe('exactly-once replies on Slack', () => {
     },
   );
 
-  it('links to a direct message whose response was lost, and does not repeat it in the channel', async () => {
+  it('links to a direct message whose response was lost, and does not repeat it in the channel', {
+    tags: 'slow',
+  }, async () => {
     const { server, ana, seen } = await setUpSlack(() =>
       privateReply(text('yours'), createImageBlock('a run')),
     );

@@ -25,7 +25,7 @@ const measure = (blocks: readonly MessageBlock[]) => ({
 });
 
 /** `npm run test:full` on this file tries all content, and prints each command's largest reply. */
-it('keeps every public reply short', { timeout: 600_000 }, async () => {
+it('keeps every public reply short', { tags: 'slow', timeout: 600_000 }, async () => {
   const group = await TestStudyGroup.open();
   const { services } = group.site;
   for (const name of ['Cy', 'Di', 'Ed', 'Flo', 'Gil'])
@@ -36,9 +36,9 @@ it('keeps every public reply short', { timeout: 600_000 }, async () => {
   const inputsByCommand: Record<string, readonly (string | object)[]> = {
     ask: [
       '/ask can a Raft leader return stale data?',
-      ...(IS_FULL_SWEEP ? ['/ask why do retries make an outage worse?'] : []),
+      ...['/ask why do retries make an outage worse?'],
       '/ask how do I bake bread?',
-      ...sampleSweep(getGlossary(services).entries, 5).map(({ term }) => `/ask ${term}`),
+      ...getGlossary(services).entries.map(({ term }) => `/ask ${term}`),
     ],
     leaderboard: ['/leaderboard'],
     'mock start': ['/mock start pair ticket-sales'],
@@ -48,7 +48,7 @@ it('keeps every public reply short', { timeout: 600_000 }, async () => {
       '/simulate',
       '/simulate lock animate=on',
       '/simulate raft partition against=half-is-enough',
-      ...sampleSweep(presets, 3).map((preset) => `/simulate ${preset}`),
+      ...presets.map((preset) => `/simulate ${preset}`),
       { kind: 'press', action: `simulate:recording:${loadRecordingLibrary().recordings[0]?.id}` },
     ],
   };
@@ -81,7 +81,7 @@ it('keeps every public reply short', { timeout: 600_000 }, async () => {
       ]),
     );
   }
-  if (IS_FULL_SWEEP) console.table(largest);
+  console.table(largest);
   expect(group.site.errors).toEqual([]);
 });
 

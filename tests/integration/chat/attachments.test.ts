@@ -160,7 +160,9 @@ describe('a Slack attachment', () => {
   const updateLastFile = (state: object) =>
     Object.assign([...chat.server.world.files.values()].at(-1)!, state);
 
-  it('reports an error if it was deleted, times out or is hosted elsewhere [NET-5]', async () => {
+  it('reports an error if it was deleted, times out or is hosted elsewhere [NET-5]', {
+    tags: 'slow',
+  }, async () => {
     const { files: host } = chat.server;
     beforeSubmit = () => updateLastFile({ deleted: true });
     expect(await submitFile(createUpload('deleted.txt', 'x'))).toMatch(/was deleted from Slack/);
@@ -194,7 +196,9 @@ describe('a Slack attachment', () => {
     expect(await submitFile(createUpload('scope.txt', 'x'))).toMatch(/is missing the `?files:read/);
   });
 
-  it('is left out of the form if the app cannot read files, and the other fields still work', async () => {
+  it('is left out of the form if the app cannot read files, and the other fields still work', {
+    tags: 'slow',
+  }, async () => {
     const restrictedChat = await startSlackOverSocket(
       createEchoBot(),
       silentLog,

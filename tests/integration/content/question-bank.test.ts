@@ -132,20 +132,22 @@ describe('answer guesser', () => {
       return { ...item, options: item.options.map(({ text }, i) => ({ text, isCorrect: i === key })) };
     });
 
-  it('beats a guessable bank and names the cues it used', () => {
+  it('beats a guessable bank and names the cues it used', { tags: 'slow' }, () => {
     expect(averageGuesserResults(crossValidateGuesser(choices)).hit).toBeGreaterThanOrEqual(0.45);
     expect(findRevealingCues(choices)[0]!.cue).toContain('gives a reason');
     expect(checkGuessability(guessable as MultipleChoiceItem[], new Set()).problems).toHaveLength(3);
   });
 
-  it('does no better than chance on random keys, so it does not train on the questions it is tested on', () => {
+  it('does no better than chance on random keys, so it does not train on the questions it is tested on', {
+    tags: 'slow',
+  }, () => {
     const { hit, chance } = averageGuesserResults(
       [1, 2, 3].flatMap((seed) => crossValidateGuesser(randomizeKeys(seed))),
     );
     expect(Math.abs(hit - chance)).toBeLessThan(MAX_GUESSER_ADVANTAGE);
   });
 
-  it('uses the name of a run as a cue', () => {
+  it('uses the name of a run as a cue', { tags: 'slow' }, () => {
     const named = randomizeKeys(1).map((item) => ({
       ...item,
       run: item.options

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { join } from 'node:path';
 import { createScenarioRegistry } from '@quorum/sim';
 import { expect, it } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Checks the "In real systems" page of the RDS lesson against a real Postgres server. */
 import pg from 'pg';
 import { expect, it, onTestFinished } from 'vitest';

@@ -5,7 +5,6 @@ import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
 import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 /** Returns what `observe` sees in the sandbox and in the native engine. */
 async function observeOnBothEngines<T>(id: string, source: string, observe: (runner: SubmissionRunner) => T) {
@@ -21,7 +20,7 @@ async function observeOnBothEngines<T>(id: string, source: string, observe: (run
 }
 
 describe('the sandbox and the native engine', () => {
-  it.each(sampleSweep(listExerciseIds(), 4))('produce the same trace for %s', async (id) => {
+  it.each(listExerciseIds())('produce the same trace for %s', { tags: 'slow' }, async (id) => {
     const { reference, stages } = await loadExercise(id);
     const [sandboxed, native] = await observeOnBothEngines(id, reference, (runner) =>
       JSON.stringify(runner.run(runner.createRunConfig(stages.at(-1)!.id, 1), true).events),
@@ -33,7 +32,7 @@ describe('the sandbox and the native engine', () => {
     ['variables', 'const memory = { starts: 0 };'],
     ['globals', 'const memory = ((globalThis as any).memory ??= { starts: 0 });'],
     ['properties of built-ins', 'const memory = ((Math as any).memory ??= { starts: 0 });'],
-  ])('keep each node’s %s and printed output apart', async (_, declaration) => {
+  ])('keep each node’s %s and printed output apart', { tags: 'slow' }, async (_, declaration) => {
     const source = `${declaration}\nexport const onStart = (node: any) => console.log(node.id, 'start', ++memory.starts);`;
     const [sandboxed, native] = await observeOnBothEngines('vector-clock', source, (runner) =>
       JSON.stringify(runner.run(runner.createRunConfig('order', 1), true).events),
@@ -69,7 +68,9 @@ describe('local grading', () => {
   afterAll(() => Promise.all([local.close(), chat.close()]));
   const exercise = 'vector-clock';
 
-  it('uses the native engine, which no request to the bot can select [CODE-1]', async () => {
+  it('uses the native engine, which no request to the bot can select [CODE-1]', {
+    tags: 'slow',
+  }, async () => {
     // Only V8 has WebAssembly.
     const source = 'export function onStart() { throw new Error(typeof WebAssembly); }';
     const request = { exercise, source, isNative: true };
@@ -80,7 +81,7 @@ describe('local grading', () => {
   it.each([
     ['an infinite loop', 'for (;;);', 'Check for an infinite loop'],
     ['runaway memory', 'for (const all = []; ; ) all.push(new Uint8Array(1e7).fill(1));', 'memory limit'],
-  ])('stops %s and lets the sandbox explain it', async (_, statement, explanation) => {
+  ])('stops %s and lets the sandbox explain it', { tags: 'slow' }, async (_, statement, explanation) => {
     expect(
       await local.grade({ exercise, source: `export function onStart() {\n${statement}\n}` }),
     ).toMatchObject({
@@ -89,7 +90,7 @@ describe('local grading', () => {
     });
   });
 
-  it('warns about a passing solution that exceeds the limits of the sandbox', async () => {
+  it('warns about a passing solution that exceeds the limits of the sandbox', { tags: 'slow' }, async () => {
     const { reference } = await loadExercise(exercise);
     expect(await local.grade({ exercise, source: reference })).toMatchObject({ verdict: 'pass' });
     expect(warnings).toEqual([]);

@@ -13,9 +13,9 @@ const createRequest = (...command: string[]) =>
   ({ exercise: 'leader-election', source: '', language: 'other', command }) as const;
 const isPythonMissing = spawnSync('python3', ['--version']).status !== 0;
 
-it('the documented example passes from the command line but earns no submission code in three runs', async ({
-  skip,
-}) => {
+it('the documented example passes from the command line but earns no submission code in three runs', {
+  tags: 'slow',
+}, async ({ skip }) => {
   skip(isPythonMissing, 'there is no python3');
   const { status, text } = runCliCommand(
     'grade',
@@ -31,9 +31,9 @@ it('the documented example passes from the command line but earns no submission 
   expect(JSON.parse(text)).not.toHaveProperty('code');
 });
 
-it('a program with its own randomness is reported as nondeterministic even if every property holds', async ({
-  skip,
-}) => {
+it('a program with its own randomness is reported as nondeterministic even if every property holds', {
+  tags: 'slow',
+}, async ({ skip }) => {
   skip(isPythonMissing, 'there is no python3');
   const script = `import random; exec(open('docs/reference/election.py').read().replace('"term": self.term', '"term": self.term, "id": random.random()'))`;
   expect(await localGrading.grade(createRequest('python3', '-c', script))).toMatchObject({
@@ -62,7 +62,7 @@ it.each([
   });
 });
 
-it('kills an unresponsive program and its child processes', async () => {
+it('kills an unresponsive program and its child processes', { tags: 'slow' }, async () => {
   const impatientGrading = createGradingService({ seeds: 1, threads: 1, eventTimeoutMs: 1000 }, undefined, {
     onWarning() {},
   });

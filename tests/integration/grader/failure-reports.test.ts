@@ -76,7 +76,7 @@ it('the trace says which disk write a crash lost', async () => {
   );
 });
 
-it('the trace has the entries that a node applied', async () => {
+it('the trace has the entries that a node applied', { tags: 'slow' }, async () => {
   const { trace } = await reportMutant('raft', 'one-is-enough');
   expect(formatRunTrace(trace)).toMatch(/ applies index \d+: /);
 });

@@ -8,7 +8,7 @@ import { buildGradeReport } from '../../../src/grader/report.ts';
 import { FULL_RUN_COUNT, planRuns } from '../../../src/grader/run-plan.ts';
 import { GradingTrialScheduler } from '../../../src/grader/seed-scheduler.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
-import { chooseSweepSize, IS_FULL_SWEEP } from '../../support/sweep.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 
 const MIN_SEEDS_PER_STAGE = chooseSweepSize({ quick: 2, full: 30 });
 const BURST_LENGTH = 3;
@@ -137,8 +137,9 @@ class FaultCensus {
   }
 }
 
-it.each(IS_FULL_SWEEP ? listExerciseIds() : ['cache-aside'])(
+it.each(listExerciseIds())(
   'a grading of %s brings each promised fault to each message type, and no other fault',
+  { tags: 'slow' },
   async (id) => {
     const runner = await createRunner(id);
     const stages = Object.keys(runner.grader.stages);

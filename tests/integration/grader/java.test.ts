@@ -45,9 +45,9 @@ const createSource = (body: string, members = '') =>
 const createJavaRequest = (source: string, id = 'leader-election') =>
   ({ exercise: id, language: 'java', source }) as const;
 
-it('a buggy Raft interleaved in a JVM passes and fails at the same seeds and times as in TypeScript', async ({
-  skip,
-}) => {
+it('a buggy Raft interleaved in a JVM passes and fails at the same seeds and times as in TypeScript', {
+  tags: 'slow',
+}, async ({ skip }) => {
   skip(isJdkMissing, JDK_SKIP_REASON);
   const { grader, reference } = await loadExercise('raft');
   const injectBug = (source: string) => source.replace(' && isUpToDate;', ';');
@@ -74,9 +74,9 @@ it('a buggy Raft interleaved in a JVM passes and fails at the same seeds and tim
   runner.close();
 });
 
-it('each node has its own static fields, messages arrive as copies, and an exception reports its line', async ({
-  skip,
-}) => {
+it('each node has its own static fields, messages arrive as copies, and an exception reports its line', {
+  tags: 'slow',
+}, async ({ skip }) => {
   skip(isJdkMissing, JDK_SKIP_REASON);
   const source = createSource(
     `starts++; System.out.println("up"); var list = new ArrayList<>(List.of(1L << 60)); node.send(node.peers().get(0), new Note(Kind.A, list, Map.of(2, new Kind[] {Kind.A}))); list.clear();`,
@@ -90,7 +90,9 @@ it('each node has its own static fields, messages arrive as copies, and an excep
   expect(warnings).toEqual([expect.stringContaining('Mine.starts')]);
 });
 
-it('the self-test passes in the sandbox and fails outside it [CODE-2]', async ({ skip }) => {
+it('the self-test passes in the sandbox and fails outside it [CODE-2]', { tags: 'slow' }, async ({
+  skip,
+}) => {
   skip(isSandboxMissing, SANDBOX_SKIP_REASON);
   expect(await site.grading.getJavaUnavailableReason()).toBeUndefined();
   // There are nine checks, and one passes if the tests are run by an unprivileged user.
@@ -133,7 +135,9 @@ it.for([
   });
 });
 
-it('in chat, the starter is offered and graded, and its failing run can be reopened', async ({ skip }) => {
+it('in chat, the starter is offered and graded, and its failing run can be reopened', {
+  tags: 'slow',
+}, async ({ skip }) => {
   skip(isSandboxMissing, SANDBOX_SKIP_REASON);
   const ana = new TestUser(() => site, 'Ana');
   await ana.runCommand('/exercise show saga');

@@ -163,7 +163,7 @@ describe('the checkers', () => {
     });
   });
 
-  it('check each requested isolation level, and draw the anomaly', async () => {
+  it('check each requested isolation level, and draw the anomaly', { tags: 'slow' }, async () => {
     const isolationLevels = ['read-uncommitted', 'read-committed'] as const;
     const grade = await gradeWorkload('txn-rw-register', 'no rollback', { isolationLevels });
     const image = await renderMaelstromDiagram('txn-rw-register', grade.recording, grade);
@@ -208,7 +208,9 @@ describe('broadcast efficiency', () => {
     expect(metrics.stable_latency_max_ms).toBe(expectedMs);
   });
 
-  it('fails a challenge whose targets are missed, and reports both challenges', async () => {
+  it('fails a challenge whose targets are missed, and reports both challenges', {
+    tags: 'slow',
+  }, async () => {
     const settings = parseSettings('broadcast', '--challenge 3d');
     const grade = await gradeRun('broadcast', settings, createBatchingBroadcastNode(400));
     expect([grade.verdict, grade.property]).toEqual(['fail', 'efficiency']);
@@ -344,7 +346,7 @@ describe('real processes', () => {
       console.log(JSON.stringify({ src: dest, dest: src, body: { type: type + '_ok', in_reply_to: msg_id, echo } }));
     })`;
 
-  it('are graded and drawn from the command line, with pause faults', () => {
+  it('are graded and drawn from the command line, with pause faults', { tags: 'slow' }, () => {
     const directory = mkdtempSync(join(tmpdir(), 'quorum-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));
     const options = '--nodes n0 --time-limit 1 --timeout 300000 --nemesis pause --format json'.split(' ');
@@ -400,7 +402,7 @@ describe('real processes', () => {
     ['maelstrom/echo ./mine', 'maelstrom/echo -- ./mine'],
     ['maelstrom/echo --nemesis fire -- x', 'none, partition'],
     ['maelstrom/echo --picture no/such/a.png -- x', 'an existing folder'],
-  ])('%s is rejected before any process starts', (line, expected) =>
+  ])('%s is rejected before any process starts', { tags: 'slow' }, (line, expected) =>
     expect(runCliCommand('grade', ...line.split(' '))).toMatchObject({
       status: 2,
       err: expect.stringContaining(expected),

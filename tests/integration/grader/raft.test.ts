@@ -102,7 +102,7 @@ describe('a solution that does not report what it applies', () => {
   const grading = createGradingService({ seeds: 2, threads: 1 }, undefined, { onWarning() {} });
   afterAll(() => grading.close());
 
-  it('passes, and is told how to enable the check', async () => {
+  it('passes, and is told how to enable the check', { tags: 'slow' }, async () => {
     expect(await grading.grade({ exercise: 'raft', source: removeReport(reference) })).toMatchObject({
       verdict: 'pass',
       skippedChecks: [

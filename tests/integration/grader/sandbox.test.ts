@@ -8,7 +8,6 @@ import { GradingTrialScheduler } from '../../../src/grader/seed-scheduler.ts';
 import type { SeedGradingResult } from '../../../src/grader/submission-runner.ts';
 import { createGradingAppWithStubImages, type GradingTestApp } from '../../support/grading.ts';
 import { loadHostileSubmissions, submitHostileFile } from '../../support/hostile-submissions.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 const { id, reference } = await loadExercise('leader-election');
 const correctRequest = { exercise: id, source: reference };
@@ -29,7 +28,7 @@ function createLimitedGrading(limits: Partial<GradingLimits>) {
   return grading;
 }
 
-it('a grade does not depend on thread order or on where a time slice ends', async () => {
+it('a grade does not depend on thread order or on where a time slice ends', { tags: 'slow' }, async () => {
   const failingRuns = fc.array(
     fc.tuple(
       fc.constantFrom('a', 'b', 'c'),
@@ -73,7 +72,9 @@ it('a grade does not depend on thread order or on where a time slice ends', asyn
   );
 });
 
-it('long gradings do not block a short one, and no user has two at once [NET-6]', async () => {
+it('long gradings do not block a short one, and no user has two at once [NET-6]', {
+  tags: 'slow',
+}, async () => {
   const controller = new AbortController();
   const long = ['Ana', 'Ben'].map((name) =>
     runAs(name, () => site.grading.grade({ ...correctRequest, seeds: 20_000 }), controller.signal).catch(
@@ -86,7 +87,9 @@ it('long gradings do not block a short one, and no user has two at once [NET-6]'
   expect(await Promise.all(long)).toEqual(['cancelled', 'cancelled']);
 });
 
-it('a grading that is canceled after a failure was shown ends with that failure', async () => {
+it('a grading that is canceled after a failure was shown ends with that failure', {
+  tags: 'slow',
+}, async () => {
   const controller = new AbortController();
   const source = 'export const onStart = (node) => node.become("leader", 1);';
   const grade = await runAs(
@@ -103,7 +106,9 @@ it('a grading that is canceled after a failure was shown ends with that failure'
   expect(grade).toMatchObject({ verdict: 'fail', property: 'one leader per term' });
 });
 
-it("a cancellation that races with its result does not end another user's grading", async () => {
+it("a cancellation that races with its result does not end another user's grading", {
+  tags: 'slow',
+}, async () => {
   const short = { ...correctRequest, seeds: 1 };
   await site.grading.grade(short);
   const controller = new AbortController();
@@ -117,7 +122,7 @@ it("a cancellation that races with its result does not end another user's gradin
   await canceled;
 });
 
-it('running out of compute budget is not a pass', async () => {
+it('running out of compute budget is not a pass', { tags: 'slow' }, async () => {
   const grade = await createLimitedGrading({ budgetMs: 1 }).grade(correctRequest);
   expect(grade).toMatchObject({
     verdict: 'error',
@@ -134,7 +139,7 @@ it('the watchdog terminates a thread in which a step takes too long [CODE-1]', a
   ).toContain('did not finish within');
 });
 
-it('a nondeterministic program does not pass, and the message says why', async () => {
+it('a nondeterministic program does not pass, and the message says why', { tags: 'slow' }, async () => {
   const source = reference.replace(
     /function onStart.*\{/,
     '$& console.log({ toJSON: () => node.random() });',
@@ -145,7 +150,7 @@ it('a nondeterministic program does not pass, and the message says why', async (
   });
 });
 
-it('plain data arrives exactly as it was when it was sent', async () => {
+it('plain data arrives exactly as it was when it was sent', { tags: 'slow' }, async () => {
   const program = await createSandboxedProgram(
     `
     export function onClient(node, { value }) { const m = [value, value]; node.send('n2', m); m.pop(); }
@@ -174,13 +179,13 @@ it('plain data arrives exactly as it was when it was sent', async () => {
   expect(() => program.handleEvent('n1', { ...at, kind: 'client', request })).toThrow('at most 500 kB');
 });
 
-it('no submitted code runs before the glue code is in place', async () => {
+it('no submitted code runs before the glue code is in place', { tags: 'slow' }, async () => {
   await expect(createSandboxedProgram('0 <!--x + `\n}, function () { //`', 1)).rejects.toThrow(
     'Loading the file',
   );
 });
 
-it('a reused sandbox retains nothing from the previous submission [CODE-1]', async () => {
+it('a reused sandbox retains nothing from the previous submission [CODE-1]', { tags: 'slow' }, async () => {
   for (const name of ['Ana', 'Ben']) {
     const program = await createSandboxedProgram(
       `export function onStart(node) { node.reply(1, [[].left, '${name}']); Array.prototype.left = 1; }`,
@@ -198,8 +203,9 @@ it('a reused sandbox retains nothing from the previous submission [CODE-1]', asy
 
 // `npm run bench -- hostile` submits all of the files.
 const lastOfEachKind = [...new Map(loadHostileSubmissions().map((file) => [file.kind, file])).values()];
-it.each(sampleSweep(lastOfEachKind, 2))(
+it.each(lastOfEachKind)(
   'a hostile file gets a clear verdict: $kind [CODE-1]',
+  { tags: 'slow' },
   async (hostile) => {
     const { clear, replyText, waits } = await submitHostileFile(site.bot, hostile);
     expect(clear, replyText).toBe(true);

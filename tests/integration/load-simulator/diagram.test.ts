@@ -28,7 +28,7 @@ import {
   runTicketShopWithOutage,
 } from '../../support/designs.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
-import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const proofs = (await loadQuestionBank('questions')).questions.flatMap(({ id, design }) =>
   design ? { id, text: design.text } : [],
@@ -137,6 +137,7 @@ const drawnViews = sampleSweep(views, 3);
 describe('design diagram', () => {
   it.each(views)(
     '%s: renders deterministically, is readable at 550 px and clips nothing',
+    { tags: 'slow' },
     async (name, buildView) => {
       const view = buildView();
       const sheet = layoutDesignRun(view);
@@ -192,7 +193,7 @@ ${rest}`;
     return simulateAndBuildDesignView({ text, seed: 1, faults: [] }).view;
   };
 
-  it('marks the moment that the headline is about', () => {
+  it('marks the moment that the headline is about', { tags: 'slow' }, () => {
     const view = runTicketSale('fans -> shop -> seats');
     expect(view.headline).toContain(`ran out at ${Math.round(view.bottleneckOnset!.atUs / 1e6)} s`);
     const sheet = layoutDesignRun(view);
@@ -200,7 +201,7 @@ ${rest}`;
     expect(findOverlappingLabels(sheet)).toEqual([]);
   });
 
-  it('does not mark a queue as a failure when its backlog stays within the SLOs', () => {
+  it('does not mark a queue as a failure when its backlog stays within the SLOs', { tags: 'slow' }, () => {
     const { headline, badge, boxes } = runTicketSale(`orders: queue
 workers: service, 2 instances, concurrency 5, 1 ms
 fans -> shop -> orders -> workers -> seats
@@ -273,7 +274,9 @@ const doOverlap = (a: DiagramRect, b: DiagramRect) =>
   a.x < b.x + b.width - 1 && b.x < a.x + a.width - 1 && a.y < b.y + b.height - 1 && b.y < a.y + a.height - 1;
 
 describe('placement of arbitrary diagrams', () => {
-  it('keeps boxes from overlapping, frames around their own boxes and arrows off boxes', () => {
+  it('keeps boxes from overlapping, frames around their own boxes and arrows off boxes', {
+    tags: 'slow',
+  }, () => {
     fc.assert(
       fc.property(diagrams, (diagram) => {
         const { boxes, frames, arrows } = placeDiagram(diagram, 1152, () => '');
@@ -296,7 +299,7 @@ describe('placement of arbitrary diagrams', () => {
             expect(boxes.some((box) => doOverlap(line, box))).toBe(false);
           });
       }),
-      { numRuns: chooseSweepSize({ quick: 50, full: 150 }) },
+      { numRuns: 150 },
     );
   });
 });

@@ -6,7 +6,6 @@ import { compileDesignForEngine } from '../../../src/load-simulator/simulation/p
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
 import { compareDesignWithTheory, DESIGN_THEORY_CASES } from '../../support/queueing/design-cases.ts';
 import { computeRetryAmplification } from '../../support/queueing/formulas.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 const createClient = (rate: number, timeoutMs = 3_600_000) =>
   createComponent('people', 'client', { requestRate: `poisson:${rate}`, timeout: timeoutMs });
@@ -22,7 +21,7 @@ const expectWithinPercent = (value: number, expected: number, percent: number) =
   expect(Math.abs(value / expected - 1), `${value}, expected ${expected}`).toBeLessThan(percent / 100);
 
 describe('agreement with queueing theory', () => {
-  it.each(sampleSweep(DESIGN_THEORY_CASES, 4))('$name', (c) => {
+  it.each(DESIGN_THEORY_CASES)('$name', { tags: 'slow' }, (c) => {
     expect(compareDesignWithTheory(c).filter(({ ok }) => !ok)).toEqual([]);
   });
 
@@ -111,7 +110,7 @@ describe('components', () => {
     expectWithinPercent(getComponent(metrics, 'workers').utilization, (50 * 0.02) / 50, 10);
   });
 
-  it('a stream delivers each record once', () => {
+  it('a stream delivers each record once', { tags: 'slow' }, () => {
     const metrics = measure(
       [
         createClient(200),
@@ -128,7 +127,7 @@ describe('components', () => {
     );
   });
 
-  it('a queue redelivers failed messages and then dead-letters them, losing none', () => {
+  it('a queue redelivers failed messages and then dead-letters them, losing none', { tags: 'slow' }, () => {
     const metrics = measure(
       [
         createClient(50),
@@ -156,7 +155,7 @@ describe('components', () => {
     expect(metrics.clients[0]!.failed).toEqual({ error: 0, refused: 0, throttled: 0, timedOut: 0 });
   });
 
-  it('aborts a run whose open requests grow without bound and names the component', () => {
+  it('aborts a run whose open requests grow without bound and names the component', { tags: 'slow' }, () => {
     const slow = createComponent('bank', 'external', { processingTime: 'fixed:3600000', limit: 1e9 });
     const metrics = measure([createClient(100_000), slow], [createCall('people', 'bank')], 60);
     expect(metrics.abortReason).toMatch(

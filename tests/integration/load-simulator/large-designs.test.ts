@@ -22,7 +22,7 @@ function describeRun(text: string): string {
 
 const describeIssues = (text: string) => parseDesign(text).diagnostics.map(formatDesignIssue).join('\n');
 
-it('runs a sloppily typed design and reports the mistake on each line', () => {
+it('runs a sloppily typed design and reports the mistake on each line', { tags: 'slow' }, () => {
   const reply = describeRun(`Users: client, 300 per sec
 Web server: service, 4 instances 20ms
 db: postgres, 40 conections
@@ -54,7 +54,7 @@ p99 below 300`);
   expect(reply).toMatch(/Line 5: .* 300 needs a unit/);
 });
 
-it('rejects a call cycle and suggests the line that would end it', () => {
+it('rejects a call cycle and suggests the line that would end it', { tags: 'slow' }, () => {
   const cyclic = 'people: client, 100/s\na: service\nb: service\npeople -> a -> b -> a';
   const reply = describeRun(cyclic);
   expect(reply).toMatch(/Line 4: a → b → a is an infinite loop\. .* `b -> a: 10%`/);

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { createRandomStream } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import type { DesignCall, DesignComponent, DesignFault } from '../../../src/load-simulator/model/design.ts';
@@ -5,7 +7,6 @@ import { type ComponentKindId, componentKinds } from '../../../src/load-simulato
 import { DesignSimulation } from '../../../src/load-simulator/simulation/index.ts';
 import { compileDesignForEngine } from '../../../src/load-simulator/simulation/plan.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
 
 /**
  * These settings push a component to its limits within seconds. Each applies only to the kinds that have it.
@@ -89,7 +90,7 @@ function generateRandomDesign(seed: number) {
 }
 
 it('random designs and faults never violate an invariant or produce an invalid metric', () => {
-  for (let seed = 1; seed <= chooseSweepSize({ quick: 15, full: 60 }); seed++) {
+  for (let seed = 1; seed <= 60; seed++) {
     const { design: randomDesign, faults } = generateRandomDesign(seed);
     const run = new DesignSimulation(compileDesignForEngine(randomDesign), {
       seed,

@@ -85,7 +85,7 @@ describe('run length', () => {
     );
   });
 
-  it('loses a zone of a fleet of 100,000', () => {
+  it('loses a zone of a fleet of 100,000', { tags: 'slow' }, () => {
     const design = parse('a: service, 100,000 instances; u -> a');
     const faults: DesignFault[] = [{ atMs: 1000, durationMs: 1e9, effect: { kind: 'lose-zone', zone: 'a' } }];
     const { components } = simulateDesign(design, { seed: 1, warmUpSeconds: 65, seconds: 5, faults });

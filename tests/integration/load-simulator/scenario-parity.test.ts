@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import type { Scenario } from '@quorum/sim';
 import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';

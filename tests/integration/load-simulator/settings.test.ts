@@ -12,7 +12,6 @@ import { DESIGN_CALL_SETTINGS } from '../../../src/load-simulator/text/call.ts';
 import { parseDesign } from '../../../src/load-simulator/text/parse.ts';
 import { formatSettingPhrase } from '../../../src/load-simulator/text/phrases.ts';
 import { createCall, createComponent, createDesign } from '../../support/design.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 type RawSettings = Readonly<Record<string, string | number>>;
 
@@ -166,7 +165,7 @@ it & others -> ws -> slow`).design!,
     expect(first).not.toBe(second);
   });
 
-  it.each(sampleSweep(Object.keys(componentKinds) as ComponentKindId[], 4))('on a %s', (kind) => {
+  it.each(Object.keys(componentKinds) as ComponentKindId[])('on a %s', { tags: 'slow' }, (kind) => {
     const killedComponent = [
       'kafka',
       'processor',
@@ -199,7 +198,7 @@ it & others -> ws -> slow`).design!,
     expect(ineffective.map(([name]) => name)).toEqual([]);
   });
 
-  it('on a call', () => {
+  it('on a call', { tags: 'slow' }, () => {
     const parseWithCallSettings = (phrases: string) =>
       parseDesign(`people: client, 100/s, 50% reads
 shop: service, 2 instances
@@ -231,17 +230,16 @@ shop -> slow: ${phrases}`).design!;
       bulkhead: 1,
       budget: 0.01,
     };
-    const ineffective = sampleSweep(
-      Object.entries<ComponentSetting<unknown>>(DESIGN_CALL_SETTINGS),
-      5,
-    ).filter(([name, setting]) => {
-      const phrase = formatSettingPhrase(setting, testValues[name] ?? Number(setting.param.default));
-      const other = prerequisites[name] ?? '';
-      return (
-        captureVisibleResults(parseWithCallSettings(`${other}${phrase}`), 'fast') ===
-        captureVisibleResults(parseWithCallSettings(other), 'fast')
-      );
-    });
+    const ineffective = Object.entries<ComponentSetting<unknown>>(DESIGN_CALL_SETTINGS).filter(
+      ([name, setting]) => {
+        const phrase = formatSettingPhrase(setting, testValues[name] ?? Number(setting.param.default));
+        const other = prerequisites[name] ?? '';
+        return (
+          captureVisibleResults(parseWithCallSettings(`${other}${phrase}`), 'fast') ===
+          captureVisibleResults(parseWithCallSettings(other), 'fast')
+        );
+      },
+    );
     expect(ineffective.map(([name]) => name)).toEqual([]);
   });
 });

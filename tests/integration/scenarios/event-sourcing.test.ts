@@ -14,7 +14,7 @@ import {
 import type { EventSourcingParams } from '../../../scenarios/event-sourcing/params.ts';
 import eventSourcing from '../../../scenarios/event-sourcing/scenario.ts';
 import { listViolatedGuarantees } from '../../support/guarantees.ts';
-import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 
 function checkRuns(configs: Iterable<RunConfig>) {
   const failures: string[] = [];
@@ -47,19 +47,14 @@ function* generateCrashConfigs(preset: string, settings: Record<string, string>)
 const UNRELIABLE_NETWORK = { duplicate: '0.3', faults: 'reorder:0.4x60:0' };
 
 describe('a crash at any point loses no event, applies none twice, and violates no invariant', () => {
-  it.each(
-    sampleSweep(
-      [
-        ['append-and-project', {}],
-        ['append-and-project', { ...UNRELIABLE_NETWORK, checkpointEvery: '4' }],
-        ['concurrency-conflict', UNRELIABLE_NETWORK],
-        ['replay', UNRELIABLE_NETWORK],
-        ['snapshot', { history: '12', operations: '2', faults: 'none' }],
-        ['store-crash', { ...UNRELIABLE_NETWORK, gap: '5' }],
-      ],
-      2,
-    ),
-  )('%s %j', (preset, settings) => {
+  it.each([
+    ['append-and-project', {}],
+    ['append-and-project', { ...UNRELIABLE_NETWORK, checkpointEvery: '4' }],
+    ['concurrency-conflict', UNRELIABLE_NETWORK],
+    ['replay', UNRELIABLE_NETWORK],
+    ['snapshot', { history: '12', operations: '2', faults: 'none' }],
+    ['store-crash', { ...UNRELIABLE_NETWORK, gap: '5' }],
+  ])('%s %j', { tags: 'slow' }, (preset, settings) => {
     expect(checkRuns(generateCrashConfigs(preset, settings as Record<string, string>))).toBeGreaterThan(300);
   });
 

@@ -55,8 +55,8 @@ describe('rumor spreading matches theory', () => {
 });
 
 describe('SWIM', () => {
-  it('detection time and per-node load do not grow with the group size', () => {
-    const measurements = sampleSweep([6, 20, 40], 2).map((n) => ({
+  it('detection time and per-node load do not grow with the group size', { tags: 'slow' }, () => {
+    const measurements = [6, 20, 40].map((n) => ({
       detected: measureMean('failure-suspicion', { nodes: `${n}` }, 'detected_ms', 15),
       load: measureMean('failure-suspicion', { nodes: `${n}` }, 'messages_per_node', 4),
     }));
@@ -66,7 +66,7 @@ describe('SWIM', () => {
     }
   });
 
-  it('without faults, each node sends one ping and one ack per period', () => {
+  it('without faults, each node sends one ping and one ack per period', { tags: 'slow' }, () => {
     const faultFree = {
       ...createRunConfig(gossip, 'failure-suspicion', { settings: { faults: 'none' } }),
       seed: 1,
@@ -77,13 +77,13 @@ describe('SWIM', () => {
     });
   });
 
-  it('Lifeguard keeps a slow member from suspecting healthy ones', () => {
+  it('Lifeguard keeps a slow member from suspecting healthy ones', { tags: 'slow' }, () => {
     const countSuspicions = (lifeguard: string) =>
       measureMean('slow-observer', { lifeguard, duration: '4000' }, 'suspicions', 20);
     expect(countSuspicions('on')).toBeLessThan(countSuspicions('off') / 2);
   });
 
-  it('suspicion keeps a briefly paused member from being declared dead', () => {
+  it('suspicion keeps a briefly paused member from being declared dead', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const countFalsePositives = (suspicion: string) =>
         simulate(gossip, createRunConfig(gossip, 'flapping', { seed, settings: { suspicion } }), {
@@ -94,7 +94,9 @@ describe('SWIM', () => {
     expect(measureMean('flapping', {}, 'false_positives', 20)).toBeGreaterThan(1);
   });
 
-  it('every member eventually sees a live member as alive, however old the suspicion', () => {
+  it('every member eventually sees a live member as alive, however old the suspicion', {
+    tags: 'slow',
+  }, () => {
     const faults = 'pause:n1:1000,partition:n3.n4.n5|n1.n2.n6:1040,resume:n1:1860,heal::2200';
     const settings = { duration: '20000', faults };
     const runs = simulateSeeds(

@@ -10,7 +10,6 @@ import {
   serializeViewChange,
 } from '../../../scenarios/pbft/state.ts';
 import { listViolatedGuarantees } from '../../support/guarantees.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
 
 /** Tests specific to PBFT. The checks that apply to every scenario are in all-scenarios.test.ts. */
 describe('pbft', () => {
@@ -44,7 +43,7 @@ describe('pbft', () => {
     },
   );
 
-  it('reports the same messages per request no matter when the run ends', () => {
+  it('reports the same messages per request no matter when the run ends', { tags: 'slow' }, () => {
     const { metrics } = simulateSeeds(pbft, { ...createRunConfig(pbft, 'normal'), seed: 1 }, 100);
     expect(metrics.agreement_messages).toMatchObject({ min: 24, max: 24 });
   });
@@ -55,9 +54,10 @@ describe('pbft', () => {
 
   it.each(byzantineCases)(
     'with one Byzantine replica of four ($node, $behavior), is always safe, and live without other faults',
+    { tags: 'slow' },
     (testCase) => {
       const faults = `byzantine:${testCase.node}/${testCase.behavior}:0`;
-      for (let seed = 1; seed <= chooseSweepSize({ quick: 4, full: 12 }); seed++) {
+      for (let seed = 1; seed <= 12; seed++) {
         const config = {
           ...createRunConfig(pbft, 'normal', { settings: { faults, duration: '2500' } }),
           seed,

@@ -11,7 +11,6 @@ import {
   solveMmckQueue,
 } from '../../support/queueing/formulas.ts';
 import { QUEUEING_THEORY_CASES } from '../../support/queueing/scenario-cases.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 const roundTo = (value: number, digits = 6) => Number(value.toFixed(digits));
 
@@ -70,7 +69,7 @@ describe('closed-form formulas', () => {
 });
 
 describe('simulation agrees with theory', () => {
-  it.each(sampleSweep(QUEUEING_THEORY_CASES, 5))('$name', (testCase) => {
+  it.each(QUEUEING_THEORY_CASES)('$name', { tags: 'slow' }, (testCase) => {
     const row = compareWithTheory(testCase);
     expect(row, `${row.simulated} simulated, ${row.theory} expected`).toMatchObject({ agrees: true });
   });

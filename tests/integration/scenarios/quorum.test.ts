@@ -2,7 +2,6 @@ import { createRunConfig, simulate, simulateSeeds } from '@quorum/sim';
 import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import quorum from '../../../scenarios/quorum/scenario.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 /**
  * An independent implementation of the WARS model that does not use the simulator. A write commits at the
@@ -97,63 +96,58 @@ const disk = mix(0.38, pareto(1.05, 1.51), exp(5.464));
 const diskText = 'mix:0.38*pareto:1.05:1.51+0.62*exp:5.464';
 
 describe('P(fresh) at t after the commit', () => {
-  it.each(
-    sampleSweep(
-      [
-        {
-          n: 3,
-          r: 1,
-          w: 1,
-          t: 0,
-          draws: [exp(20), exp(4), exp(4), exp(4)],
-          legs: ['exp:20', 'exp:4', 'exp:4', 'exp:4'],
-        },
-        {
-          n: 3,
-          r: 1,
-          w: 1,
-          t: 12,
-          draws: [exp(20), exp(4), exp(4), exp(4)],
-          legs: ['exp:20', 'exp:4', 'exp:4', 'exp:4'],
-        },
-        {
-          n: 3,
-          r: 2,
-          w: 1,
-          t: 3,
-          draws: [exp(20), exp(2), exp(6), exp(1)],
-          legs: ['exp:20', 'exp:2', 'exp:6', 'exp:1'],
-        },
-        {
-          n: 5,
-          r: 1,
-          w: 3,
-          t: 0,
-          draws: [uniform(5, 60), exp(3), uniform(1, 9), exp(5)],
-          legs: ['uniform:5:60', 'exp:3', 'uniform:1:9', 'exp:5'],
-        },
-        {
-          n: 5,
-          r: 2,
-          w: 2,
-          t: 2,
-          draws: [pareto(2, 1.5), uniform(0, 2), exp(2), exp(2)],
-          legs: ['pareto:2:1.5', 'uniform:0:2', 'exp:2', 'exp:2'],
-        },
-        { n: 3, r: 1, w: 1, t: 0, draws: [disk, ssd, ssd, ssd], legs: [diskText, ssdText, ssdText, ssdText] },
-        {
-          n: 3,
-          r: 1,
-          w: 1,
-          t: 10,
-          draws: [disk, ssd, ssd, ssd],
-          legs: [diskText, ssdText, ssdText, ssdText],
-        },
-        { n: 3, r: 1, w: 2, t: 1, draws: [disk, ssd, ssd, ssd], legs: [diskText, ssdText, ssdText, ssdText] },
-      ] as const,
-      2,
-    ),
-  )('n=$n r=$r w=$w t=$t, W $legs.0', ({ draws, ...model }) => {
+  it.each([
+    {
+      n: 3,
+      r: 1,
+      w: 1,
+      t: 0,
+      draws: [exp(20), exp(4), exp(4), exp(4)],
+      legs: ['exp:20', 'exp:4', 'exp:4', 'exp:4'],
+    },
+    {
+      n: 3,
+      r: 1,
+      w: 1,
+      t: 12,
+      draws: [exp(20), exp(4), exp(4), exp(4)],
+      legs: ['exp:20', 'exp:4', 'exp:4', 'exp:4'],
+    },
+    {
+      n: 3,
+      r: 2,
+      w: 1,
+      t: 3,
+      draws: [exp(20), exp(2), exp(6), exp(1)],
+      legs: ['exp:20', 'exp:2', 'exp:6', 'exp:1'],
+    },
+    {
+      n: 5,
+      r: 1,
+      w: 3,
+      t: 0,
+      draws: [uniform(5, 60), exp(3), uniform(1, 9), exp(5)],
+      legs: ['uniform:5:60', 'exp:3', 'uniform:1:9', 'exp:5'],
+    },
+    {
+      n: 5,
+      r: 2,
+      w: 2,
+      t: 2,
+      draws: [pareto(2, 1.5), uniform(0, 2), exp(2), exp(2)],
+      legs: ['pareto:2:1.5', 'uniform:0:2', 'exp:2', 'exp:2'],
+    },
+    { n: 3, r: 1, w: 1, t: 0, draws: [disk, ssd, ssd, ssd], legs: [diskText, ssdText, ssdText, ssdText] },
+    {
+      n: 3,
+      r: 1,
+      w: 1,
+      t: 10,
+      draws: [disk, ssd, ssd, ssd],
+      legs: [diskText, ssdText, ssdText, ssdText],
+    },
+    { n: 3, r: 1, w: 2, t: 1, draws: [disk, ssd, ssd, ssd], legs: [diskText, ssdText, ssdText, ssdText] },
+  ] as const)('n=$n r=$r w=$w t=$t, W $legs.0', { tags: 'slow' }, ({ draws, ...model }) => {
     const expected = estimateByMonteCarlo({ ...model, legs: draws }, 40_000);
     const result = simulateModel(model);
     expect(Math.abs(result.fresh!.mean - expected.fresh)).toBeLessThan(TOLERANCE);
@@ -170,7 +164,7 @@ describe('P(fresh) where the expected value is known', () => {
     ['lnkd-ssd', '0', 0.974],
     ['lnkd-disk', '0', 0.439],
     ['lnkd-disk', '10', 0.925],
-  ])('%s after %s ms matches the published value', (preset, readAfter, published) => {
+  ])('%s after %s ms matches the published value', { tags: 'slow' }, (preset, readAfter, published) => {
     const { metrics } = simulateSeeds(
       quorum,
       { ...createRunConfig(quorum, preset, { settings: { readAfter } }), seed: 1 },
@@ -182,17 +176,12 @@ describe('P(fresh) where the expected value is known', () => {
   // If W is exponential and the other delays are zero, each remaining replica receives the write at the same
   // rate, and the read set is independent of the write set. So P(stale) = C(n-w, r) / C(n, r) · e^(-r t /
   // mean).
-  it.each(
-    sampleSweep(
-      [
-        { n: 3, r: 1, w: 1, t: 0 },
-        { n: 3, r: 1, w: 1, t: 10 },
-        { n: 3, r: 1, w: 2, t: 5 },
-        { n: 5, r: 2, w: 2, t: 4 },
-      ],
-      2,
-    ),
-  )('n=$n r=$r w=$w t=$t matches the closed form for an exponential W', (model) => {
+  it.each([
+    { n: 3, r: 1, w: 1, t: 0 },
+    { n: 3, r: 1, w: 1, t: 10 },
+    { n: 3, r: 1, w: 2, t: 5 },
+    { n: 5, r: 2, w: 2, t: 4 },
+  ])('n=$n r=$r w=$w t=$t matches the closed form for an exponential W', { tags: 'slow' }, (model) => {
     const countCombinations = (from: number, take: number): number =>
       take === 0 ? 1 : (from / take) * countCombinations(from - 1, take - 1);
     const stale =

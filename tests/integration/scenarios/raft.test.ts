@@ -120,7 +120,7 @@ describe('presets', () => {
 });
 
 describe('trace and headline', () => {
-  it('never shows a server voting twice in one term, even across restarts', () => {
+  it('never shows a server voting twice in one term, even across restarts', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= 100; seed++) {
       const votes = new Map<string, string>();
       const restarted = runPreset('voter-restart', { voteDelay: 'fixed:4', fsync: 'fixed:2' }, { seed });
@@ -133,7 +133,9 @@ describe('trace and headline', () => {
     }
   });
 
-  it('attributes the end of a split vote to a later term, and never says a leader deposed itself', () => {
+  it('attributes the end of a split vote to a later term, and never says a leader deposed itself', {
+    tags: 'slow',
+  }, () => {
     for (let seed = 1; seed <= 100; seed++) {
       const headline = scenario.presentation.headline(
         runPreset('split-vote', { loss: '0.3', duration: '2000' }, { seed }),
@@ -169,7 +171,7 @@ describe('leases', () => {
   });
 });
 
-it('remove-leader removes exactly one server, which then stops leading', () => {
+it('remove-leader removes exactly one server, which then stops leading', { tags: 'slow' }, () => {
   const removed = new Set<string>();
   for (let seed = 1; seed <= 60; seed++) {
     const set = { change: 'remove-leader', nodes: '4', duration: '2500', loss: '0.05', retry: '30' };
@@ -207,7 +209,7 @@ describe('metrics', () => {
     );
   });
 
-  it('needs more terms to elect a leader when log lengths differ', () => {
+  it('needs more terms to elect a leader when log lengths differ', { tags: 'slow' }, () => {
     expect(getMeanMetric({ logs: 'distinct' }, 'terms_tried')).toBeGreaterThan(
       getMeanMetric({ logs: 'equal' }, 'terms_tried'),
     );
@@ -221,7 +223,7 @@ describe('metrics', () => {
     expect(p50).toBeLessThan(300);
   });
 
-  it('saves the heartbeat round of a read index by using a lease', () => {
+  it('saves the heartbeat round of a read index by using a lease', { tags: 'slow' }, () => {
     const countHeartbeats = (reads: string) =>
       getMeanMetric({ reads, writes: '0.1', think: 'fixed:20' }, 'sent_heartbeat');
     expect(countHeartbeats('lease')).toBeLessThan(0.7 * countHeartbeats('read-index'));

@@ -160,7 +160,7 @@ describe('fetching packages through npm', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('lists versions by publication date and extracts the requested files', async () => {
+  it('lists versions by publication date and extracts the requested files', { tags: 'slow' }, async () => {
     const versions = await fetchPackageVersions(name);
     expect(versions.map(({ version }) => version)).toEqual(['3.9.0', '3.10.0']);
     const [before, after] = await downloadPackageFiles([`${name}@3.9.0`, `${name}@3.10.0`], /\.d\.ts$/);
@@ -172,7 +172,7 @@ describe('fetching packages through npm', () => {
     expect(after!.get('package/dist-types/models/models_0.d.ts')).toContain('1,800 seconds');
   });
 
-  it('explains in one sentence that it needs a network connection', async () => {
+  it('explains in one sentence that it needs a network connection', { tags: 'slow' }, async () => {
     vi.stubEnv('npm_config_registry', 'http://127.0.0.1:1/');
     await expect(fetchPackageVersions('@aws-sdk/client-sqs')).rejects.toThrow(
       /^npm could not download the AWS SDK clients \(ECONNREFUSED\)\. This command needs access to the npm registry\.$/,

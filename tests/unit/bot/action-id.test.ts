@@ -61,7 +61,7 @@ describe('an action id', () => {
   });
 });
 
-it('fits the longest interview buttons of every problem', () => {
+it('fits the longest interview buttons of every problem', { tags: 'slow' }, () => {
   const place = { platform: 'page', workspaceId: 'page', channel: 'general' } as const;
   for (const problem of getProblemCatalog().problems) {
     const questions: OpenInterviewQuestion[] = [

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
 
-it('does not leave the correct choice where the generator wrote it', async () => {
+it('does not leave the correct choice where the generator wrote it', { tags: 'slow' }, async () => {
   const scenario = (await loadScenarios()).get('crdt');
   const positions = Array.from(
     { length: 30 },

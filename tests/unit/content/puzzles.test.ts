@@ -33,7 +33,7 @@ describe('the puzzles', () => {
     expect(puzzles.filter(({ original }) => original).length / puzzles.length).toBeCloseTo(0.2, 1);
   });
 
-  it.each(sampleSweep(puzzles, 8))('$id has the answer that the judge computes', (puzzle) => {
+  it.each(puzzles)('$id has the answer that the judge computes', { tags: 'slow' }, (puzzle) => {
     expect(solvePuzzle(puzzle)).toEqual(puzzle.answer);
   });
 

@@ -3,7 +3,9 @@ import { loadExercise } from '../../../src/grader/library.ts';
 import { compareWithPublishedSolutions, isPublishedSolution } from '../../../src/grader/published.ts';
 import { scoreDisguisedSolutions, scoreIndependentSolutions } from '../../support/copies.ts';
 
-it('recognizes every published solution after it is renamed, reordered, reformatted and padded', async () => {
+it('recognizes every published solution after it is renamed, reordered, reformatted and padded', {
+  tags: 'slow',
+}, async () => {
   const scores = await scoreDisguisedSolutions('all at once');
   expect(scores.length).toBeGreaterThan(30);
   expect(scores.filter(({ isFlagged }) => !isFlagged)).toEqual([]);

@@ -25,7 +25,7 @@ function serializeExpression(code: string) {
 }
 
 describe('serialized values', () => {
-  it('accepts plain data and counts its values', () => {
+  it('accepts plain data and counts its values', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.json({ stringUnit: 'binary' }), (json) => serializeExpression(json) !== undefined),
     );
@@ -98,7 +98,7 @@ describe('a write to disk', () => {
   it.each([
     ['(o => [o, o])({ a: 1 })', '[{ a: 1 }, { a: 1 }]'],
     ['Object.defineProperty([1], 0, { get: () => 2 })', '[2]'],
-  ])('stores %s as %s', async (code, plain) => {
+  ])('stores %s as %s', { tags: 'slow' }, async (code, plain) => {
     expect(await runOnStart(`node.persist(${code})`)).toEqual(await runOnStart(`node.persist(${plain})`));
   });
 

@@ -72,7 +72,7 @@ every 1 s, for each row in uses where status = 'held' and expires < now:
 `;
 
 describe('the promise that a retry gets the same answer', () => {
-  it('is judged for copies that overlap, and is in the brief', () => {
+  it('is judged for copies that overlap, and is in the brief', { tags: 'slow' }, () => {
     const { verdict, headline, requirement, counterexample } = judgeDesign(promoCodes, LOOKS_FOR_RETRY_FIRST);
     expect(verdict).toBe('rejected');
     expect(headline).toMatch(/B's `redeem` was refused.*A's `redeem` succeeded/);

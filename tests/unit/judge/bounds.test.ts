@@ -144,7 +144,7 @@ describe('a long TTL or sweep age', () => {
         'every 1 h, for each row in opt_outs where renewed < now - 30 days:\n  insert into opt_outs (:customer, renewed = now) ttl 60 days on conflict do update',
       ),
     ],
-  ])('passes %s', expectToPassRaces);
+  ])('passes %s', { tags: 'slow' }, expectToPassRaces);
 
   it.each([
     [89, 'rejected'],
@@ -340,7 +340,7 @@ describe('a `limit` or `newest`', () => {
       ["booking_id = :booking_id and status = 'held'", "booking_id = :booking_id and status = 'lapsed'"],
       ["status != 'expired'", "status in ('held', 'confirmed')"],
     ],
-  ])('passes %s', expectToPassRaces);
+  ])('passes %s', { tags: 'slow' }, expectToPassRaces);
 
   it('says why the scaled run is fair, and blames only the bound that matters', async () => {
     const { headline, counterexample } = await judgeCase(CHAT, [

@@ -113,7 +113,7 @@ describe('a wait outside a workflow', () => {
     expect(JSON.stringify(judgeRaces(text).counterexample)).toContain('sleeps for');
   });
 
-  it('counts toward latency and concurrency', () => {
+  it('counts toward latency and concurrency', { tags: 'slow' }, () => {
     const { text } = designs.find(({ folder }) => folder === 'accepted')!;
     const judge = (delay: string) =>
       judgeDesign(specification, text.replace(/on pay.*:/, `$&\n  wait ${delay}`));
@@ -151,7 +151,7 @@ describe('a loop', async () => {
     expect(JSON.stringify(judgeDesign(rides.specification, racy).counterexample)).toContain('next row');
   });
 
-  it('multiplies its time by the rows if it runs to its end', () => {
+  it('multiplies its time by the rows if it runs to its end', { tags: 'slow' }, () => {
     const judge = (limit: number) =>
       judgeDesign(
         rides.specification,

@@ -52,7 +52,9 @@ it('counts finished rows that share an indexed value with waiting ones', () =>
     (text) => `${text}\nevery 10 s:\n  update orders set late = 1 where courier is null and status = 'open'`,
   ));
 
-it('does not blame a timer for the age of cached columns that it never writes', async () => {
+it('does not blame a timer for the age of cached columns that it never writes', {
+  tags: 'slow',
+}, async () => {
   const { specification, designs } = (await loadJudgedProblem('online-auction'))!;
   const text = designs
     .find(({ name }) => name === '1-row-lock')!
@@ -172,7 +174,9 @@ it.each([
   expect(counterexample.find(({ cause }) => cause)?.cause).toContain(explanation);
 });
 
-it('replies with a final SQL query in a design that is otherwise in the short notation', async () => {
+it('replies with a final SQL query in a design that is otherwise in the short notation', {
+  tags: 'slow',
+}, async () => {
   const text = RIGHT_DESIGN.replace('select count(*)', 'SELECT COUNT(*)').replace('return :count', '');
   expect(judgeDesign((await loadJudgedProblem('payments'))!.specification, text).verdict).toBe('accepted');
 });

@@ -144,7 +144,7 @@ describe('statements', () => {
 });
 
 describe('designs that would fail on the real store', () => {
-  it('loses a purchase on an asynchronous replica, and none on a standby', async () => {
+  it('loses a purchase on an asynchronous replica, and none on a standby', { tags: 'slow' }, async () => {
     const text = `
 db: postgres, 8 vCPUs, 1 replica
 table payments in db, key (purchase_id), index (reader)
@@ -262,7 +262,7 @@ on clicks:
     expect(JSON.stringify(verdict)).toContain('never reaches the service');
   });
 
-  it('consumes a partition one record at a time', async () => {
+  it('consumes a partition one record at a time', { tags: 'slow' }, async () => {
     const text = `
 db: postgres, 2 vCPUs, standby
 memory: redis, 1 replica
@@ -321,7 +321,7 @@ on message in runs:
     expect(JSON.stringify(verdict)).toContain('hottest key of the index');
   });
 
-  it('limits the size of a Cassandra partition', async () => {
+  it('limits the size of a Cassandra partition', { tags: 'slow' }, async () => {
     const text = `
 clicks: stream, 60 partitions, key (impression_id)
 memory: redis, 2 GB, 1 replica

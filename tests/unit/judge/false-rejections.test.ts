@@ -181,7 +181,7 @@ on bill:
 `;
 
 describe('`not in`', () => {
-  it('excludes nothing when its queries find no rows', () => {
+  it('excludes nothing when its queries find no rows', { tags: 'slow' }, () => {
     expect(judge('ride-hailing', DRIVER_LOCKS)).toMatchObject({ verdict: 'accepted' });
   });
 
@@ -209,7 +209,7 @@ describe('`not in`', () => {
 });
 
 describe('the length of a page', () => {
-  it('ignores a short query whose rows a longer one finds too', () => {
+  it('ignores a short query whose rows a longer one finds too', { tags: 'slow' }, () => {
     expect(judge('news-feed', FEED_WITH_LOOKUP)).toMatchObject({ verdict: 'accepted' });
   });
 
@@ -246,7 +246,7 @@ describe('the length of a page', () => {
       `select message_id, text, seq ${UNREAD} and seq <= :newest order by seq limit 100`,
       REPLY,
     ],
-  ])('ignores a query that only %s', (_, ...lines) => {
+  ])('ignores a query that only %s', { tags: 'slow' }, (_, ...lines) => {
     const { verdict, headline } = judgeSync(lines);
     expect(verdict, headline).toBe('accepted');
   });
@@ -295,12 +295,14 @@ describe('a periodic flush', () => {
   });
 });
 
-it('lets a lease go while a transaction has locked its row', () => {
+it('lets a lease go while a transaction has locked its row', { tags: 'slow' }, () => {
   const { passedTests, headline } = judge('ride-hailing', LEASED_MATCHER);
   expect(passedTests, headline).toContain('Races');
 });
 
-it('blames the bill, and not the top ad, for an archive that has an object for each ad and batch', () => {
+it('blames the bill, and not the top ad, for an archive that has an object for each ad and batch', {
+  tags: 'slow',
+}, () => {
   expect(judge('ad-clicks', CLICK_ARCHIVE).headline).toMatch(/^The design costs/);
   expect(judge('ad-clicks', edit(CLICK_ARCHIVE, 'batch 10 s', 'batch 1 ms')).headline).toMatch(
     /^The hottest prefix/,

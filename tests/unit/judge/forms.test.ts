@@ -51,7 +51,7 @@ const createContext = (line: number) => ({ brief, design: readFlowDesign(brief, 
 const createForm = (line: string) => new LineForm(createContext(6), line);
 
 describe('forms', () => {
-  it('can show every line of every accepted design', () => {
+  it('can show every line of every accepted design', { tags: 'slow' }, () => {
     const files = readdirSync('content/problems', { recursive: true, encoding: 'utf8' }).filter((file) =>
       /accepted.*\.design$/.test(file),
     );

@@ -177,7 +177,7 @@ on shorten:
     expect(readFlowDesign(brief, text).errors).toEqual([]);
   });
 
-  it('hides neither a threshold nor an age from the judge', () => {
+  it('hides neither a threshold nor an age from the judge', { tags: 'slow' }, () => {
     const send = storeUnderLock('nextval()');
     const quota =
       'select count(*) from links where owner = :owner\n  select 500 as most\n  if :count >= :most: return retry';

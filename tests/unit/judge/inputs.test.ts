@@ -190,7 +190,7 @@ describe('a design that comes close', () => {
 
       [':points) else', ':points) ttl 1 day else'],
     ],
-  ])('passes if it %s', async (_, design, ...edits) => {
+  ])('passes if it %s', { tags: 'slow' }, async (_, design, ...edits) => {
     const { passedTests, headline, errors } = await judgeCase(design, edits);
     expect(passedTests, `${headline} ${errors[0]?.message}`).toContain('Races');
   });

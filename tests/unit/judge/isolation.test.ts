@@ -48,7 +48,7 @@ it.for(ANOMALIES)('aborts from the right level on for $name', async (anomaly) =>
 });
 
 describe('a design', () => {
-  it('needs serializable to count rows and then add one', () => {
+  it('needs serializable to count rows and then add one', { tags: 'slow' }, () => {
     expect(judgeDesign(specification, countAndBook(' serializable')).verdict).toBe('accepted');
     const { test, counterexample } = judgeDesign(specification, countAndBook(' repeatable read'));
     expect(test).toBe('Races');
@@ -61,7 +61,7 @@ describe('a design', () => {
     expect(searchRaces(twoGuests, countAndBook(' repeatable read', ' for update'))?.outcome).toBe('fails');
   });
 
-  it('needs only repeatable read to check a row and then change it', async () => {
+  it('needs only repeatable read to check a row and then change it', { tags: 'slow' }, async () => {
     const { verdict } = await judgeEdited('hotel-booking', '1-check-then-book', [
       'transaction:',
       'transaction repeatable read:',
@@ -69,7 +69,9 @@ describe('a design', () => {
     expect(verdict).toBe('accepted');
   });
 
-  it('starts an aborted transaction again with the names that it had at first', async () => {
+  it('starts an aborted transaction again with the names that it had at first', {
+    tags: 'slow',
+  }, async () => {
     const { verdict } = await judgeEdited(
       'digital-wallet',
       '1-debit-then-credit',

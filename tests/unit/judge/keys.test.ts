@@ -61,7 +61,7 @@ CREATE INDEX ON orders (status, expires);`,
     expect(errors[0]?.message).toContain("`ON CONFLICT (seat) where status in ('held', 'sold')`");
   });
 
-  it('serves only the queries that stay within its condition', async () => {
+  it('serves only the queries that stay within its condition', { tags: 'slow' }, async () => {
     const lookUp = (condition: string) =>
       judge(
         'ticket-sales',
@@ -134,7 +134,7 @@ on chart:
   return :reading`,
     );
 
-  it('spreads the rows that its first column alone would gather', async () => {
+  it('spreads the rows that its first column alone would gather', { tags: 'slow' }, async () => {
     expect((await judgeReadings('((day, device), measured_at)')).verdict).toBe('accepted');
     expect((await judgeReadings('(day, device, measured_at)')).test).toBe('Capacity');
   });
@@ -155,7 +155,7 @@ on chart:
     );
   const CHART = 'device = :device and day = :day';
 
-  it('spreads the entries that its first column alone would gather', async () => {
+  it('spreads the entries that its first column alone would gather', { tags: 'slow' }, async () => {
     const hotKey = /hottest key of the index/;
     expect((await judgeReadings('(day, device, measured_at)', CHART)).headline).toMatch(hotKey);
     expect((await judgeReadings('((day, device), measured_at)', CHART)).headline).not.toMatch(hotKey);
@@ -198,7 +198,7 @@ on trip:
   return :driver`,
     );
 
-  it('runs a transaction on the tables of one city', async () => {
+  it('runs a transaction on the tables of one city', { tags: 'slow' }, async () => {
     expect((await judgeRides('(city, ride_id)')).verdict).toBe('accepted');
     expect((await judgeRides('((city, ride_id))')).headline).toBe('No store can run this transaction.');
   });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { judgeDesign } from '@quorum/judge';
 import { expect, it } from 'vitest';
 import { requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
@@ -45,7 +47,7 @@ on download:
   return :original
 `;
 
-it('decides a design that has a million states', { tags: 'slow' }, async () => {
+it('decides a design that has a million states', async () => {
   const { specification } = await requireJudgedTarget('video-upload');
   expect(judgeDesign(specification, RACE_TO_PUBLISH).verdict).toBe('accepted');
 });

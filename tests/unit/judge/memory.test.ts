@@ -163,7 +163,7 @@ describe('the judge', () => {
     ['counters on the owner of each key', limiter, LIMITER],
     ['timers that are set again if they are lost', scheduler, TIMERS],
     ['counts that each instance flushes', clicks, COUNTER],
-  ])('accepts %s', (_, specification, text) => {
+  ])('accepts %s', { tags: 'slow' }, (_, specification, text) => {
     expect(tell(specification, text)).toMatch(/^accepted/);
   });
 

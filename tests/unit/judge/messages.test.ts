@@ -26,7 +26,7 @@ on receipts:
 `;
 
 describe('a queue with several kinds of message', () => {
-  it('gives its flow the names of every sender', () => {
+  it('gives its flow the names of every sender', { tags: 'slow' }, () => {
     expect(judgeDesign(specification, PAYMENTS).verdict).toBe('accepted');
   });
 

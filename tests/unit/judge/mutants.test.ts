@@ -6,7 +6,6 @@ import { createBrief, formatFlowDesign, parseFlowDesign } from '@quorum/judge/no
 import { getFollowUp } from '@quorum/judge/problem';
 import { describe, expect, it } from 'vitest';
 import { loadAllJudgedProblems } from '../../../tests/support/judge.ts';
-import { sampleSweep } from '../../../tests/support/sweep.ts';
 
 const problems = await loadAllJudgedProblems();
 
@@ -20,7 +19,7 @@ function findDesign(path: string) {
   return { specification: getFollowUp(specification, followUp) ?? specification, text };
 }
 
-it('writes every listed design as text that parses to the same tree', () => {
+it('writes every listed design as text that parses to the same tree', { tags: 'slow' }, () => {
   const describeTree = (text: string) =>
     JSON.parse(
       JSON.stringify(parseFlowDesign(text), (key, value) =>
@@ -147,7 +146,7 @@ const WRONG_MUTANTS: readonly (readonly [path: string, linePart: string, change:
   ['video-upload/follow-up/1', 'select original', 'drop `revision = :revision`'],
 ];
 
-it.each(sampleSweep(WRONG_MUTANTS, 4))('rejects %s if, at `%s`, we %s', (path, linePart, change) => {
+it.each(WRONG_MUTANTS)('rejects %s if, at `%s`, we %s', { tags: 'slow' }, (path, linePart, change) => {
   const { specification, text } = findDesign(path);
   const lines = text.split('\n');
   const verdicts = listMutants(createBrief(specification), text)

@@ -10,7 +10,6 @@ import {
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { chooseSweepSize } from '../../../tests/support/sweep.ts';
 
 const { specification, designs } = (await loadJudgedProblem('payments'))!;
 const brief = createBrief(specification);
@@ -78,7 +77,7 @@ describe('mistakes', () => {
     ]);
   });
 
-  it('no edit of a right design makes the judge or the completions throw', () => {
+  it('no edit of a right design makes the judge or the completions throw', { tags: 'slow' }, () => {
     const words = rightText.split(/(?<=\s)/);
     const edits = fc.array(
       fc.tuple(fc.nat(words.length - 1), fc.constantFrom('', '\n', '(', ':', ...words)),
@@ -90,7 +89,7 @@ describe('mistakes', () => {
         judgeDesign({ ...specification, faults: [] }, text);
         listCompletions(brief, text, Math.min(offset, text.length));
       }),
-      { seed: 1, numRuns: chooseSweepSize({ quick: 40, full: 600 }) },
+      { seed: 1, numRuns: 600 },
     );
   });
 });

@@ -2,7 +2,7 @@ import { listWhatIfs } from '@quorum/judge';
 import { createBrief, createStarter, readFlowDesign } from '@quorum/judge/notation';
 import { probeDesign } from '@quorum/judge/probes';
 import { range } from 'es-toolkit';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
 
 const { specification } = await requireJudgedTarget('payments');
@@ -26,8 +26,11 @@ const DOUBLE_CHARGE = /`charge` was called for \S+ a second time/;
 const probeWithSeeds = (text: string, count: number) =>
   range(count).flatMap((seed) => probeDesign(specification, text, { seed }));
 
-describe('the probes of a right design', () => {
-  const probes = probeWithSeeds(OUTBOX, 8);
+describe('the probes of a right design', { tags: 'slow' }, () => {
+  let probes: ReturnType<typeof probeWithSeeds>;
+  beforeAll(() => {
+    probes = probeWithSeeds(OUTBOX, 8);
+  });
 
   it('never say that it breaks as it is written', () => {
     const predictions = probes.filter(

@@ -7,7 +7,6 @@ import { createRandomStream } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { createRandomDesign, searchRaces } from '../../../tests/support/judge.ts';
-import { chooseSweepSize, sampleSweep } from '../../../tests/support/sweep.ts';
 
 const { specification: tutorial } = (await loadJudgedProblem('tutorial-3-transactions'))!;
 /** Only the scenarios about counting once are kept, so that a design may add a deposit in the background. */
@@ -215,17 +214,16 @@ it('a search that is stopped gives no verdict', async () => {
   });
 });
 
-it.each(sampleSweep(['payments', 'ticket-sales', 'inventory'], 1))(
+it.each(['payments', 'ticket-sales', 'inventory'])(
   'the reductions change no verdict on %s',
+  { tags: 'slow' },
   async (id) => {
     const { specification, designs } = (await loadJudgedProblem(id))!;
     const { text } = designs[0]!;
     const random = createRandomStream(1, id);
-    const randomDesigns = Array.from({ length: chooseSweepSize({ quick: 20, full: 300 }) }, () =>
-      createRandomDesign(specification, text, random),
-    );
+    const randomDesigns = Array.from({ length: 300 }, () => createRandomDesign(specification, text, random));
     const mutants = listMutants(createBrief(specification), text).map((mutant) => mutant.text);
-    for (const variant of [text, ...sampleSweep(mutants, 6), ...randomDesigns])
+    for (const variant of [text, ...mutants, ...randomDesigns])
       expect(searchRaces(specification, variant)?.outcome, variant).toBe(
         searchRaces(specification, variant, false)?.outcome,
       );

@@ -23,7 +23,7 @@ function readBack(brief: Brief, text: string) {
 }
 
 describe('the listed designs', () => {
-  it('read back as complete sentences that point to lines of the design', () => {
+  it('read back as complete sentences that point to lines of the design', { tags: 'slow' }, () => {
     for (const { path, brief, text } of listedDesigns) {
       const lines = text.split('\n');
       for (const sentence of readBack(brief, text).flatMap(({ sentences }) => sentences)) {

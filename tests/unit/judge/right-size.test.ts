@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { estimateRightSizedCost } from '@quorum/judge';
 import { expect, it } from 'vitest';
 import { requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';

@@ -22,7 +22,7 @@ it.each<[string, string, ...Edit[]]>([
   });
 });
 
-it('rejects a key that contains the time, because a retry comes later', async () => {
+it('rejects a key that contains the time, because a retry comes later', { tags: 'slow' }, async () => {
   const verdict = await judgeEdited('payments', '1-outbox', ['key :purchase_id', 'key (:purchase_id, now)']);
   expect(verdict.headline).toContain('`charge` was called for purchase-A a second time');
 });

@@ -4,7 +4,6 @@ import { createBrief, formatFlowDesign, parseFlowDesign, readFlowDesign } from '
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { chooseSweepSize } from '../../../tests/support/sweep.ts';
 
 const { specification } = (await loadJudgedProblem('ticket-sales'))!;
 const brief = createBrief(specification);
@@ -69,7 +68,7 @@ const INSERT =
 const DELETE_EXPIRED = 'DELETE FROM holds WHERE seat = :seat AND NOT sold AND expires < NOW();';
 
 describe('a design in SQL', () => {
-  it('is accepted with its lock, and rejected without it', () => {
+  it('is accepted with its lock, and rejected without it', { tags: 'slow' }, () => {
     expect(judgeRaces(SEATS)).toMatchObject({ errors: [], verdict: 'accepted' });
     expect(judgeRaces(SEATS.replace(' FOR UPDATE', ''))).toMatchObject({
       verdict: 'rejected',
@@ -97,7 +96,7 @@ describe('a design in SQL', () => {
     expect(whatIfs.filter((one) => /without a transaction|`UPDATE seats`/.test(one))).toEqual([]);
   });
 
-  it('never makes the reader throw, however it is edited', () => {
+  it('never makes the reader throw, however it is edited', { tags: 'slow' }, () => {
     const words = SEATS.split(/(?<=[\s(])/);
     const edits = fc.array(fc.tuple(fc.nat(words.length - 1), fc.constantFrom('', '\n', ';', ...words)), {
       maxLength: 3,
@@ -109,7 +108,7 @@ describe('a design in SQL', () => {
           replacements.reduce((edited, [index, word]) => edited.with(index, word), words).join(''),
         );
       }),
-      { seed: 1, numRuns: chooseSweepSize({ quick: 200, full: 5000 }) },
+      { seed: 1, numRuns: 5000 },
     );
   });
 });
@@ -200,7 +199,7 @@ describe('branches and loops', () => {
     expect(judge("status <> 'SOLD'")).toBe('rejected');
   });
 
-  it('a loop is judged row by row, and its LIMIT must keep up', async () => {
+  it('a loop is judged row by row, and its LIMIT must keep up', { tags: 'slow' }, async () => {
     const payments = (await loadJudgedProblem('payments'))!.specification;
     const text = `db: postgres, 32 vCPUs, standby
 CREATE TABLE purchases (reader BIGINT, purchase_id UUID, book TEXT, state TEXT DEFAULT 'new', PRIMARY KEY (reader, purchase_id));

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /**
  * The search scales down the numbers that a design compares with counters and fields. Each case adds such a number to a
  * listed design. Some are wrong in production, and the others come close to those but must still pass.
@@ -5,7 +7,6 @@
 
 import { describe, expect, it } from 'vitest';
 import { type Edit, judgeEdited } from '../../support/judge.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 type Design = [problem: string, name: string];
 type Case = [description: string, design: Design, ...edits: Edit[]];
@@ -73,7 +74,7 @@ describe('a threshold that the scenarios are too small for', () => {
       ['run_at <= now', '$& and credit > 0'],
     ],
   ];
-  it.each(sampleSweep(wrongCases, 2))('rejects a design that %s', async (_, design, ...edits) => {
+  it.each(wrongCases)('rejects a design that %s', async (_, design, ...edits) => {
     expect(await judgeEdited(...design, ...edits)).toMatchObject({
       verdict: 'rejected',
       test: 'Races',
@@ -194,7 +195,7 @@ on message in flushes:
       ],
     ],
   ];
-  it.each(sampleSweep(rightCases.toReversed(), 2))('passes a design that %s', async (_, design, ...edits) => {
+  it.each(rightCases.toReversed())('passes a design that %s', async (_, design, ...edits) => {
     const { passedTests, headline, errors } = await judgeEdited(...design, ...edits);
     expect(passedTests, `${headline} ${errors[0]?.message}`).toContain('Races');
   });

@@ -86,7 +86,7 @@ on message in again:
 on clicks:`,
   ];
 
-  it('bounds staleness, because a deadline does not count the pause', async () => {
+  it('bounds staleness, because a deadline does not count the pause', { tags: 'slow' }, async () => {
     expect((await judgeVariant(id, listed, deleteTwice)).verdict).toBe('accepted');
   });
 

@@ -63,7 +63,9 @@ $&`,
     expect(tell(text)).toMatch(/ready = 1.*\nIn the attempt that timed out.*ready = 0/);
   });
 
-  it('refuses a second start after it has ended only for as long as its ID is unique', () => {
+  it('refuses a second start after it has ended only for as long as its ID is unique', {
+    tags: 'slow',
+  }, () => {
     // The key is recorded once for each execution, so only a second execution charges again.
     const text = RIGHT.replace(
       '  call charge idempotency key :order_id',
@@ -104,7 +106,7 @@ workflow checkout, id (:order_id), unique for 30 days:
     expect(judge(RIGHT.replace('  call ship', '  wait 7 * 10 s\n$&')).headline).toContain('A minute later');
   });
 
-  it('repeats only the step that violates a constraint', () => {
+  it('repeats only the step that violates a constraint', { tags: 'slow' }, () => {
     const text = `db: postgres, 8 vCPUs, standby
 CREATE TABLE receipts (order_id TEXT PRIMARY KEY);
 ${RIGHT.replace('  call ship', '  BEGIN;\n  INSERT INTO receipts VALUES (:order_id);\n  COMMIT;\n$&')}`;

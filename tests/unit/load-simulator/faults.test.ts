@@ -84,7 +84,9 @@ describe('faults', () => {
     );
   });
 
-  it('a traffic surge, a slowdown, errors and a cold cache each affect the right component', () => {
+  it('a traffic surge, a slowdown, errors and a cold cache each affect the right component', {
+    tags: 'slow',
+  }, () => {
     const components = [
       people,
       createComponent('api', 'service'),

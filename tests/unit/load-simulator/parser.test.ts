@@ -256,7 +256,7 @@ describe('the authors’ page', () => {
 });
 
 describe('formatting and parsing', () => {
-  it('round-trip for any input after the first pass', () => {
+  it('round-trip for any input after the first pass', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.array(line, { maxLength: 12 }), (lines) => {
         // Most random lines name a component without a type, so the suggested definitions are added.
@@ -291,7 +291,9 @@ describe('diagnostics', () => {
     expect(listErrors(suggestion)).toEqual([]);
   });
 
-  it('show a whole corrected line that parses for every line that was not understood', () => {
+  it('show a whole corrected line that parses for every line that was not understood', {
+    tags: 'slow',
+  }, () => {
     fc.assert(
       fc.property(fc.array(line, { maxLength: 4 }), (lines) => {
         const listErrors = (text: string) =>

@@ -71,7 +71,7 @@ describe('findings', () => {
     expect(targets[1]!.measured!.value / (-100 * Math.log(0.25))).toBeCloseTo(1, 1);
   });
 
-  it('blames a quota that throttles only at the end of each second', () => {
+  it('blames a quota that throttles only at the end of each second', { tags: 'slow' }, () => {
     const report = run(
       'E\nshoppers: client, 1,200/s\nevents: kinesis, 1 partition, records of 0.2 KB\nbilling: service, exactly 0.1 ms\nshoppers -> events -> billing\navailability 99%',
       15,
@@ -110,15 +110,19 @@ describe('limits and defaults', () => {
     ['on demand, new table', 'missed'],
     ['on demand, hot key 50%', 'missed'],
     ['62,500 write units', 'met'],
-  ])('reports a DynamoDB table (%s) at 50,000 writes per second as %s', (settings, status) => {
-    const { targets } = runTitled(
-      `u: client, 50k/s, write-only\nt: DynamoDB, ${settings}\nu -> t\navailability 99%`,
-      2,
-    );
-    expect(targets[0]!.verdict).toBe(status);
-  });
+  ])(
+    'reports a DynamoDB table (%s) at 50,000 writes per second as %s',
+    { tags: 'slow' },
+    (settings, status) => {
+      const { targets } = runTitled(
+        `u: client, 50k/s, write-only\nt: DynamoDB, ${settings}\nu -> t\navailability 99%`,
+        2,
+      );
+      expect(targets[0]!.verdict).toBe(status);
+    },
+  );
 
-  it('does not count a target as met while a backlog grows', () => {
+  it('does not count a target as met while a backlog grows', { tags: 'slow' }, () => {
     const { targets } = runTitled('u: client, 600/s\nr: redis, 500/s per node\nu -> r\navailability 99%');
     expect(targets[0]).toMatchObject({
       verdict: 'undetermined',

@@ -44,7 +44,7 @@ describe('bulkhead', () => {
     );
   });
 
-  it('keeps the trace small for a million calls', () => {
+  it('keeps the trace small for a million calls', { tags: 'slow' }, () => {
     const run = runPreset('isolated', { arrivals: 'poisson:5000', servers: '600', simSeconds: '240' });
     expect(getMetric(run, 'calls')).toBeGreaterThan(1e6);
     expect(run.events.length).toBeLessThan(2000);

@@ -8,7 +8,9 @@ const runPreset = (preset: string, settings: Record<string, string> = {}, seed?:
   simulate(cache, createRunConfig(cache, preset, { settings, ...(seed && { seed }) }));
 
 describe('cache eviction', () => {
-  it('matches the hit ratios of exact LRU and of Valkey 9.1.0 within one percentage point', () => {
+  it('matches the hit ratios of exact LRU and of Valkey 9.1.0 within one percentage point', {
+    tags: 'slow',
+  }, () => {
     const { metrics } = runPreset('eviction', { keys: '20000', capacity: '2000', reads: '120000' });
     const measured = [
       ['lru_hit_ratio', 0.699],

@@ -32,7 +32,7 @@ describe('consistency versus availability', () => {
     expect(runs.metrics.stale_reads?.max).toBe(0);
   });
 
-  it('ap stays available and converges, but is not linearizable', () => {
+  it('ap stays available and converges, but is not linearizable', { tags: 'slow' }, () => {
     const runs = simulateSeeds('ap-partition');
     expect(findPropertyResult(runs, 'availability')).toMatchObject({ holds: true, isGuaranteed: true });
     expect(findPropertyResult(runs, 'convergence')).toMatchObject({
@@ -61,7 +61,7 @@ describe('consistency versus availability', () => {
     expect(run.metrics.lost_writes).toBe(2);
   });
 
-  it('keeping siblings loses no writes', () => {
+  it('keeping siblings loses no writes', { tags: 'slow' }, () => {
     const runs = simulateSeeds('heal-and-merge');
     expect(findPropertyResult(runs, 'no lost writes')).toMatchObject({ holds: true, isGuaranteed: true });
     expect(findPropertyResult(runs, 'convergence')).toMatchObject({ holds: true });

@@ -8,7 +8,6 @@ import {
   GUARANTEES_BY_LEVEL,
 } from '../../../scenarios/consistency/params.ts';
 import consistency from '../../../scenarios/consistency/scenario.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
 
 const runPreset = (preset: string, overrides: Partial<RunConfig> = {}) =>
   simulate(consistency, createRunConfig(consistency, preset, overrides));
@@ -57,12 +56,14 @@ describe('the hierarchy of consistency models', () => {
     expect(operationCount).toBeLessThanOrEqual(14);
   });
 
-  it('each model implies the weaker ones at every level, with faults and roaming clients', () => {
+  it('each model implies the weaker ones at every level, with faults and roaming clients', {
+    tags: 'slow',
+  }, () => {
     const failures: string[] = [];
     const verdictPatterns = new Set<string>();
     for (const preset of ['linearizable', 'sequential', 'causal', 'read-your-writes', 'monotonic-reads'])
       for (const level of CONSISTENCY_LEVELS)
-        for (let seed = 1; seed <= chooseSweepSize({ quick: 4, full: 14 }); seed++) {
+        for (let seed = 1; seed <= 14; seed++) {
           const roaming: Record<string, string> =
             seed % 4 < 2 && preset !== 'monotonic-reads'
               ? { roaming: 'all', keys: '2', operations: '8' }
@@ -122,9 +123,9 @@ describe('the cost of consistency', () => {
   });
 });
 
-it('two concurrent puts at one coordinator never share a timestamp', () => {
+it('two concurrent puts at one coordinator never share a timestamp', { tags: 'slow' }, () => {
   const settings = { operations: '12', keys: '2', roaming: 'all', think: 'uniform:1:15' };
-  for (let seed = 1; seed <= chooseSweepSize({ quick: 15, full: 60 }); seed++) {
+  for (let seed = 1; seed <= 60; seed++) {
     const config = createRunConfig(consistency, 'linearizable', { seed, settings });
     const run = simulate(consistency, {
       ...config,

@@ -5,7 +5,6 @@ import scenario from '../../../scenarios/consistent-hashing/scenario.ts';
 import { layoutTimeline } from '../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(scenario, createRunConfig(scenario, preset, { settings, seed }));
@@ -23,22 +22,18 @@ describe('consistent hashing agrees with real implementations', () => {
     expect(Math.abs(measureMean('needlessly_moved_share', 5, 'modulo') - 0.602)).toBeLessThan(0.02);
   });
 
-  it('moves 20% of the keys on a ring, all to the new server, as nginx 1.31.1 does', () => {
+  it('moves 20% of the keys on a ring, all to the new server, as nginx 1.31.1 does', { tags: 'slow' }, () => {
     expect(Math.abs(measureMean('moved_share', 5, 'virtual-nodes') - 0.198)).toBeLessThan(0.04);
     expect(measureMean('needlessly_moved_share', 5, 'virtual-nodes')).toBe(0);
   });
 
   // The second case needs more keys, so that their own randomness doesn't add to the imbalance.
-  it.each(
-    sampleSweep(
-      [
-        { vnodes: '1', keys: '1000', seeds: 200, expected: 2.96, tolerance: 0.2 },
-        { vnodes: '160', keys: '30000', seeds: 20, expected: 1.13, tolerance: 0.03 },
-      ],
-      1,
-    ),
-  )(
+  it.each([
+    { vnodes: '1', keys: '1000', seeds: 200, expected: 2.96, tolerance: 0.2 },
+    { vnodes: '160', keys: '30000', seeds: 20, expected: 1.13, tolerance: 0.03 },
+  ])(
     'loads the busiest of 10 servers with $vnodes points to $expected times the mean, as hashring 3.2.0 does',
+    { tags: 'slow' },
     ({ seeds, expected, tolerance, ...set }) => {
       expect(
         Math.abs(measureMean('peak_to_mean', seeds, 'ring', { servers: '9', ...set }) - expected),

@@ -125,7 +125,7 @@ describe('a replicated partition', () => {
     }
   });
 
-  it('keeps accepting writes after losing one Availability Zone, but not two', () => {
+  it('keeps accepting writes after losing one Availability Zone, but not two', { tags: 'slow' }, () => {
     for (const seed of seeds)
       for (const zone of ['az1', 'az2', 'az3']) {
         const oneZoneLost = runPreset('eventual-vs-strong-read', {
@@ -153,7 +153,9 @@ describe('a replicated partition', () => {
 });
 
 describe('a global table', () => {
-  it('loses writes with a Region under eventual consistency, but never under strong consistency', () => {
+  it('loses writes with a Region under eventual consistency, but never under strong consistency', {
+    tags: 'slow',
+  }, () => {
     let lost = 0;
     for (const seed of seeds)
       for (const region of ['virginia', 'ohio', 'oregon']) {

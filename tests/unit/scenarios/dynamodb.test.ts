@@ -92,7 +92,7 @@ describe('capacity compared with closed-form results', () => {
     simSeconds: '10',
   };
 
-  it("a hot key's partition gets that key's share plus an equal share of the rest", () => {
+  it("a hot key's partition gets that key's share plus an equal share of the rest", { tags: 'slow' }, () => {
     for (const [partitions, share] of [
       [4, 0.5],
       [10, 0.3],
@@ -111,7 +111,9 @@ describe('capacity compared with closed-form results', () => {
     }
   });
 
-  it('with 100 equally popular keys on two partitions, the busier one averages 1/2 + C(100, 50) / 2^101', () => {
+  it('with 100 equally popular keys on two partitions, the busier one averages 1/2 + C(100, 50) / 2^101', {
+    tags: 'slow',
+  }, () => {
     let central = 1;
     for (let i = 1; i <= 50; i++) central *= (50 + i) / (4 * i);
     const observed = Array.from({ length: 200 }, (_, seed) =>
@@ -163,7 +165,7 @@ describe('a table under load', () => {
     });
   });
 
-  it('throttles a spike on a new on-demand table, but not on a pre-warmed one', () => {
+  it('throttles a spike on a new on-demand table, but not on a pre-warmed one', { tags: 'slow' }, () => {
     const cold = runPreset('on-demand-spike');
     expect(getMetric(cold, 'throttled_partition')).toBeGreaterThan(1000);
     expect(getMetric(cold, 'first_throttle_s')).toBeGreaterThan(120);
@@ -196,7 +198,7 @@ describe('a table under load', () => {
     expect(overloaded.verdicts.every((v) => v.holds)).toBe(true);
   });
 
-  it('keeps the trace small for a million requests', () => {
+  it('keeps the trace small for a million requests', { tags: 'slow' }, () => {
     const run = runPreset('key-distribution', {
       arrivals: 'poisson:5000',
       writeCapacity: '40000',

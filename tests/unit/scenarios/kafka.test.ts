@@ -48,7 +48,9 @@ describe('replication', () => {
     ]);
   });
 
-  it('neither loses nor duplicates a record with the default settings, whenever the leader crashes', () => {
+  it('neither loses nor duplicates a record with the default settings, whenever the leader crashes', {
+    tags: 'slow',
+  }, () => {
     expect(measureWorstCrash('acks-all', 'b1')).toMatchObject({ records_lost: 0, records_duplicated: 0 });
   });
 

@@ -98,7 +98,7 @@ describe('the shard map', () => {
 });
 
 describe('shard limits', () => {
-  it("a burst drains at the shard's spare capacity", () => {
+  it("a burst drains at the shard's spare capacity", { tags: 'slow' }, () => {
     // Ten seconds above the limit leave a backlog that drains at limit − base.
     const [base, factor, limit] = [600, 3, 1000];
     const run = runPreset('shard-limits', { recordTtl: '600000', simSeconds: '39' });
@@ -215,7 +215,7 @@ describe('propagation delay', () => {
 });
 
 describe('leases', () => {
-  it('every record is processed in order whenever the owner crashes', () => {
+  it('every record is processed in order whenever the owner crashes', { tags: 'slow' }, () => {
     for (let at = 300; at <= 12_000; at += 260) {
       const run = runPreset(
         'split',
@@ -237,7 +237,7 @@ describe('leases', () => {
     expect(Math.max(...times)).toBeLessThan(5000 + 20);
   });
 
-  it('a paused owner causes at most one batch of duplicates', () => {
+  it('a paused owner causes at most one batch of duplicates', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= 40; seed++) {
       const run = runPreset('zombie-worker', {}, seed);
       expect(listViolatedGuarantees(run)).toEqual([]);

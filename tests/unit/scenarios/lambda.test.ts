@@ -50,7 +50,7 @@ describe('the pool', () => {
     expect(findEvents(busy, 'time out')).toContainEqual(expect.objectContaining({ request: 1, env: 1 }));
   });
 
-  it('the ramp-up time follows from the scaling rate', () => {
+  it('the ramp-up time follows from the scaling rate', { tags: 'slow' }, () => {
     const run = runPreset('scaling-rate', { coldStart: 'fixed:0' });
     const span = run.scenario.presentation.span?.(run);
     const inUse = findEvents(run, 'throttle')[0]!.inUse;
@@ -104,7 +104,7 @@ describe('the pool', () => {
     expect(getMetric(run, 'requests')).toBe(3901);
   });
 
-  it('a million requests produce a small trace', () => {
+  it('a million requests produce a small trace', { tags: 'slow' }, () => {
     const run = runPreset('concurrency-limit', {
       simSeconds: '300',
       arrivals: 'poisson:4000',

@@ -5,7 +5,6 @@ import { findEvents } from '../../../scenarios/lock/event-data.ts';
 import { getLeaseDriftMarginFraction } from '../../../scenarios/lock/params.ts';
 import { findLongestHoldOverlap } from '../../../scenarios/lock/presentation.ts';
 import lock from '../../../scenarios/lock/scenario.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 const listViolations = (run: SimulationRun, isGuaranteed: boolean) =>
   run.verdicts.filter((v) => v.isGuaranteed === isGuaranteed && !v.holds).map((v) => v.property);
@@ -34,7 +33,9 @@ function* runWithEveryPause(set: Record<string, string>) {
 }
 
 describe('a pause at any instant', () => {
-  it('loses no update with fencing, even though two clients often believe they hold the lock', () => {
+  it('loses no update with fencing, even though two clients often believe they hold the lock', {
+    tags: 'slow',
+  }, () => {
     let overlaps = 0;
     let runs = 0;
     for (const run of runWithEveryPause({})) {
@@ -106,7 +107,7 @@ describe('a deposed leader that renews leases from memory', () => {
  * (Gray & Cheriton 1989).
  */
 describe('the lease margin for clock drift', () => {
-  it.each(sampleSweep([20_000, 50_000, 100_000], 1))('%d ppm', (drift) => {
+  it.each([20_000, 50_000, 100_000])('%d ppm', { tags: 'slow' }, (drift) => {
     const margin = getLeaseDriftMarginFraction(
       validateAndResolveRunConfig(lock, createRunConfig(lock, 'drift', { settings: { drift: `${drift}` } }))
         .params as never,

@@ -42,7 +42,7 @@ describe('paxos', () => {
 
   const small = { proposers: '2', learners: '0', acceptors: '3', gap: '0' };
 
-  it('is safe in every event order of a small configuration', () => {
+  it('is safe in every event order of a small configuration', { tags: 'slow' }, () => {
     const result = exploreStateSpace(paxos, createRunConfig(paxos, 'basic', { settings: small }), {
       timers: 2,
       depth: 24,
@@ -57,7 +57,7 @@ describe('paxos', () => {
     ['ignores-accepted-values', 'chosen values are final'],
     ['ignores-promises', 'chosen values are final'],
     ['no-durable-state', 'promises survive restarts'],
-  ])('the explorer finds a shortest counterexample for %s', (mutant, property) => {
+  ])('the explorer finds a shortest counterexample for %s', { tags: 'slow' }, (mutant, property) => {
     const config = createRunConfig(paxos, 'basic', { settings: small, mutant });
     const bounds = { timers: 2, depth: 24, states: 120_000, crashes: mutant === 'no-durable-state' ? 1 : 0 };
     const { violation } = exploreStateSpace(paxos, config, bounds);

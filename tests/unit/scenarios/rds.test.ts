@@ -20,7 +20,7 @@ describe('failover times match the documented ranges', () => {
   it.each([
     ['multi-az-failover', 60_000, 120_000],
     ['cluster-failover', 10_000, 35_000],
-  ])('%s', (preset, minMs, maxMs) => {
+  ])('%s', { tags: 'slow' }, (preset, minMs, maxMs) => {
     const { downtime_ms, lost_commits } = runManySeeds(preset).metrics;
     expect(downtime_ms!.min).toBeGreaterThan(minMs);
     expect(downtime_ms!.max).toBeLessThan(maxMs);
@@ -59,10 +59,10 @@ describe('analytical results', () => {
   });
 });
 
-it('no acknowledged commit is lost, whenever the writer crashes', () => {
+it('no acknowledged commit is lost, whenever the writer crashes', { tags: 'slow' }, () => {
   // Crash around the commit group sent at 14 s, which is shipped and acknowledged within a few ms.
   for (const preset of ['multi-az-failover', 'cluster-failover', 'aurora'])
-    for (let at = 13_998; at <= 14_012; at += chooseSweepSize({ quick: 2, full: 0.5 }))
+    for (let at = 13_998; at <= 14_012; at += 0.5)
       for (const latency of ['uniform:0.5:1.5', 'uniform:1:4']) {
         const faults = `crash:db1:${at},restart:db1:70000`;
         const run = runOnce(preset, { faults, latency, tick: '2000', simSeconds: '100' });

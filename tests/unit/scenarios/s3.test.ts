@@ -16,7 +16,7 @@ const listRequests = (run: SimulationRun) =>
   );
 
 describe('consistency before and after December 2020', () => {
-  it('returns stale results for the same requests only under eventual consistency', () => {
+  it('returns stale results for the same requests only under eventual consistency', { tags: 'slow' }, () => {
     const before = runPreset('eventual-before-2020');
     const today = runPreset('strong-today');
     expect(listRequests(before).sort()).toEqual(listRequests(today).sort());
@@ -43,16 +43,20 @@ describe('consistency before and after December 2020', () => {
     { at: 2500, fault: 'crash', nodes },
     { at: 4000, fault: 'restart', nodes },
   ];
-  it.each(['witness', 'index', 'front1'])('never returns a stale result when %s crashes', (node) => {
-    const [crash, restart] = planOutage([node]);
-    for (let seed = 1; seed <= 60; seed++) {
-      const run = simulate(s3, {
-        ...createRunConfig(s3, 'strong-today', { seed }),
-        interventions: [crash!, restart!].map(({ at, ...fault }) => ({ ...fault, atUs: at * 1000 })),
-      });
-      expect(getVerdict(run, 'strong read-after-write')?.holds, `seed ${seed}`).toBe(true);
-    }
-  });
+  it.each(['witness', 'index', 'front1'])(
+    'never returns a stale result when %s crashes',
+    { tags: 'slow' },
+    (node) => {
+      const [crash, restart] = planOutage([node]);
+      for (let seed = 1; seed <= 60; seed++) {
+        const run = simulate(s3, {
+          ...createRunConfig(s3, 'strong-today', { seed }),
+          interventions: [crash!, restart!].map(({ at, ...fault }) => ({ ...fault, atUs: at * 1000 })),
+        });
+        expect(getVerdict(run, 'strong read-after-write')?.holds, `seed ${seed}`).toBe(true);
+      }
+    },
+  );
 });
 
 describe('conditional writes', () => {
@@ -136,7 +140,7 @@ describe('request rates', () => {
     );
   });
 
-  it('stabilize with hashed prefixes, while date prefixes keep causing splits', () => {
+  it('stabilize with hashed prefixes, while date prefixes keep causing splits', { tags: 'slow' }, () => {
     const dates = runPreset('prefix-throttle');
     const hashed = runPreset('prefix-throttle', { keys: 'hashed' });
     expect(getMetric(dates, 'requests')).toBe(getMetric(hashed, 'requests'));

@@ -50,7 +50,7 @@ describe('every crash point', () => {
     ['orchestrated-compensate', { duplicate: '0.4', faults: 'reorder:0.4x120:0' }],
     ['choreographed', {}],
     ['choreographed', { refuse: 'shipping', duplicate: '0.3' }],
-  ])('%s %j ends completed, compensated or reported as stuck', (preset, set) => {
+  ])('%s %j ends completed, compensated or reported as stuck', { tags: 'slow' }, (preset, set) => {
     expect(expectNoViolations(generateCrashConfigs(preset, set as Record<string, string>))).toBeGreaterThan(
       100,
     );

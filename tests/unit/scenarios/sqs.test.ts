@@ -57,7 +57,9 @@ describe('sqs', () => {
     expect(many).toBeLessThan(few / 2);
   });
 
-  it("a fair queue keeps quiet tenants' waits short and drops none of the noisy tenant's messages", () => {
+  it("a fair queue keeps quiet tenants' waits short and drops none of the noisy tenant's messages", {
+    tags: 'slow',
+  }, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const fair = runPreset('fair-queues', {}, seed).metrics;
       const plain = runPreset('fair-queues', { fair: 'off' }, seed).metrics;

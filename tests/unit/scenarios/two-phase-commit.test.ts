@@ -4,7 +4,6 @@ import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import twoPhaseCommit from '../../../scenarios/two-phase-commit/scenario.ts';
 import { listViolatedGuarantees } from '../../support/guarantees.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 
 /**
  * The cost of a fault-free transaction that writes at n participants (Mohan, Lindsay & Obermarck 1986,
@@ -61,29 +60,28 @@ function* generateCrashConfigs(preset: string, settings: Record<string, string>)
 }
 
 describe('every crash point', () => {
-  it.each(
-    sampleSweep(
-      [
-        ['commit', {}],
-        ['commit', { presume: 'nothing', duplicate: '0.5' }],
-        ['commit', { cooperative: 'on', duplicate: '0.5' }],
-        ['abort', { cooperative: 'on' }],
-        ['participant-timeout', { cooperative: 'on', faults: 'cut:coordinator>@unasked:0,heal::190' }],
-      ] as [string, Record<string, string>][],
-      2,
-    ),
-  )('%s %j reaches the same decision everywhere', (preset, set) => {
-    const failures: string[] = [];
-    let runs = 0;
-    for (const config of generateCrashConfigs(preset, set)) {
-      runs++;
-      const violations = listViolatedGuarantees(simulate(twoPhaseCommit, config, { traceLimit: 0 }));
-      if (violations.length > 0)
-        failures.push(`${JSON.stringify(config.interventions)} ${violations.join('; ')}`);
-    }
-    expect(failures.slice(0, 3)).toEqual([]);
-    expect(runs).toBeGreaterThanOrEqual(100);
-  });
+  it.each([
+    ['commit', {}],
+    ['commit', { presume: 'nothing', duplicate: '0.5' }],
+    ['commit', { cooperative: 'on', duplicate: '0.5' }],
+    ['abort', { cooperative: 'on' }],
+    ['participant-timeout', { cooperative: 'on', faults: 'cut:coordinator>@unasked:0,heal::190' }],
+  ] as [string, Record<string, string>][])(
+    '%s %j reaches the same decision everywhere',
+    { tags: 'slow' },
+    (preset, set) => {
+      const failures: string[] = [];
+      let runs = 0;
+      for (const config of generateCrashConfigs(preset, set)) {
+        runs++;
+        const violations = listViolatedGuarantees(simulate(twoPhaseCommit, config, { traceLimit: 0 }));
+        if (violations.length > 0)
+          failures.push(`${JSON.stringify(config.interventions)} ${violations.join('; ')}`);
+      }
+      expect(failures.slice(0, 3)).toEqual([]);
+      expect(runs).toBeGreaterThanOrEqual(100);
+    },
+  );
 });
 
 describe('every event order', () => {

@@ -243,7 +243,7 @@ const arbitraryHistory = (name: SequentialSpecName): fc.Arbitrary<HistoryOperati
 };
 
 describe('agreement with brute force', () => {
-  it.each(['register', 'cas-register', 'queue', 'map'] as const)('%s', (name) => {
+  it.each(['register', 'cas-register', 'queue', 'map'] as const)('%s', { tags: 'slow' }, (name) => {
     fc.assert(
       fc.property(arbitraryHistory(name), (ops) => {
         const linearizability = checkLinearizability(ops, createSequentialSpec(name));
@@ -330,7 +330,7 @@ describe('a register whose values repeat', () => {
     return ops.filter((op) => !isExplained(op, [op]));
   }
 
-  it('the sweep agrees with brute force, whichever operations are required', () => {
+  it('the sweep agrees with brute force, whichever operations are required', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(arbitraryRegisterHistory, fc.nat(), (ops, mask) => {
         fc.pre(ops.length > 0);
@@ -348,7 +348,9 @@ describe('a register whose values repeat', () => {
     );
   });
 
-  it('a counterexample is sound, shows where its values came from, and needs every operation', () => {
+  it('a counterexample is sound, shows where its values came from, and needs every operation', {
+    tags: 'slow',
+  }, () => {
     let checkedCount = 0;
     fc.assert(
       fc.property(arbitraryRegisterHistory, (ops) => {
@@ -390,7 +392,9 @@ describe('a register whose values repeat', () => {
     A: 'write 5 @k0 [900000 900001] read 4 @k0 [900002 900003]',
   }).map((op) => ({ ...op, op: long.length + op.op }));
 
-  it('finds a violation that follows thousands of operations and dozens of unknown outcomes', () => {
+  it('finds a violation that follows thousands of operations and dozens of unknown outcomes', {
+    tags: 'slow',
+  }, () => {
     const { counterexample } = checkLinearizability([...long, ...timedOut], model);
     expect(counterexample).toMatchObject({ isMinimal: true, ops: expect.arrayContaining([4031, 4032]) });
     expect(counterexample!.ops.length).toBeLessThan(8);

@@ -118,7 +118,7 @@ describe('checkTransactions', () => {
     expect(listAnomalies(parseTransactions('x? y=1 z=1', 'y? x=1 z=2'))).toEqual(['G-single', 'G2-item']);
   });
 
-  it('neither proves nor rules out a level whose search runs out of budget', () => {
+  it('neither proves nor rules out a level whose search runs out of budget', { tags: 'slow' }, () => {
     const bystanders = Array.from({ length: 40 }, (_, i) => `k${i}=1`);
     const { proven, ruledOut } = check(parseTransactions('x=1 y=1', 'x=2 y=2', 'x?1 y?2', ...bystanders));
     expect({ proven, ruledOut }).toEqual({ proven: ['read-uncommitted', 'read-committed'], ruledOut: [] });
@@ -140,7 +140,7 @@ describe('checkTransactions', () => {
     expect(() => check(parseTransactions('x+1 x?1'))).toThrow(/accepts only appends/);
   });
 
-  it('follows a cycle through 20,000 transactions', () => {
+  it('follows a cycle through 20,000 transactions', { tags: 'slow' }, () => {
     const count = 20_000;
     const lines = Array.from({ length: count }, (_, i) => `k${i}=1 k${(i + 1) % count}?1`);
     expect(check(parseTransactions(...lines)).anomalies.map(({ cycle }) => cycle.length)).toEqual([count]);

@@ -7,21 +7,26 @@ import {
   generateSyntheticTransactions,
 } from '@quorum/sim/testing';
 import { describe, expect, it } from 'vitest';
-import { chooseSweepSize } from '../support/sweep.ts';
 
-it('decides histories of up to eight transactions as brute force does', () => {
-  const count = chooseSweepSize({ quick: 300, full: 10_000 });
+it('decides histories of up to eight transactions as brute force does', {
+  tags: 'slow',
+  timeout: 300_000,
+}, () => {
+  const count = 10_000;
   const { disagreeingSeeds, countsByStrongestLevel } = compareWithBruteForce(count);
   expect(disagreeingSeeds).toEqual([]);
   // Agreement means little unless the sample separates each pair of levels.
   for (const [level, levelCount] of countsByStrongestLevel)
     expect(levelCount, level).toBeGreaterThanOrEqual(count / 50);
-}, 300_000);
+});
 
 describe.each(TRANSACTION_MODELS)('checkTransactions on generated %s histories', (model) => {
-  it('agrees with brute force when version orders are known, and reports closed cycles', () => {
+  it('agrees with brute force when version orders are known, and reports closed cycles', {
+    tags: 'slow',
+    timeout: 300_000,
+  }, () => {
     const levelCounts = new Set<number>();
-    for (let seed = 0; seed < chooseSweepSize({ quick: 400, full: 40_000 }); seed++) {
+    for (let seed = 0; seed < 40_000; seed++) {
       const { history, versionOrders } = generateSmallHistory(model, seed, {
         maxCount: 5,
         repeatsValues: false,
@@ -47,7 +52,7 @@ describe.each(TRANSACTION_MODELS)('checkTransactions on generated %s histories',
     }
     // The sample must include histories that separate each pair of levels.
     expect([...levelCounts]).toEqual(expect.arrayContaining([0, 1, 3, 4]));
-  }, 300_000);
+  });
 
   const readCommitted: DatabaseFlaw[] = ['no read validation', 'no write validation', 'a snapshot per read'];
   it.each<[DatabaseFlaw[], IsolationLevel, string[]]>([

@@ -279,7 +279,9 @@ describe('exactly-once replies on Discord despite network failures', () => {
     },
   );
 
-  it('delivers 150 replies exactly once while one connection in twelve is closed', async () => {
+  it('delivers 150 replies exactly once while one connection in twelve is closed', {
+    tags: 'slow',
+  }, async () => {
     const { server, ana, ben, lines } = await setUpDiscordTest({
       plan: (i) => ({ type: 'reply', private: i.kind === 'command' && /^hush/.test(`${i.options?.words}`) }),
       handle: (i) => {

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import { reply, text } from '../../../../src/chat/index.ts';

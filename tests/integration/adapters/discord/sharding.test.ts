@@ -108,7 +108,9 @@ it('applies channel overwrites in order: @everyone, then roles (allow wins), the
 });
 
 describe('sharding in a single process', { timeout: 120_000 }, () => {
-  it('connects the recommended shards and waits for the daily reset when session starts run out', async () => {
+  it('connects the recommended shards and waits for the daily reset when session starts run out', {
+    tags: 'slow',
+  }, async () => {
     const { start, gateway, waitForAllShards, askOnEveryShard, waitForAnswers } = await setUpShardedServer({
       sessionStarts: 3,
       dayMs: 1200,
@@ -173,7 +175,9 @@ describe.skipIf(isPostgresUnavailable)(
         )
         .toHaveLength(count);
 
-    it('splits the shards, hands over sessions on shutdown and answers commands sent in between', async () => {
+    it('splits the shards, hands over sessions on shutdown and answers commands sent in between', {
+      tags: 'slow',
+    }, async () => {
       const [a, b] = await joinTwoProcesses();
       const { server, start, gateway, waitForAllShards, askOnEveryShard, waitForAnswers } =
         await setUpShardedServer();
@@ -196,7 +200,9 @@ describe.skipIf(isPostgresUnavailable)(
       expect(server.requests.filter(({ method }) => method === 'PUT')).toHaveLength(1);
     });
 
-    it('releases the shards of a process that was declared dead and later gives it a share again', async () => {
+    it('releases the shards of a process that was declared dead and later gives it a share again', {
+      tags: 'slow',
+    }, async () => {
       const [a, b, expel] = await joinTwoProcesses();
       const { start, gateway, waitForAllShards, askOnEveryShard, waitForAnswers } = await setUpShardedServer({
         maxConcurrency: 4,

@@ -68,7 +68,7 @@ describe.each(Object.entries(transports))('Slack delivery over %s', (_, start) =
       server.failNext('files.completeUploadExternal', { status: 200, error: 'internal_error' });
     },
   };
-  it.each(Object.entries(cases))('replies once after %s', async (_, injectFailure) => {
+  it.each(Object.entries(cases))('replies once after %s', { tags: 'slow' }, async (_, injectFailure) => {
     chat = await start(
       createScriptedSlackBot({ run: { blocks: [text('it ran'), createImageBlock('what happened')] } }),
     );
@@ -101,7 +101,9 @@ describe.each(Object.entries(transports))('Slack delivery over %s', (_, start) =
     expect(chat.server.calls.filter((c) => c.method === 'files.completeUploadExternal')).toHaveLength(1);
   });
 
-  it("acknowledges before doing the work and replies after Slack's deadline has passed", async () => {
+  it("acknowledges before doing the work and replies after Slack's deadline has passed", {
+    tags: 'slow',
+  }, async () => {
     chat = await start(
       createScriptedSlackBot({ long: replyAfter(4000, { blocks: [text('done at last')] }) }),
     );
@@ -133,7 +135,9 @@ describe.each(Object.entries(transports))('Slack delivery over %s', (_, start) =
     ]);
   });
 
-  it('edits an ephemeral message and moves to a direct message when it gains an image', async () => {
+  it('edits an ephemeral message and moves to a direct message when it gains an image', {
+    tags: 'slow',
+  }, async () => {
     chat = await start(
       createScriptedSlackBot({
         secret: privateReply(text('only you'), buttons({ action: 'update:words', label: 'Words' })),
@@ -164,7 +168,9 @@ describe.each(Object.entries(transports))('Slack delivery over %s', (_, start) =
 });
 
 describe('Slack adapter', () => {
-  it('replies once and keeps working when a connection is refreshed or dropped', async () => {
+  it('replies once and keeps working when a connection is refreshed or dropped', {
+    tags: 'slow',
+  }, async () => {
     chat = await startSlackOverSocket(
       createScriptedSlackBot({
         slow: replyAfter(600, { blocks: [text('slowly')] }),
@@ -333,7 +339,7 @@ describe('Slack adapter', () => {
     expect(ana.home()?.text).toContain('your progress');
   });
 
-  it('shares an image in the thread when Slack never finishes processing it', async () => {
+  it('shares an image in the thread when Slack never finishes processing it', { tags: 'slow' }, async () => {
     chat = await startSlackOverSocket(
       createScriptedSlackBot({ run: { blocks: [text('it ran'), createImageBlock('the whole story')] } }),
     );

@@ -181,7 +181,9 @@ describe('encrypted Slack tokens', () => {
     expect(a.messages).toEqual([]);
   });
 
-  it('prevent startup with the wrong key and can be rotated while other processes run', async () => {
+  it('prevent startup with the wrong key and can be rotated while other processes run', {
+    tags: 'slow',
+  }, async () => {
     const world = await site.installed('A');
     const [row, keys] = [(await loadInstallation(world))!, createTokenKeyring(SECRET_KEY)];
     for (let i = 0; i < 250; i++)

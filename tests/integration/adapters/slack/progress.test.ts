@@ -36,7 +36,7 @@ describe('progress indicator on Slack', () => {
     ['a command', (c: SlackTestChat) => c.person('Ana').command('/run')],
     ['a mention', (c: SlackTestChat) => c.person('Ana').mention('run')],
     ['a direct message', (c: SlackTestChat) => c.person('Ana').writeInThread('run')],
-  ])('appears after %s and is removed before the reply', async (_, sendRequest) => {
+  ])('appears after %s and is removed before the reply', { tags: 'slow' }, async (_, sendRequest) => {
     chat = await startSlackOverSocket(
       createScriptedSlackBot({ run: { blocks: [text('it ran'), createImageBlock('the story')] } }),
     );
@@ -45,7 +45,9 @@ describe('progress indicator on Slack', () => {
     expect(getTextHistory()).toEqual([`⏳ ${WORKING}…`, 'gone', 'it ran the story']);
   });
 
-  it('appears in the message being updated, which is restored when the reply is private', async () => {
+  it('appears in the message being updated, which is restored when the reply is private', {
+    tags: 'slow',
+  }, async () => {
     const first = [
       text('step 1'),
       createImageBlock('one'),
@@ -91,7 +93,7 @@ describe('progress indicator on Slack', () => {
     expect(JSON.stringify(ana.user.home)).toContain('slack_file');
   });
 
-  it('falls back to plain text when Slack rejects the App Home view', async () => {
+  it('falls back to plain text when Slack rejects the App Home view', { tags: 'slow' }, async () => {
     chat = await startSlackOverSocket(
       createScriptedSlackBot({
         home: { blocks: [text('your progress'), createImageBlock('three of four')] },
@@ -107,7 +109,7 @@ describe('progress indicator on Slack', () => {
 });
 
 describe('Slack rate limits', () => {
-  it('delay only the method that was throttled', async () => {
+  it('delay only the method that was throttled', { tags: 'slow' }, async () => {
     chat = await startSlackOverSocket(
       createScriptedSlackBot({
         open: { blocks: [text('step 1'), buttons({ action: 'update:next', label: 'Next' })] },
@@ -128,12 +130,12 @@ describe('Slack rate limits', () => {
     expect(Date.now() - pressedAt).toBeGreaterThan(3900);
   });
 
-  it('are not reached by users stepping through runs', async () => {
+  it('are not reached by users stepping through runs', { tags: 'slow' }, async () => {
     const { limited, lost } = await stepThroughRuns(8, 2, 2000);
     expect({ limited, lost }).toEqual({ limited: 0, lost: 0 });
   });
 
-  it('are conserved by reusing an uploaded image until Slack deletes it', async () => {
+  it('are conserved by reusing an uploaded image until Slack deletes it', { tags: 'slow' }, async () => {
     chat = await startSlackOverSocket(
       createScriptedSlackBot({ run: { blocks: [text('it ran'), createImageBlock('the story')] } }),
     );

@@ -158,7 +158,7 @@ it('refuses a body with too many values before parsing it [API-6]', async () => 
 });
 
 // This uses up the address's allowance, so it comes last.
-it('limits all the users at one address together [API-6]', async () => {
+it('limits all the users at one address together [API-6]', { tags: 'slow' }, async () => {
   const statuses = new Set<number>();
   for (let sent = 0; sent <= NETWORK_ENDPOINT_RATE_LIMIT.count; sent += ENDPOINT_RATE_LIMIT.count) {
     const user = await join(`User ${sent}`);

@@ -89,7 +89,9 @@ async function joinAs(url: string, name: string) {
   };
 }
 
-it('gives every stream the same events in order, whichever server it resumes on, even when all broadcasts are lost', async () => {
+it('gives every stream the same events in order, whichever server it resumes on, even when all broadcasts are lost', {
+  tags: 'slow',
+}, async () => {
   const urls = [await startServer(), await startServer()];
   const ana = await joinAs(urls[0]!, 'Ana');
   const [steady, reconnecting] = [await ana.openStream(urls), await ana.openStream(urls, true)];
@@ -133,7 +135,9 @@ it('shows another process as busy for as long as it is alive', () => {
   local!.close();
 });
 
-it('acknowledges a resent press on any server, even though the first copy removed the button', async () => {
+it('acknowledges a resent press on any server, even though the first copy removed the button', {
+  tags: 'slow',
+}, async () => {
   const handle: typeof bot.handle = async (event) => {
     await store.deliveries.markHandled(getChatEventKey(event), Date.now());
     return bot.handle(event);

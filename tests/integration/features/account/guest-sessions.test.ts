@@ -170,7 +170,7 @@ describe('a sign-in link', () => {
     expect(await followLink()).toBe('interviews/1');
   });
 
-  it('is offered only if it can work', async () => {
+  it('is offered only if it can work', { tags: 'slow' }, async () => {
     const others = [
       new TestUser(() => unconfigured, 'Ben', 'discord'),
       new TestUser(() => site, 'Cy', 'mcp'),
@@ -243,7 +243,7 @@ describe('a sign-in link', () => {
     expect(await new Visitor().signIn(token)).toBe(200);
   });
 
-  it('shares one limit on guesses between signing in and previewing', async () => {
+  it('shares one limit on guesses between signing in and previewing', { tags: 'slow' }, async () => {
     const token = await createLink();
     const stranger = new Visitor();
     for (let i = 0; i < NETWORK_EVENT_RATE_LIMIT.count; i++) await stranger.signIn('guess');
@@ -480,27 +480,31 @@ describe('a guest session', () => {
 it.each([
   ['/design submit payments', 'Edit design', 'design', 'judge/payments'],
   ['/exercise show leader-election', 'Run an example', 'source', 'exercise/leader-election/typescript'],
-])('shares one draft between the browser and the form of %s', async (line, label, field, name) => {
-  const guest = await signInAsGuest();
-  const listTexts = async () =>
-    (await guest.call('settings/draft', { name })).versions.map(({ text }: { text: string }) => text);
-  const saveInBrowser = (text: string) =>
-    guest.call('settings/save-draft', { name, version: 'web', replaces: [], text });
-  const getFormText = () => ana.form(label).fields.find((one) => one.name === field)?.value;
-  await saveInBrowser('// First');
-  await ana.runCommand(line);
-  await saveInBrowser('// From the browser');
-  expect(getFormText()).toBe('// From the browser');
-  await ana.fill(label, { [field]: '// From chat' });
-  expect(await listTexts()).toEqual(['// From chat']);
+])(
+  'shares one draft between the browser and the form of %s',
+  { tags: 'slow' },
+  async (line, label, field, name) => {
+    const guest = await signInAsGuest();
+    const listTexts = async () =>
+      (await guest.call('settings/draft', { name })).versions.map(({ text }: { text: string }) => text);
+    const saveInBrowser = (text: string) =>
+      guest.call('settings/save-draft', { name, version: 'web', replaces: [], text });
+    const getFormText = () => ana.form(label).fields.find((one) => one.name === field)?.value;
+    await saveInBrowser('// First');
+    await ana.runCommand(line);
+    await saveInBrowser('// From the browser');
+    expect(getFormText()).toBe('// From the browser');
+    await ana.fill(label, { [field]: '// From chat' });
+    expect(await listTexts()).toEqual(['// From chat']);
 
-  await ana.runCommand(line);
-  expect(getFormText()).toBe('// From chat');
-  const { action } = ana.form(label);
-  await saveInBrowser('// Meanwhile');
-  await ana.sendEvent({ kind: 'submit', action, fields: { [field]: '// From chat again' } });
-  expect(await listTexts()).toEqual(['// From chat again', '// Meanwhile']);
-});
+    await ana.runCommand(line);
+    expect(getFormText()).toBe('// From chat');
+    const { action } = ana.form(label);
+    await saveInBrowser('// Meanwhile');
+    await ana.sendEvent({ kind: 'submit', action, fields: { [field]: '// From chat again' } });
+    expect(await listTexts()).toEqual(['// From chat again', '// Meanwhile']);
+  },
+);
 
 it('keeps the browser’s draft when chat sends it unchanged, and then sends something else', async () => {
   const guest = await signInAsGuest();

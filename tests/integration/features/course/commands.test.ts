@@ -18,7 +18,6 @@ import { recognizeRequest } from '../../../../src/features/course/requests.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import { openStore, resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { createFakeLlmClient, startFakeLlmServer } from '../../../support/llm-server.ts';
-import { chooseSweepSize, sampleSweep } from '../../../support/sweep.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
 import { createFakeWorkers } from '../../../support/workers.ts';
 
@@ -74,7 +73,9 @@ describe('course commands', () => {
     expect(await ana.runCommand('/learn')).toContain('10 days until your interview');
   });
 
-  it('keeps the reading position across a restart and account linking, suggests questions after a lesson and erases on request', async () => {
+  it('keeps the reading position across a restart and account linking, suggests questions after a lesson and erases on request', {
+    tags: 'slow',
+  }, async () => {
     const ben = createUser('Ben');
     const benOnDiscord = createUser('Ben', 'discord');
     await benOnDiscord.runCommand('/learn raft');
@@ -96,7 +97,9 @@ describe('course commands', () => {
     expect(await core.services.store.pageViews.listByLearner(id)).toEqual([]);
   });
 
-  it('navigates from the catalog to a run, its lesson, related lessons and the exercise', async () => {
+  it('navigates from the catalog to a run, its lesson, related lessons and the exercise', {
+    tags: 'slow',
+  }, async () => {
     const cleo = createUser('Cleo');
     await cleo.runCommand('/simulate');
     await cleo.choose('Choose a scenario', 'raft');
@@ -111,16 +114,18 @@ describe('course commands', () => {
     expect(await cleo.runCommand('/learn fencing tokens')).toMatch(/^Fencing/);
   });
 
-  it('fits every page into one Discord message with its diagram, and refers only to runs that exist', async () => {
+  it('fits every page into one Discord message with its diagram, and refers only to runs that exist', {
+    tags: 'slow',
+  }, async () => {
     const { scenarios, learning, store } = core.services;
     // Every diagram is simulated, because its caption counts toward the limit. Its pixels don't, and they are slow to draw.
-    const pagesPerDrawnDiagram = chooseSweepSize({ quick: 12, full: 1 });
+    const pagesPerDrawnDiagram = 1;
     const bot = createBot(core.commands, { ...core.services, workers: createFakeWorkers(scenarios) }, log);
     const withPixels = createUser('Dev', 'discord');
     const withoutPixels = new TestUser(() => ({ bot, store }) as TestApp, 'Dev', 'discord');
     let pageCount = 0;
     const course = getCurriculum(core.services);
-    for (const lesson of sampleSweep(course.lessons, 4)) {
+    for (const lesson of course.lessons) {
       for (const { id } of lesson.pages) {
         const dev = pageCount++ % pagesPerDrawnDiagram === 0 ? withPixels : withoutPixels;
         expect(await dev.sendEvent({ kind: 'press', action: `learn:read:${lesson.id}:${id}` })).toContain(
@@ -313,7 +318,9 @@ describe('course endpoints', () => {
     return result.output as CourseApi[Name]['output'];
   }
 
-  it('builds every lesson into an article with all of its pages, tables and simulations', async () => {
+  it('builds every lesson into an article with all of its pages, tables and simulations', {
+    tags: 'slow',
+  }, async () => {
     const { topics } = await call('Ida', 'learn/outline', {});
     const { lessons } = getCurriculum(core.services);
     expect(topics.flatMap((topic) => topic.lessons.map(({ id }) => id))).toEqual(lessons.map(({ id }) => id));
@@ -331,13 +338,15 @@ describe('course endpoints', () => {
     }
   });
 
-  it('runs every figure of a system under load at the highest traffic that it offers', async () => {
+  it('runs every figure of a system under load at the highest traffic that it offers', {
+    tags: 'slow',
+  }, async () => {
     const figures = getCurriculum(core.services).lessons.flatMap(({ id, pages }) =>
       pages.flatMap((page) =>
         page.design ? { lessonId: id, figureId: page.id, theme: 'light' as const } : [],
       ),
     );
-    for (const figure of sampleSweep(figures.toReversed(), 1)) {
+    for (const figure of figures.toReversed()) {
       const { alt, trafficFactors } = await call('Lee', 'learn/figure', figure);
       const busiest = await call('Lee', 'learn/figure', { ...figure, traffic: trafficFactors!.at(-1) });
       expect(busiest.alt, figure.figureId).not.toBe(alt);
@@ -357,7 +366,7 @@ describe('course endpoints', () => {
     expect((await call('Kim', 'learn/progress', {})).readSections.raft).toEqual([]);
   });
 
-  it('never quotes the explanation of a practice question', async () => {
+  it('never quotes the explanation of a practice question', { tags: 'slow' }, async () => {
     const { questions } = core.services.learning.bank;
     const explanations = new Set(questions.map(({ explanation }) => explanation));
     for (const { explanation } of questions.filter((question) => question.explanation).slice(0, 5)) {

@@ -625,7 +625,9 @@ describe('personal schedules', () => {
 });
 
 describe('questions generated from simulation runs', () => {
-  it('show the timeline up to the moment in question, survive a restart and return with a different run', async () => {
+  it('show the timeline up to the moment in question, survive a restart and return with a different run', {
+    tags: 'slow',
+  }, async () => {
     sims = await loadScenarios();
     await restart();
     const ana = new TestUser('Ana');

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,7 +20,6 @@ import {
 } from '../../../support/daily.ts';
 import { openStore } from '../../../support/engine.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
 
 /**
  * Crashes the bot at every step of posting and closing, both before and after the step takes effect, and
@@ -141,7 +142,7 @@ describe('daily question crash recovery', () => {
     expect(steps).toBeGreaterThan(30);
     const crashSteps = Array.from({ length: steps }, (_, at) => at);
     for (const after of [false, true])
-      for (const at of sampleSweep(crashSteps, 8)) {
+      for (const at of crashSteps) {
         const secondCrash = at % 3 === 0 ? [{ at: (at * 5) % 17, after: !after }] : [];
         await runWithCrashes(
           `${at}${after ? 'after' : 'before'}`,

@@ -60,7 +60,9 @@ it('does not let a large, throttled workspace delay the others', async () => {
   expect(platform.posts).toHaveLength(152);
 });
 
-it('sends every post that failed during an outage in the first minute after it', async () => {
+it('sends every post that failed during an outage in the first minute after it', {
+  tags: 'slow',
+}, async () => {
   let now = TEST_NOON_MS;
   const { platform, clock } = await setUpDueChannels(
     Array(250).fill('one'),

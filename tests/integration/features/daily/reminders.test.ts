@@ -76,7 +76,7 @@ describe('the daily reminder', () => {
     expect(listSentTimes()).toEqual(['03-11T13:30', '03-12T13:30', '03-14T12:30', '03-15T12:30']);
   });
 
-  it('is sent once when the clocks skip its time', async () => {
+  it('is sent once when the clocks skip its time', { tags: 'slow' }, async () => {
     const { listSentTimes } = await setUpPlan('timezone=America/New_York', { remind: '02:30' });
     await passDays(4);
     expect(listSentTimes()).toEqual(['03-12T07:30', '03-13T07:30', '03-14T07:00', '03-15T06:30']);
@@ -90,7 +90,9 @@ describe('the daily reminder', () => {
     expect(listSentTimes()).toEqual(['03-12T16:30']);
   });
 
-  it('announces that it slows down and stops when ignored, and resumes when the learner returns', async () => {
+  it('announces that it slows down and stops when ignored, and resumes when the learner returns', {
+    tags: 'slow',
+  }, async () => {
     const { user, listSentTimes, listTexts } = await setUpPlan('timezone=UTC');
     await passDays(28);
     expect(listSentTimes().map((time) => time.slice(0, 5))).toEqual(

@@ -153,7 +153,7 @@ describe('out-of-order time', () => {
     expect(await store.cards.get(review.learner, question.id)).toEqual(card);
   });
 
-  it('keeps scheduling cards and daily posts after a fast clock is corrected', async () => {
+  it('keeps scheduling cards and daily posts after a fast clock is corrected', { tags: 'slow' }, async () => {
     now = START + 30 * DAY_MS;
     const { review } = await answerQuestion('Ana', true);
     const intervalMs = (await store.cards.get(review.learner, question.id))!.due - now;

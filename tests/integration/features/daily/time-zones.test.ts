@@ -272,8 +272,8 @@ describe(`time zone transitions from 2026 through ${2025 + YEARS}`, () => {
   });
 
   // Each zone that changes its clocks does so by the end of April. The next test covers the later transitions.
-  it('posts once per local date in every kind of zone', async () => {
-    const months = chooseSweepSize({ quick: 4, full: 24 });
+  it('posts once per local date in every kind of zone', { tags: 'slow' }, async () => {
+    const months = 24;
     const until = Date.UTC(2026, months, 1);
     const lastDay = formatWallTime('UTC', until - 2 * DAY_MS).slice(0, 10);
     const chosen = allZones.filter((z) => SAMPLE_ZONES.includes(z.zone));
@@ -296,7 +296,9 @@ describe(`time zone transitions from 2026 through ${2025 + YEARS}`, () => {
     for (const zone of SAMPLE_ZONES) expect(`${zone} ${seen.get(zone)! >= lastDay}`).toBe(`${zone} true`);
   });
 
-  it('posts once per local date around every transition of every distinct zone', async () => {
+  it('posts once per local date around every transition of every distinct zone', {
+    tags: 'slow',
+  }, async () => {
     const transitions = distinctZones.flatMap((z) => z.changes.map((change) => ({ ...z, change })));
     expect(transitions.length).toBeGreaterThan(30 * YEARS);
     const days = new Map<string, string[]>();

@@ -5,7 +5,7 @@ import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { convertQuantity, parseQuantity } from '../../../../src/lib/units.ts';
 import { createTestApp, sampleBank, TestUser } from '../../../support/test-app.ts';
 
-it("offers to run the design that proves a question's answer", async () => {
+it("offers to run the design that proves a question's answer", { tags: 'slow' }, async () => {
   const question = (await loadQuestionBank('questions')).get('pool-throughput')!;
   const site = await createTestApp('file::memory:', [quiz, design], () => 1_800_000_000_000);
   onTestFinished(async () => {

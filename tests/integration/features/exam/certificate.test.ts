@@ -152,7 +152,9 @@ it('explains what is wrong with an invalid name or verification input', async ()
   expect(await verifyFile(PIXEL_PNG, 'c.png')).toContain('doesn’t contain a signature');
 });
 
-it("verifies a certificate on the command line using only the issuer's published file", async ({ skip }) => {
+it("verifies a certificate on the command line using only the issuer's published file", {
+  tags: 'slow',
+}, async ({ skip }) => {
   skip(process.env.TEST_ENGINE === 'postgres', 'finds the keys beside the file');
   const { folder, database, png, code } = await awardCertificate();
   const runCli = (line: string, env = {}) =>
@@ -188,7 +190,9 @@ it('names the holder where Open Badges viewers look, and still verifies an earli
   expect((await verifyCertificateFile(earlier, { keys, revoked: {}, asOf: '' })).status).toBe('valid');
 });
 
-it('draws a QR code that can be scanned from a compressed preview at chat size', async () => {
+it('draws a QR code that can be scanned from a compressed preview at chat size', {
+  tags: 'slow',
+}, async () => {
   const { views, code } = await awardCertificate();
   const view = views.find((one) => one.kind === 'certificate')!;
   expect(view.pageUrl).toBe(`https://quorum.example/certificates/${code}`);

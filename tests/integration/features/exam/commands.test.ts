@@ -8,7 +8,9 @@ import { expectRejection } from '../../../support/replies.ts';
 
 const DAY_MS = 86_400_000;
 
-it('passes strong candidates, fails weak ones, avoids recently seen questions and reports on both attempts', async () => {
+it('passes strong candidates, fails weak ones, avoids recently seen questions and reports on both attempts', {
+  tags: 'slow',
+}, async () => {
   const { createExaminee, clock, store, tools, views } = await createExamFixture();
   const ana = createExaminee('Ana');
   expect(await ana.runCommand('/assess')).toContain('haven’t answered enough questions');
@@ -43,7 +45,7 @@ it('passes strong candidates, fails weak ones, avoids recently seen questions an
   expect(views).toHaveLength(1);
 });
 
-it('still offers a full exam to a learner who has seen every question', async () => {
+it('still offers a full exam to a learner who has seen every question', { tags: 'slow' }, async () => {
   const { createExaminee, store, tools } = await createExamFixture();
   const { bank, generators } = tools.learning;
   store.exams.listSeenQuestions = async () => [...bank.questions, ...generators.all].map(({ id }) => id);
@@ -82,7 +84,7 @@ it('allows one exam at a time, one answer per question and none after the time l
   expect((await ben.getAttempt()).endedAt).toBe(clock.now);
 });
 
-it('accepts only the key of an option, and puts no question id in a button', async () => {
+it('accepts only the key of an option, and puts no question id in a button', { tags: 'slow' }, async () => {
   const { createExaminee, clock, tools } = await createExamFixture();
   const kinds = new Set<string>();
   // One exam may not have every kind of question, so each candidate answers only the first few.
@@ -136,7 +138,9 @@ it('counts each exercise once and ignores locally graded ones [CODE-3]', async (
   expectRejection(ana.reply, 'complete');
 });
 
-it('flags implausible speed and copied text for administrators without penalizing anyone', async () => {
+it('flags implausible speed and copied text for administrators without penalizing anyone', {
+  tags: 'slow',
+}, async () => {
   const { createExaminee, store, clock } = await createExamFixture();
   const [ana, ben, cem] = [createExaminee('Ana'), createExaminee('Ben'), createExaminee('Cem')];
   await ana.takeExam(4);
@@ -181,7 +185,7 @@ it('flags implausible speed and copied text for administrators without penalizin
   ).toContain('for administrators');
 });
 
-it('collects anonymous satisfaction ratings and counts a changed rating once', async () => {
+it('collects anonymous satisfaction ratings and counts a changed rating once', { tags: 'slow' }, async () => {
   const { createExaminee, store, clock, passMinutes } = await createExamFixture();
   const ana = createExaminee('Ana');
   await ana.beginExam();

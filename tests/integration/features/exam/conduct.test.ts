@@ -60,7 +60,9 @@ describe('the end of an exam', () => {
     ]);
   });
 
-  it('does not repeat a result that was sent just before a crash, or shown in a reply', async () => {
+  it('does not repeat a result that was sent just before a crash, or shown in a reply', {
+    tags: 'slow',
+  }, async () => {
     const { ana, createExaminee, store, passMinutes, readDms } = await createHall();
     const ben = createExaminee('Ben');
     await ben.takeExam(0, EXAM_RULES.doubleTapWindowMs);
@@ -129,7 +131,7 @@ describe('an administrator', () => {
     ).toEqual(['almost over', '20 minutes of extra time', 'almost over', 'Time ran out']);
   });
 
-  it('can reset an attempt, but not their own or another server’s', async () => {
+  it('can reset an attempt, but not their own or another server’s', { tags: 'slow' }, async () => {
     const { ana, admin, createExaminee, answerQuiz, passMinutes, readDms } = await createHall();
     await ana.beginExam();
     await admin.beginExam();
@@ -151,7 +153,7 @@ describe('an administrator', () => {
     expect(await friend.runCommand('/assess flags')).toContain('after a reset in another server');
   });
 
-  it('oversees a member’s exam in a direct message', async () => {
+  it('oversees a member’s exam in a direct message', { tags: 'slow' }, async () => {
     const { ana, admin, store, clock, answerQuiz } = await createHall();
     Object.assign(ana, { workspace: 'dm1', direct: true });
     const { learner, scope } = await ana.takeExam(5, EXAM_RULES.doubleTapWindowMs);
@@ -171,7 +173,7 @@ describe('an administrator', () => {
 });
 
 describe('the waiting period', () => {
-  it('cannot be skipped by passing on a second account and linking it', async () => {
+  it('cannot be skipped by passing on a second account and linking it', { tags: 'slow' }, async () => {
     const { ana, admin, createExaminee, link } = await createHall();
     const second = createExaminee('Ana', {}, 'slack');
     await ana.takeExam(0, EXAM_RULES.doubleTapWindowMs);

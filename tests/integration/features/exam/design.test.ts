@@ -35,7 +35,9 @@ async function createFixture() {
   return { ...fixture, workers, ana, id, getVariant, submit };
 }
 
-it('grades one design per attempt, and gives a new task a day after a failure', async () => {
+it('grades one design per attempt, and gives a new task a day after a failure', {
+  tags: 'slow',
+}, async () => {
   const { ana, clock, getVariant, submit } = await createFixture();
   const task = await ana.runCommand('/assess design');
   expect(task).toContain(`budget is $${createTask(getVariant(0)).monthlyBudget.toLocaleString('en-US')}`);

@@ -112,7 +112,7 @@ it('counts one of two simultaneous answers, and tells the sender of the other', 
   expect((await ana.getAttempt()).items.map(({ answer }) => answer?.right)).toEqual([true, undefined]);
 });
 
-it('shares the design attempt with chat, and sends no scenario or solution', async () => {
+it('shares the design attempt with chat, and sends no scenario or solution', { tags: 'slow' }, async () => {
   const { ana, call } = await createApiFixture();
   const { task } = await call<DesignExam>('design');
   expect(JSON.stringify(task)).not.toMatch(/scenarios|on conflict/);

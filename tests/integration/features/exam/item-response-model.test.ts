@@ -46,7 +46,9 @@ it.each([
   expect(0.1 / Math.sqrt(curvature)).toBeCloseTo(error, 2);
 });
 
-it('reports an accurate standard error, follows the blueprint and limits item exposure', () => {
+it('reports an accurate standard error, follows the blueprint and limits item exposure', {
+  tags: 'slow',
+}, () => {
   const attempts = simulateExamCohort(pool, 1, 200);
   expect(
     Math.abs(
@@ -82,7 +84,9 @@ it('reports an accurate standard error, follows the blueprint and limits item ex
   }
 });
 
-it('fails examinees who know one kind or one topic, and scores the others by how much they know', () => {
+it('fails examinees who know one kind or one topic, and scores the others by how much they know', {
+  tags: 'slow',
+}, () => {
   const profiles = simulatePartialKnowledge(pool, 5);
   expect(profiles.filter(({ name, passPercent }) => name.startsWith('only') && passPercent > 0)).toEqual([]);
   const byKind = profiles.filter(({ name }) => /choice|multi|number/.test(name));
@@ -91,7 +95,9 @@ it('fails examinees who know one kind or one topic, and scores the others by how
   );
 });
 
-it('calibrates difficulties from a strong cohort without underestimating them', async () => {
+it('calibrates difficulties from a strong cohort without underestimating them', {
+  tags: 'slow',
+}, async () => {
   const calibrated = await calibrateExamItemDifficulties(
     simulateExamCohort(pool, 1, 150, { stronger: 0.8 }).map(({ items }) => items),
   );

@@ -101,7 +101,7 @@ describe('/exercise break', () => {
     },
   );
 
-  it("par matches the explorer's solution, and fewer moves are not enough", () => {
+  it("par matches the explorer's solution, and fewer moves are not enough", { tags: 'slow' }, () => {
     const task = getBreakItTask(scenarios, 'stranded stock');
     expect(findShortestFaultSequence(task, 1).solution).toBeUndefined();
     expect(formatBreakItMoves(findShortestFaultSequence(task, 3).solution!.faults)).toBe(task.par.answer);
@@ -152,7 +152,9 @@ describe('/exercise break', () => {
 
   const addNeedlessMove = (answer: string) => `${answer.replace('l1', 'storage')} ${answer}`;
 
-  it('the best solution is ranked, survives account linking, and can be hidden, exported and erased', async () => {
+  it('the best solution is ranked, survives account linking, and can be hidden, exported and erased', {
+    tags: 'slow',
+  }, async () => {
     const [ana, ben] = [new TestUser(() => site, 'Ana'), new TestUser(() => site, 'Ben')];
     expect(await playSolution(ana, 'same-token', addNeedlessMove)).toContain(
       'trigger the bug with 1 fewer move',

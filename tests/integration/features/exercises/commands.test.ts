@@ -85,7 +85,9 @@ it.each(listExerciseIds())(
   },
 );
 
-it('a passed stage unlocks the next and earns points once, and a failure can be reopened and feeds the review', async () => {
+it('a passed stage unlocks the next and earns points once, and a failure can be reopened and feeds the review', {
+  tags: 'slow',
+}, async () => {
   const [ben, cleo] = [createUser('Ben'), createUser('Cleo')];
   expect(await ben.runCommand('/exercise show raft')).toContain('🔒 2. Replicate the log');
   const passText = await submitSource(ben, await getBuggyRaftSource(), 'raft');
@@ -126,7 +128,7 @@ it('a passed stage unlocks the next and earns points once, and a failure can be 
   expectRejection(cleo.reply, 'no longer available');
 });
 
-it('reopens a failure that was saved under the former name of its check', async () => {
+it('reopens a failure that was saved under the former name of its check', { tags: 'slow' }, async () => {
   const hal = createUser('Hal');
   await submitSource(hal, (await loadExercise('bulkhead')).starter, 'bulkhead');
   const [latest] = await site.store.exerciseAttempts.listByLearner((await hal.learner()).id);
@@ -141,7 +143,9 @@ it('reopens a failure that was saved under the former name of its check', async 
   );
 });
 
-it('a local grade is labeled and earns nothing, and a stage that failed before earns less', async () => {
+it('a local grade is labeled and earns nothing, and a stage that failed before earns less', {
+  tags: 'slow',
+}, async () => {
   const dan = createUser('Dan');
   const exercise = await loadExercise('leader-election');
   expect(await submitSource(dan, 'export const onStart = (node) => node.become("leader", 1);')).toContain(
@@ -173,7 +177,7 @@ it('a local grade is labeled and earns nothing, and a stage that failed before e
   expect(await getPoints(dan)).toBe(60 + 90 * (passedStageIds.length - 1));
 });
 
-it('a published solution is graded and identified, but does not count', async () => {
+it('a published solution is graded and identified, but does not count', { tags: 'slow' }, async () => {
   const gus = createUser('Gus');
   const [other] = Object.values((await loadExercise('bulkhead')).alternativeSolutions);
   const copy = `/* by Gus */${other!.replaceAll(';\n', ' ; // mine\r\n').replaceAll(/\bnode\b/g, 'self')};\nconst mine = true;`;
@@ -203,7 +207,9 @@ it('an exception comes with its seed, the learner’s frames and a trace of what
   expect(ida.file('.txt')).toMatch(/n1 {2}\| up\n.*✗ onStart on n1: Error: no/);
 });
 
-it('runs an example in chat and in the web app, within the limits of a submission, and records nothing', async () => {
+it('runs an example in chat and in the web app, within the limits of a submission, and records nothing', {
+  tags: 'slow',
+}, async () => {
   const joe = createUser('Joe');
   const runSource = async (source: string) => {
     await joe.runCommand('/exercise show vector-clock');
@@ -239,7 +245,9 @@ async function callEndpoint(name: string, endpoint: string, input: object) {
   return 'output' in result ? result.output : result.message;
 }
 
-it('the web app shares attempts and points with chat, and hides locked stages, solutions and others’ runs [API-4]', async () => {
+it('the web app shares attempts and points with chat, and hides locked stages, solutions and others’ runs [API-4]', {
+  tags: 'slow',
+}, async () => {
   const { stages, reference } = await loadExercise('raft');
   const show = async (name: string) =>
     (await callEndpoint(name, 'exercise/show', { id: 'raft' })) as ExerciseDetails;

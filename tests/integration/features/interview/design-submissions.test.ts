@@ -168,7 +168,9 @@ it('judges a held design if the process dies while the interview is ending', asy
   expect(state.submissions).toMatchObject([{ result: 'accepted' }]);
 });
 
-it('asks for the follow-up after the failure section, and makes it the design task of a retake', async () => {
+it('asks for the follow-up after the failure section, and makes it the design task of a retake', {
+  tags: 'slow',
+}, async () => {
   const change = 'A reader can now return a book';
   await startAtDesign();
   await handIn(ACCEPTED);

@@ -111,7 +111,9 @@ it.each(['Do whatever is correct.', 'Purple tomatoes hum quietly under the sofa 
   },
 );
 
-it('scores no what-if about a rejected design, and asks new ones after a repair', async () => {
+it('scores no what-if about a rejected design, and asks new ones after a repair', {
+  tags: 'slow',
+}, async () => {
   const getShare = async () => scoreStage(await loadState(), getProblem('payments'), 'failure').scoreFraction;
   const accepted = await getListedDesign('payments', 'accepted');
   expect(await attempt('payments', `api: service, 1 instance\n${accepted}`)).toContain(
@@ -144,7 +146,9 @@ it.each([
   expect(await openScorecard()).toMatch(/: 0 out of 100.*Copied design/s);
 });
 
-it('credits a task that is first solved on the third attempt, although it extends an earlier design', async () => {
+it('credits a task that is first solved on the third attempt, although it extends an earlier design', {
+  tags: 'slow',
+}, async () => {
   await attempt('payments', await getListedDesign('payments', 'accepted'));
   await attempt('payments', '# Nothing');
   expect(await attempt('payments', disguise(await getListedDesign('payments', 'follow-up')))).toContain(

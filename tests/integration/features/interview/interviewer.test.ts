@@ -116,7 +116,9 @@ describe('an interview that a language model conducts', () => {
     expect(await loadState(ana)).toMatchObject({ stage: 'api', checks: [{ outcome: 'right' }] });
   });
 
-  it('gives a strong candidate full marks, even if the model always tries to move on', async () => {
+  it('gives a strong candidate full marks, even if the model always tries to move on', {
+    tags: 'slow',
+  }, async () => {
     const { model } = await startModel(({ messages }) =>
       messages.at(-1)!.role === 'tool' ? 'I see.' : { move_on: {}, draw_check: {} },
     );
@@ -331,7 +333,9 @@ describe('an interview that an MCP assistant conducts', () => {
     return { site, client, act };
   }
 
-  it('runs from the prompt to the debrief across a restart, and records no score', async () => {
+  it('runs from the prompt to the debrief across a restart, and records no score', {
+    tags: 'slow',
+  }, async () => {
     const databaseUrl = createDatabaseUrl();
     const first = await connect(databaseUrl);
     expect((await first.client.listPrompts()).prompts).toMatchObject([
@@ -377,7 +381,9 @@ describe('an interview that an MCP assistant conducts', () => {
     expect(getVerifiedScore((await site.store.interviews.get(record!.id))!.scorecard)).toBeUndefined();
   });
 
-  it('withholds a verdict during the predictions, and gives it if the interview ends there', async () => {
+  it('withholds a verdict during the predictions, and gives it if the interview ends there', {
+    tags: 'slow',
+  }, async () => {
     const { act } = await connect();
     await act('start', { problem: 'payments' });
     for (let i = 0; i < INTERVIEW_STAGE_IDS.indexOf('design'); i++) await act('move_on');

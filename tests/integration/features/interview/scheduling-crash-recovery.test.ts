@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import type { AppServices } from '../../../../src/app/services.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
@@ -5,7 +7,6 @@ import mock from '../../../../src/features/interview/commands/index.ts';
 import { createCrashInjector } from '../../../support/crash-injector.ts';
 import { FakePlatform } from '../../../support/daily.ts';
 import { openStore } from '../../../support/engine.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
 
 const MINUTE_MS = 60_000;
 /** This is a Thursday. The two partners meet a day later. */
@@ -78,7 +79,7 @@ it('sends every notification exactly once, whichever step the process crashes at
   const baseline = await runWithCrash();
   expect(baseline.told).toHaveLength(8);
   const crashSteps = Array.from({ length: baseline.steps }, (_, at) => at);
-  for (const at of sampleSweep(crashSteps, 6))
+  for (const at of crashSteps)
     for (const after of [false, true])
       expect(
         (await runWithCrash({ at, after })).told,

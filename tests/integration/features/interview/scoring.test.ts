@@ -13,15 +13,15 @@ import {
   type SimulatedCandidate,
 } from '../../../support/candidates.ts';
 import { getProblem } from '../../../support/interviews.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
 
 const MIN_STRONG_SCORE = 75;
 const MAX_FALSE_SCORE = 35;
 
 const { problems } = getProblemCatalog();
 
-it.each(sampleSweep(problems, 1).map(({ id }) => id))(
+it.each(problems.map(({ id }) => id))(
   'passes a candidate who knows every answer and fails a confidently wrong one at every level of %s',
+  { tags: 'slow' },
   async (id) => {
     for (const level of INTERVIEW_LEVELS) {
       const getScore = async (candidate: SimulatedCandidate) =>

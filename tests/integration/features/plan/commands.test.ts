@@ -157,6 +157,7 @@ describe('setting up a plan', () => {
 
   it.each(['7 days', '366 days'])(
     'fits 40 hours a week for %s into one Discord message',
+    { tags: 'slow' },
     async (interview) => {
       const user = await submitGoal({ interview, hours: '40' });
       for (const line of ['/plan', '/plan all']) {
@@ -186,7 +187,9 @@ describe('following a plan', () => {
     expect(await user.runCommand('/plan')).toMatch(/Extra practice: [\s\S]*Review 5 questions/);
   });
 
-  it('lists every day for the web app, and keeps finished tasks on the day that they were done', async () => {
+  it('lists every day for the web app, and keeps finished tasks on the day that they were done', {
+    tags: 'slow',
+  }, async () => {
     const user = await submitGoal();
     await submitListedDesign(user, 'payments', 'accepted');
     now += 8 * DAY_MS;
@@ -200,7 +203,9 @@ describe('following a plan', () => {
     expect(output.weeks.flat().findIndex(({ isToday }) => isToday)).toBe(8);
   });
 
-  it('assigns the tutorials before the first design until a problem is solved, and only problems that can be solved', async () => {
+  it('assigns the tutorials before the first design until a problem is solved, and only problems that can be solved', {
+    tags: 'slow',
+  }, async () => {
     const user = await submitGoal({ interview: '366 days', hours: '40' });
     const listIds = async (kind: string) =>
       (await listTasks(user)).flatMap((task) => (task.kind === kind ? task.id : []));
@@ -236,7 +241,7 @@ describe('following a plan', () => {
     expect((await listTasks(user)).map(({ kind }) => kind)).not.toContain('tutorial');
   });
 
-  it('completes a design only when the judge accepts the learner’s own', async () => {
+  it('completes a design only when the judge accepts the learner’s own', { tags: 'slow' }, async () => {
     const user = await submitGoal({ interview: '10 days', hours: '40' });
     const { id } = (await loadPlan(user)).openToday.find(({ kind }) => kind === 'design')!;
     await submitListedDesign(user, id, 'rejected');
@@ -252,7 +257,9 @@ describe('following a plan', () => {
     expect((await loadPlan(user)).completedToday).toMatchObject([{ kind: 'design', id }]);
   });
 
-  it('repeats a problem from the starter, counts only a new design, and keeps the earlier one', async () => {
+  it('repeats a problem from the starter, counts only a new design, and keeps the earlier one', {
+    tags: 'slow',
+  }, async () => {
     const user = await submitGoal({ hours: '20' });
     await submitOwnDesign(user, 'payments', 'first');
     now += 3 * DAY_MS;
@@ -267,7 +274,9 @@ describe('following a plan', () => {
     expect(kept[0]!.text).toContain('first');
   });
 
-  it('keeps today’s list, and starts the next day with the lesson behind a rejected design', async () => {
+  it('keeps today’s list, and starts the next day with the lesson behind a rejected design', {
+    tags: 'slow',
+  }, async () => {
     const user = await submitGoal({ hours: '10' });
     const { openToday } = await loadPlan(user);
     await submitListedDesign(user, 'payments', 'rejected');
@@ -304,7 +313,7 @@ describe('following a plan', () => {
     expect(await user.runCommand('/plan')).toContain(`✓ Refresher quiz: ${lesson.title}`);
   });
 
-  it('moves the lessons of a weak topic forward', async () => {
+  it('moves the lessons of a weak topic forward', { tags: 'slow' }, async () => {
     const user = await submitGoal({ interview: '12 weeks', hours: '40', level: ['5'] });
     const findPosition = async () =>
       (await listTasks(user)).filter(({ kind }) => kind === 'lesson').findIndex(({ id }) => id === 'raft');
@@ -322,7 +331,9 @@ describe('following a plan', () => {
     );
   });
 
-  it('starts a mock interview at the target level, and does not count one that was ended at once', async () => {
+  it('starts a mock interview at the target level, and does not count one that was ended at once', {
+    tags: 'slow',
+  }, async () => {
     const user = await submitGoal({ level: ['5'] });
     await user.press('Skip to my plan');
     await user.press('Book mock interview');
@@ -333,7 +344,9 @@ describe('following a plan', () => {
     expect((await loadPlan(user)).completedToday).toEqual([]);
   });
 
-  it('checks off a mock interview that was started with /mock, and a behavioral round', async () => {
+  it('checks off a mock interview that was started with /mock, and a behavioral round', {
+    tags: 'slow',
+  }, async () => {
     const user = await submitGoal();
     const { store } = core.services;
     const { id } = await user.learner();
@@ -424,7 +437,9 @@ describe('design review puzzles', () => {
       { kind: 'fix', index: puzzle.answer.fix },
     );
 
-  it('come before the tutorials and the first design, until three different ones are finished', async () => {
+  it('come before the tutorials and the first design, until three different ones are finished', {
+    tags: 'slow',
+  }, async () => {
     const user = await submitGoal({ hours: '10' });
     expect((await listTasks(user)).map(({ kind }) => kind).join(' ')).toMatch(
       /^lesson puzzles .*tutorial .*design/,
@@ -447,7 +462,9 @@ describe('design review puzzles', () => {
     expect(user.replyText).not.toContain('one puzzle (3 min)');
   });
 
-  it('show in progress once they are finished, beside the bugs that the learner wrote', async () => {
+  it('show in progress once they are finished, beside the bugs that the learner wrote', {
+    tags: 'slow',
+  }, async () => {
     const puzzle = readPuzzle('shelter-adoption');
     const { moves } = new PuzzleGame(puzzle).getShortestAttack();
     const [spotter, writer] = [createUser(), createUser()];

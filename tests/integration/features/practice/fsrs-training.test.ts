@@ -117,7 +117,7 @@ describe('personalized FSRS parameters', () => {
     }
   });
 
-  it('are not trained on the held-out answers', async () => {
+  it('are not trained on the held-out answers', { tags: 'slow' }, async () => {
     const log = simulateReviewLog(60, 120, FAST_FORGETTING_WEIGHTS);
     const predictions = await replayRecallPredictions(
       log,
@@ -151,7 +151,7 @@ describe('personalized FSRS parameters', () => {
     expect(await trainFsrsParameters(log, NOON)).toBeUndefined();
   });
 
-  it('are used after training and retrained only when the log has grown', async () => {
+  it('are used after training and retrained only when the log has grown', { tags: 'slow' }, async () => {
     const ana = createUser('Ana');
     await ana.answerQuiz(true);
     const learner = await ana.learner();

@@ -420,7 +420,9 @@ describe('grading', () => {
     ).toBe(0);
   });
 
-  it('withholds points for copied answers but not from two learners who merely study together', async () => {
+  it('withholds points for copied answers but not from two learners who merely study together', {
+    tags: 'slow',
+  }, async () => {
     const question = getQuestion('choice');
     const given = { kind: 'choice', option: 0 } as const;
     const MINUTE_MS = 60_000;

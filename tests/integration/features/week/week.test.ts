@@ -61,7 +61,7 @@ const readPosts = (title: string, channel = 'general') =>
     .map(({ reply, edits }) => toPlainText((edits.at(-1) ?? reply).blocks))
     .filter((post) => post.startsWith(title));
 
-it('ranks the designs, and shows only those whose authors agreed', async () => {
+it('ranks the designs, and shows only those whose authors agreed', { tags: 'slow' }, async () => {
   await group.earnPoints(cho);
   await group.perform(ben, '/settings public=off');
   for (const member of [ana, ben]) await submit(member, LOST_CHARGE_DESIGN.replaceAll('payments', 'secret'));
@@ -120,7 +120,9 @@ it('ranks the designs, and shows only those whose authors agreed', async () => {
   expect(readPosts('Results')).toHaveLength(1);
 });
 
-it('gives no rank for help, or for a copy of a design that an earlier week showed', async () => {
+it('gives no rank for help, or for a copy of a design that an earlier week showed', {
+  tags: 'slow',
+}, async () => {
   await submit(ana, createUnlistedDesign(8));
   await press(ana, 'week:consent:1:show');
   await submit(dev, RIGHT_DESIGN);
@@ -224,7 +226,9 @@ it('takes no consent from an assistant with a token', async () => {
 
 it('counts a design that was still in the queue at the close', async () => {
   const verdict = Promise.withResolvers<void>();
-  group.site.workers.stub(judgeJob, (input) => verdict.promise.then(() => new FakeWorkers().run(judgeJob, input)));
+  group.site.workers.stub(judgeJob, (input) =>
+    verdict.promise.then(() => new FakeWorkers().run(judgeJob, input)),
+  );
   await group.advanceMinutes(FIRST_WEEK_MINUTES - 1);
   const event = group.createEvent(ana, createSubmission(RIGHT_DESIGN));
   const { persisted, done } = createInbox({ ...group.site.services, log: silentLog }).accept(

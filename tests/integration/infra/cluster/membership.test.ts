@@ -20,7 +20,9 @@ async function startTwoProcesses() {
 }
 
 describe.skipIf(isPostgresUnavailable)('processes that share a Postgres database', () => {
-  it('grant a lease to one process at a time and pass it on after release or shutdown', async () => {
+  it('grant a lease to one process at a time and pass it on after release or shutdown', {
+    tags: 'slow',
+  }, async () => {
     const { a, b } = await startTwoProcesses();
     const granted = (await Promise.all([a, b, a, b].map((member) => member.tryAcquireLease('x')))).filter(
       (l) => l !== undefined,
@@ -98,7 +100,7 @@ describe.skipIf(isPostgresUnavailable)('processes that share a Postgres database
     await waitUntilPasses(() => expect(onMessage.mock.calls).toEqual([[3]]));
   });
 
-  it('process jobs with the same key in order, even when one fails at first', async () => {
+  it('process jobs with the same key in order, even when one fails at first', { tags: 'slow' }, async () => {
     const { a, b } = await startTwoProcesses();
     const processed: number[] = [];
     const work = async ({ n }: { n: number }) => {

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,10 +9,9 @@ import { build } from 'esbuild';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { projectRoot } from '../../../../src/infra/content-loader.ts';
-import { chooseSweepSize } from '../../../support/sweep.ts';
 
 /** Repeatedly kills a process with SIGKILL while it records answers in the same database. */
-const KILL_COUNT = chooseSweepSize({ quick: 2, full: 6 });
+const KILL_COUNT = 6;
 
 let folder: string;
 let program: string;

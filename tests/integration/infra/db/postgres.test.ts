@@ -148,7 +148,9 @@ it('rebuilds standings that are missing, wrong or unearned', async () => {
   expect(await loadStandings()).toEqual(earned);
 });
 
-it('survives a database crash, reports the outage and never reveals a password or row', async ({ skip }) => {
+it('survives a database crash, reports the outage and never reveals a password or row', {
+  tags: 'slow',
+}, async ({ skip }) => {
   skip(isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE);
   const server = await startPrivatePostgres();
   onTestFinished(server.close);

@@ -80,7 +80,7 @@ describe('downloading the model', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  it('fails with one line on the command line', async () => {
+  it('fails with one line on the command line', { tags: 'slow' }, async () => {
     const env = { ...process.env, EMBEDDING_MODEL_DIR: folder, HF_ENDPOINT: hubUrl };
     expect(await runCliAsync('model', ['install'], env)).toMatchObject({
       status: 1,

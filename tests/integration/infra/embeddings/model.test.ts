@@ -105,7 +105,7 @@ describe('the real model', () => {
     for (const vector of vectors) expect(cosineSimilarity(vector, vector)).toBeCloseTo(1);
   });
 
-  it('lets the process exit cleanly during inference', ({ skip }) => {
+  it('lets the process exit cleanly during inference', { tags: 'slow' }, ({ skip }) => {
     skip(isModelUnavailable, MODEL_REQUIRED_MESSAGE);
     const script = `import('./src/cli/configured-model.ts').then(async ({ openConfiguredEmbeddingModel }) => {
       const model = await openConfiguredEmbeddingModel();

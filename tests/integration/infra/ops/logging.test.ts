@@ -38,7 +38,10 @@ async function captureLoggedError(fail: () => Promise<unknown>) {
   return captureLogRecord((log) => log.debug({ err, deeper: [{ cause: err }] }, 'failed')).err;
 }
 
-it('logs a failed query without its parameters or row [DATA-8]', async ({ skip, onTestFinished }) => {
+it('logs a failed query without its parameters or row [DATA-8]', { tags: 'slow' }, async ({
+  skip,
+  onTestFinished,
+}) => {
   skip(isPostgresUnavailable, POSTGRES_REQUIRED_MESSAGE);
   const { url, query, drop } = await createTestDatabase({ empty: true });
   const db = drizzle(url);

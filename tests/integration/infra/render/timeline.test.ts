@@ -206,7 +206,7 @@ describe('a timeline image', () => {
 describe('a timeline animation', () => {
   const renderSharedGif = once(() => renderTimelineGif(createPartitionRun()));
 
-  it('is a GIF that pauses at events and ends on the complete picture', async () => {
+  it('is a GIF that pauses at events and ends on the complete picture', { tags: 'slow' }, async () => {
     const { default: sharp } = await import('sharp');
     const run = createPartitionRun();
     const gif = await renderSharedGif();
@@ -232,7 +232,9 @@ describe('a timeline animation', () => {
     expect(await renderTimelineGif(run)).toEqual(gif);
   });
 
-  it('shows nothing beyond an advancing playhead and reveals the headline last', async () => {
+  it('shows nothing beyond an advancing playhead and reveals the headline last', {
+    tags: 'slow',
+  }, async () => {
     const { default: sharp } = await import('sharp');
     const run = createPartitionRun();
     const { bytes, width, height } = await renderSharedGif();

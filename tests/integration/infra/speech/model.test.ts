@@ -26,7 +26,10 @@ function isRunning(pid: number): boolean {
   }
 }
 
-it('offers no speech without the model, and explains a damaged one', async () => {
+it('offers no speech without the model, and explains a damaged one', {
+  tags: 'slow',
+  timeout: 60_000,
+}, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-speech-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   expect((await diagnoseSpeechModel(folder).next()).done).toBe(true);
@@ -37,7 +40,7 @@ it('offers no speech without the model, and explains a damaged one', async () =>
     level: 'warning',
     message: expect.stringMatching(/missing or damaged.*quorum model install speech/),
   });
-}, 60_000);
+});
 
 it('kills a process that runs out of time [INPUT-8]', async () => {
   const speechProcess = createSpeechProcess(MODEL_FOLDER, { timeoutMs: 1 });
@@ -57,7 +60,10 @@ it('reports a crash, and starts a new process for the next clip', async () => {
   }
 });
 
-it('transcribes speech but not noise, and runs only while it is needed', async ({ skip }) => {
+it('transcribes speech but not noise, and runs only while it is needed', {
+  tags: 'slow',
+  timeout: 180_000,
+}, async ({ skip }) => {
   skip(isSpeechUnavailable, SPEECH_REQUIRED_MESSAGE);
   const speechProcess = createSpeechProcess(MODEL_FOLDER, { idleMs: 1000 });
   onTestFinished(speechProcess.stop);
@@ -70,11 +76,13 @@ it('transcribes speech but not noise, and runs only while it is needed', async (
     expect(await recognizer.transcribe(samples), name).toBe('');
   const pid = speechProcess.pid!;
   await expect.poll(() => isRunning(pid), { timeout: 10_000 }).toBe(false);
-}, 180_000);
+});
 
-it('replaces a process that has used too much memory', async ({ skip }) => {
+it('replaces a process that has used too much memory', { tags: 'slow', timeout: 90_000 }, async ({
+  skip,
+}) => {
   skip(isSpeechUnavailable, SPEECH_REQUIRED_MESSAGE);
   const speechProcess = createSpeechProcess(MODEL_FOLDER, { maxMemoryBytes: 1 });
   expect(await speechProcess.transcribe(readRecording('estimate'))).toMatch(/12 ?K/i);
   expect(speechProcess.pid).toBeUndefined();
-}, 90_000);
+});

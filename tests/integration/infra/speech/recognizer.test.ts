@@ -87,7 +87,7 @@ it('drops a transcript that is only a filler sound', () => {
   expect(['No.', 'Um, 50.', 'A.'].map(cleanTranscript)).toEqual(['No.', 'Um, 50.', 'A.']);
 });
 
-it('corrects nothing in the project’s own writing', () => {
+it('corrects nothing in the project’s own writing', { tags: 'slow' }, () => {
   const files = globSync('{content/{lessons,glossary,problems},questions}/**/*.{md,yaml}');
   expect(files.length).toBeGreaterThan(100);
   const isAltered = (text: string) => cleanTranscript(text) !== text;

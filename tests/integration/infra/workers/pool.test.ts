@@ -40,7 +40,9 @@ describe('rendering in a worker', () => {
     runConfig = createRunConfig((await loadScenarios()).get('saga'), 'orchestrated-compensate');
   });
 
-  it('produces the same picture and summary as the main thread, byte for byte', async () => {
+  it('produces the same picture and summary as the main thread, byte for byte', {
+    tags: 'slow',
+  }, async () => {
     const run = (await loadScenarios()).run(runConfig);
     for (const options of [{}, { theme: 'light' as const }, { step: 12 }, { until: 60_000 }]) {
       const { picture, summary } = await generousPool.run(runTimelineImageJob, { runConfig, ...options });
@@ -50,7 +52,7 @@ describe('rendering in a worker', () => {
     }
   });
 
-  it('uses the theme of the current request unless the caller chooses one', async () => {
+  it('uses the theme of the current request unless the caller chooses one', { tags: 'slow' }, async () => {
     const draw = async (theme: 'light' | 'dark' | undefined) =>
       Buffer.from((await generousPool.run(runTimelineImageJob, { runConfig, theme })).picture.bytes);
     const [light, dark] = [await draw('light'), await draw('dark')];
@@ -60,7 +62,9 @@ describe('rendering in a worker', () => {
     });
   });
 
-  it('renders two runs one above the other and reports an error in the second', async () => {
+  it('renders two runs one above the other and reports an error in the second', {
+    tags: 'slow',
+  }, async () => {
     const against = { ...runConfig, preset: 'orchestrated-commit' };
     const sims = await loadScenarios();
     const { picture, summary } = await generousPool.run(runTimelineImageJob, { runConfig, against });
@@ -75,7 +79,7 @@ describe('rendering in a worker', () => {
     ).rejects.toThrow(/saga has no preset `nonsense`/);
   });
 
-  it('runs a design, reports its findings and renders it', async () => {
+  it('runs a design, reports its findings and renders it', { tags: 'slow' }, async () => {
     const text =
       'people: client, 20/s\nshop: service, 1 instance, concurrency 1, 100 ms\npeople -> shop\navailability 99%';
     const runConfig = { text, seed: 1, faults: [], seconds: 20 };
@@ -128,7 +132,7 @@ describe('rendering in a worker', () => {
     ).rejects.toBeInstanceOf(InvalidInputError);
   });
 
-  it('still produces summaries, rankings and animations after an error', async () => {
+  it('still produces summaries, rankings and animations after an error', { tags: 'slow' }, async () => {
     expect((await generousPool.run(simulationSummaryJob, { runConfig })).verdicts.length).toBeGreaterThan(0);
     const view = { title: 'This week', subtitle: 'everybody', rows: [{ rank: 1, name: 'Ana', points: 3 }] };
     expect((await generousPool.run(chartRenderJob, { name: 'ranking', view })).width).toBe(1200);
@@ -145,7 +149,7 @@ describe('rendering in a worker', () => {
     expect(Buffer.from(picture.bytes.subarray(0, 6)).toString()).toBe('GIF89a');
   });
 
-  it('asks users to try again when the queue is full', async () => {
+  it('asks users to try again when the queue is full', { tags: 'slow' }, async () => {
     const smallPool = startWorkers({ maxQueuedJobs: 1 });
     try {
       const jobs = Array.from({ length: 12 }, (_, seed) =>
@@ -177,7 +181,9 @@ describe('fairness between users', () => {
     await workers?.close();
   });
 
-  it('judges and renders for others, in both lanes, while one user’s costly jobs go on [INPUT-7]', async () => {
+  it('judges and renders for others, in both lanes, while one user’s costly jobs go on [INPUT-7]', {
+    tags: 'slow',
+  }, async () => {
     const stop = new AbortController();
     const onLongRun = vi.fn();
     // Once Eve's first job has proved slow, any job with this key goes straight to the slow lane.
@@ -204,7 +210,9 @@ describe('fairness between users', () => {
     expect(await eve).toEqual(Array(3).fill({ status: 'rejected', reason: stop.signal.reason }));
   });
 
-  it('runs an interactive job while the same user’s other jobs are still waiting', async () => {
+  it('runs an interactive job while the same user’s other jobs are still waiting', {
+    tags: 'slow',
+  }, async () => {
     const send = (runConfig: RunConfig, isInteractive: boolean) =>
       runAsRequester({ fairnessKey: ['ana', 'ana'] }, () =>
         workers.run({ ...simulationSummaryJob, isInteractive }, { runConfig }),
@@ -217,7 +225,9 @@ describe('fairness between users', () => {
     await Promise.all([long, queued]);
   });
 
-  it('stops a job that yields when another needs the slow lane, and then starts it again [INPUT-5]', async () => {
+  it('stops a job that yields when another needs the slow lane, and then starts it again [INPUT-5]', {
+    tags: 'slow',
+  }, async () => {
     const finished: string[] = [];
     const send = (user: string, seed: number, yieldsToOthers: boolean) =>
       runAsRequester({ fairnessKey: [user, user] }, () =>
@@ -235,7 +245,9 @@ describe('fairness between users', () => {
     expect(finished).toEqual(['ana', 'bob', 'eve']);
   });
 
-  it("announces a long run's time budget and suggests a duration that fits after a timeout", async () => {
+  it("announces a long run's time budget and suggests a duration that fits after a timeout", {
+    tags: 'slow',
+  }, async () => {
     const notices: JobWaitEstimate[] = [];
     const eve = {
       fairnessKey: ['eve', 'eve'],
@@ -252,7 +264,7 @@ describe('fairness between users', () => {
     expect(timeoutError.message).toContain(timeoutError.suggestedSetting);
   });
 
-  it('cancels a long run only when no one is waiting for it', async () => {
+  it('cancels a long run only when no one is waiting for it', { tags: 'slow' }, async () => {
     const stop = new AbortController();
     const notifiedUsers: string[] = [];
     const requestLongRun = (name: string, signal?: AbortSignal) =>
@@ -275,7 +287,9 @@ describe('fairness between users', () => {
     expect(await requestLongRun('dan')).toBeInstanceOf(JobTimeoutError);
   });
 
-  it('gives one user one place in a thread, however many jobs they send [INPUT-7]', async () => {
+  it('gives one user one place in a thread, however many jobs they send [INPUT-7]', {
+    tags: 'slow',
+  }, async () => {
     const finished: string[] = [];
     const send = (user: string, seed: number) =>
       runAsRequester({ fairnessKey: [user, user] }, () =>
@@ -285,7 +299,7 @@ describe('fairness between users', () => {
     expect(finished).toEqual(['kim', 'bob', 'kim', 'kim']);
   });
 
-  it('tells each user in a burst their place, and lets other jobs go first', async () => {
+  it('tells each user in a burst their place, and lets other jobs go first', { tags: 'slow' }, async () => {
     const places: number[] = [];
     let judgedCount = 0;
     const burst = Array.from({ length: 200 }, (_, i) =>

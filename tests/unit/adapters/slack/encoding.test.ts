@@ -75,7 +75,7 @@ const block: fc.Arbitrary<MessageBlock> = fc.oneof(
 );
 
 describe('Slack blocks', () => {
-  it('are valid for any reply, with or without its images', () => {
+  it('are valid for any reply, with or without its images', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.array(block, { maxLength: 30 }), fc.boolean(), (blocks, hasImages) => {
         for (const message of packBlocksIntoSlackMessages(
@@ -106,7 +106,7 @@ describe('Slack blocks', () => {
     ]);
   });
 
-  it('produce valid App Home views and modals', () => {
+  it('produce valid App Home views and modals', { tags: 'slow' }, () => {
     const field = fc.oneof(
       fc.record({
         kind: fc.constantFrom('line' as const, 'paragraph' as const),

@@ -56,7 +56,9 @@ it('imports the legacy web database, even after an interrupted first attempt', a
   expect((await page.assignName('newcomer', 'Ana')).name).toBe('Ana (2)');
 });
 
-it('includes the legacy web database when migrating to another database without starting first', async () => {
+it('includes the legacy web database when migrating to another database without starting first', {
+  tags: 'slow',
+}, async () => {
   const { folder } = await openEmptyStore();
   const [from, to] = [`file:${folder}/from.db`, `file:${folder}/elsewhere/to.db`];
   await (await openStore(from)).close();

@@ -64,7 +64,9 @@ describe('the rubric matcher', () => {
     expect(findMatchingQuote(['~38 writes second'], 'Backups at 3\n40 writes a second')).toBeDefined();
   });
 
-  it('reaches 90 percent precision and 70 percent recall, including on held-out answers', () => {
+  it('reaches 90 percent precision and 70 percent recall, including on held-out answers', {
+    tags: 'slow',
+  }, () => {
     for (const split of ['open', 'apart'] as const) {
       const { precision, recall } = computePrecisionAndRecall(matchLabeledAnswers(split));
       expect(precision).toBeGreaterThanOrEqual(0.9);

@@ -58,7 +58,7 @@ it('needs quotes only for what changed, and new words for a repair', () => {
   expect(review({ ...revision, quotes: buyQuotes }).review).toMatchObject({ decisions: { length: 2 } });
 });
 
-it('can read back every listed answer', async () => {
+it('can read back every listed answer', { tags: 'slow' }, async () => {
   for (const { id } of await listJudgedTitles()) {
     const { specification, answers } = await requireJudgedTarget(id);
     const brief = createBrief(specification);

@@ -63,7 +63,7 @@ const [first, last] = [DESIGN_VARIANTS[0]!, DESIGN_VARIANTS.at(-1)!];
 const MAX_PASSED = DESIGN_VARIANTS.length / 10;
 
 describe.each(sampleSweep(DESIGN_VARIANTS.toReversed(), 1))('$votesPerSecond votes per second', (variant) => {
-  it('is passed by the reference solutions and by other right designs', () => {
+  it('is passed by the reference solutions and by other right designs', { tags: 'slow' }, () => {
     for (const template of [...REFERENCE_SOLUTIONS, countInOneTransaction, countFromChanges])
       expect(judgeExamDesign(createTask(variant), sizeDesign(template, variant).text)).toMatchObject({
         verdict: 'accepted',
@@ -71,18 +71,20 @@ describe.each(sampleSweep(DESIGN_VARIANTS.toReversed(), 1))('$votesPerSecond vot
   });
 
   // If this is the highest load that a design passes, the variants with its limit just below are the only other candidates.
-  it('needs instances that cost more than the budget of all but a tenth of the variants', () => {
+  it('needs instances that cost more than the budget of all but a tenth of the variants', {
+    tags: 'slow',
+  }, () => {
     const tooFew = setInstances(solveVariant(variant), countFewestInstances(variant) - 1);
     expect(judgeExamDesign(createTask(variant), tooFew)).toMatchObject({
       test: 'Capacity',
       mistake: 'overload',
     });
-    for (const lower of sampleSweep(listVariantsAtOrBelow(variant).slice(MAX_PASSED), 1))
+    for (const lower of listVariantsAtOrBelow(variant).slice(MAX_PASSED))
       expect(createTask(lower).monthlyBudget).toBeLessThan(computeCostFloor(variant));
   });
 });
 
-it('rejects a design that enforces any other limit, whatever its sizes', () => {
+it('rejects a design that enforces any other limit, whatever its sizes', { tags: 'slow' }, () => {
   const limits = [...new Set(DESIGN_VARIANTS.map(({ limit }) => limit))];
   for (const limit of limits) {
     const text = REFERENCE_SOLUTIONS[1]!(limit, { instances: 10, vcpus: 2, pieces: 1 });
@@ -113,7 +115,9 @@ it.each([
   expect(verdict.verdict).not.toBe('accepted');
 });
 
-it('runs no test on any listed design, because none has the exam’s operations', async () => {
+it('runs no test on any listed design, because none has the exam’s operations', {
+  tags: 'slow',
+}, async () => {
   const problems = await Promise.all(
     [...listJudgedProblemIds(), ...listTutorialIds()].map(loadJudgedProblem),
   );

@@ -251,11 +251,11 @@ describe('estimates in spoken styles', () => {
     return { passed, failed: answers.filter(({ isRight }) => !isRight) };
   }
 
-  it('accepts every right answer, at once or after one press', () => {
+  it('accepts every right answer, at once or after one press', { tags: 'slow' }, () => {
     expect(sortAnswers(1).failed).toEqual([]);
   });
 
-  it.each([0.1, 10])('accepts no answer that is %d times the result', (factor) => {
+  it.each([0.1, 10])('accepts no answer that is %d times the result', { tags: 'slow' }, (factor) => {
     expect(sortAnswers(factor).passed).toEqual([]);
   });
 });

@@ -33,7 +33,6 @@ import { applyInterviewMove, type InterviewMove } from '../../../../src/features
 import { applyInterviewTick } from '../../../../src/features/interview/tick.ts';
 import type { InterviewTransition } from '../../../../src/features/interview/transitions.ts';
 import { findOptionLetter, getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/interviews.ts';
-import { chooseSweepSize } from '../../../support/sweep.ts';
 
 /** These tests say what was found in each message, so they do not depend on how well the matchers work. */
 
@@ -475,7 +474,9 @@ it('stops the timer during a pause and allows extensions', () => {
   expect(applyInterviewTick(longer, 502 * MINUTE_MS).effects).toEqual([]);
 });
 
-it('always replies, never repeats a graded check and keeps the score in range, whatever the candidate does', () => {
+it('always replies, never repeats a graded check and keeps the score in range, whatever the candidate does', {
+  tags: 'slow',
+}, () => {
   const { points } = problem.rubric;
   const message = fc.oneof(
     { weight: 4, arbitrary: fc.constantFrom('A', 'B', 'C', 'D', VAGUE_ANSWER) },
@@ -544,6 +545,6 @@ it('always replies, never repeats a graded check and keeps the score in range, w
       for (const score of [estimate, reviewedScores?.model ?? 0])
         expect(score >= 0 && score <= 100).toBe(true);
     }),
-    { numRuns: chooseSweepSize({ quick: 50, full: 1000 }) },
+    { numRuns: 1000 },
   );
 });

@@ -216,7 +216,7 @@ describe('a plan', () => {
       expect(ids.slice(0, ids.indexOf(second))).toContain(first);
   });
 
-  it('goes deeper at a higher level', () => {
+  it('goes deeper at a higher level', { tags: 'slow' }, () => {
     const [junior, principal] = [createInput(56, 3, 8), createInput(56, 5, 8)];
     expect(listKind(junior, 'lesson').map(({ id }) => id)).not.toContain('raft');
     expect(

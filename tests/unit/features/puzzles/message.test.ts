@@ -9,7 +9,6 @@ import { listPuzzles } from '../../../../src/content/puzzles.ts';
 import type { Wording } from '../../../../src/features/puzzles/actions.ts';
 import { CODE_COLUMNS, wrapCode } from '../../../../src/features/puzzles/chat/layout.ts';
 import { buildPuzzleMessage } from '../../../../src/features/puzzles/chat/message.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
 
 /** Lists every turn of a game at par, every move that leaves it, a given-up attack and every fix. */
 function listViews(puzzle: Puzzle): PuzzleView[] {
@@ -57,7 +56,7 @@ function listTooWide(block: MessageBlock): string[] {
     .filter((word) => word.length > CODE_COLUMNS);
 }
 
-it.each(sampleSweep(listPuzzles(), 4))('fits every turn of $id in one message on a phone', (puzzle) => {
+it.each(listPuzzles())('fits every turn of $id in one message on a phone', { tags: 'slow' }, (puzzle) => {
   for (const view of listViews(puzzle))
     for (const platform of ['discord', 'slack'] as const)
       for (const wording of ['notation', 'english'] as const) {

@@ -70,7 +70,7 @@ describe('recognizing a copy', async () => {
     expect(outline(specification, renamed)).toEqual(outline(specification, original));
   });
 
-  it('tells other designs apart', async () => {
+  it('tells other designs apart', { tags: 'slow' }, async () => {
     expect([RIGHT_DESIGN, createUnlistedDesign(8)].filter(isCopy)).toEqual([]);
     for (const { id } of await listWeeklyProblems()) {
       const target = await requireJudgedTarget(id);

@@ -6,7 +6,6 @@ import { configureFonts } from '../../../../src/infra/render/fonts.ts';
 import type { ChartViews } from '../../../../src/infra/render/index.ts';
 import { type ColorTheme, THEME_PALETTES } from '../../../../src/infra/render/palette.ts';
 import { convertSvgToPixels } from '../../../../src/infra/render/render.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
 
 beforeAll(() => {
   configureFonts();
@@ -71,8 +70,9 @@ const cases = Object.entries(views).flatMap(([name, viewsByCase]) =>
 );
 
 describe('a chart', () => {
-  it.each(sampleSweep(cases, 4))(
+  it.each(cases)(
     '%s, %s: is 1200 px wide, has an empty margin and renders deterministically',
+    { tags: 'slow' },
     async (name, _, view) => {
       for (const theme of ['dark', 'light'] as ColorTheme[]) {
         const svg = await renderChartSvg(name, view, theme);

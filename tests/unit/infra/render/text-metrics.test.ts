@@ -32,7 +32,7 @@ async function measureRenderedText(text: string, size: number, weight: FontWeigh
 }
 
 describe('text metrics', () => {
-  it('uses a table generated from the bundled fonts', async () => {
+  it('uses a table generated from the bundled fonts', { tags: 'slow' }, async () => {
     await expect(measureFonts()).toMatchFileSnapshot('../../../../src/infra/render/advances.json');
   });
 
