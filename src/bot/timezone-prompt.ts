@@ -2,7 +2,7 @@
 
 import { getElementOrThrow, InvalidInputError, MINUTE_MS } from '@quorum/util';
 import { footnote, type MessageBlock, text } from '../chat/index.ts';
-import type { Learner, LearnerRepository } from '../infra/db/index.ts';
+import type { Learner, LearnerRepository, TransactionalStore } from '../infra/db/index.ts';
 import {
   findCityTimeZones,
   getIsoWeekday,
@@ -89,7 +89,7 @@ export const formatTimezoneCity = (zone: string): string =>
   zone.slice(zone.lastIndexOf('/') + 1).replaceAll('_', ' ');
 
 /** What changing a learner's time zone writes to. */
-export interface TimezoneStore {
+export interface TimezoneStore extends TransactionalStore {
   readonly learners: LearnerRepository;
   /** Recomputes the dates of the learner's past answers. */
   readonly answers: { recomputeDates(learner: number, dayOf: (at: number) => string): Promise<void> };
@@ -103,9 +103,11 @@ export async function setLearnerTimezone(
   timezone: string,
   store: TimezoneStore,
 ): Promise<void> {
-  await store.learners.setTimezone(learner.id, timezone);
-  if (learner.timezone === undefined)
-    await store.answers.recomputeDates(learner.id, (at) => getLocalDate(timezone, at));
+  await store.transaction(async () => {
+    await store.learners.setTimezone(learner.id, timezone);
+    if (learner.timezone === undefined)
+      await store.answers.recomputeDates(learner.id, (at) => getLocalDate(timezone, at));
+  });
 }
 
 /**

@@ -14,6 +14,8 @@ interface PlatformTraits {
   readonly isBotGuest?: true;
   /** True if any thread may be hidden from members of its channel. Only the platform knows who can read it. */
   readonly hasMembersOnlyThreads?: true;
+  /** True if there are no threads, so that what would open one continues in the same conversation. */
+  readonly lacksThreads?: true;
   /** True if users can click a command that appears in message text. */
   readonly hasClickableCommands?: true;
   /** True if a language model reads the replies. It needs whole texts where a person gets a summary, a button or a file. */
@@ -75,6 +77,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
     isReadByModel: true,
     isSingleUser: true,
     deliversOnlyWhileOpen: true,
+    lacksThreads: true,
     maxFieldLength: 100_000,
     hasClickableCommands: true,
     formatCommand: (command) => command,

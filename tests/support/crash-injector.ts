@@ -2,7 +2,7 @@ import type { Store } from '../../src/app/store/index.ts';
 
 class SimulatedCrashError extends Error {}
 
-type RepositoryName = Exclude<keyof Store, 'setRight' | 'close'>;
+type RepositoryName = Exclude<keyof Store, 'transaction' | 'close'>;
 
 /**
  * Counts calls to the store and the platform, and simulates a process crash at call number `at`, either

@@ -50,6 +50,7 @@ import { createWebChatRepository } from '../../infra/db/repositories/web-chat/in
 import { createWorkspaceMembershipRepository } from '../../infra/db/repositories/workspaces.ts';
 import { createGroupCommit, type Database } from '../../infra/db/sql/index.ts';
 import { applyPendingMigrations } from '../../infra/db/sql/migrations.ts';
+import { enableSharedTransactions } from '../../infra/db/sql/shared-transaction.ts';
 import { repairFutureTimestamps } from './repair-timestamps.ts';
 import { allTables } from './schema.ts';
 
@@ -57,12 +58,19 @@ import { allTables } from './schema.ts';
 export type Store = Readonly<ReturnType<typeof createStore>>;
 
 /** Creates every repository on an open database. Closing the store closes the database. */
-export function createStore(database: Database) {
+export function createStore(opened: Database) {
+  const { database, transaction } = enableSharedTransactions(opened);
   const answerQueue = createGroupCommit(database, recordAnswers);
   const { deliveries, flush: flushDeliveries } = createDeliveryRepository(database);
   const privacy = createPrivacyRepository(database, allTables);
   const webChat = createWebChatRepository(database);
   return {
+    /** See `TransactionalStore`. */
+    async transaction<T>(work: () => Promise<T>): Promise<T> {
+      // Some writes need the queued answers to be in the log, and can't wait for them once they hold locks.
+      await answerQueue.flush();
+      return transaction(work);
+    },
     learners: { ...createLearnerRepository(database), ...privacy },
     workspaces: {
       ...createWorkspaceMembershipRepository(database),

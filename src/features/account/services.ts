@@ -8,6 +8,7 @@ import type {
   DeliveryRepository,
   DraftRepository,
   LearnerRepository,
+  TransactionalStore,
   WorkspaceMembershipRepository,
 } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
@@ -25,7 +26,7 @@ import type { PrivacyRepository } from './store/privacy.ts';
 import type { WorkspaceExpiryRepository } from './store/workspace-expiry.ts';
 
 /** The repositories that this feature uses. */
-interface AccountStore {
+interface AccountStore extends TransactionalStore {
   readonly deliveries: DeliveryRepository;
   readonly learners: LearnerRepository & PrivacyRepository;
   readonly workspaces: WorkspaceMembershipRepository & WorkspaceExpiryRepository;

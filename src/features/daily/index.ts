@@ -18,7 +18,7 @@ export {
   getPersonalScheduleOptions,
   movePersonalScheduleToZone,
   type PersonalScheduleKind,
-  startPersonalSchedule,
+  preparePersonalSchedule,
   stopPersonalSchedule,
 } from './personal.ts';
 export { describeReminder } from './reminder.ts';

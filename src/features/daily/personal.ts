@@ -59,11 +59,19 @@ const KIND_LABELS = { personal: 'question of the day', reminder: 'reminder' } as
  * @returns The schedule, or an error message if the learner blocks direct messages.
  */
 export async function startPersonalSchedule(
+  ...args: Parameters<typeof preparePersonalSchedule>
+): Promise<DailySchedule | string> {
+  const save = await preparePersonalSchedule(...args);
+  return save();
+}
+
+/** Does the part of `startPersonalSchedule` that may call the platform, and returns the rest, which can join a transaction. */
+export async function preparePersonalSchedule(
   kind: PersonalScheduleKind,
   { minuteOfDay, ...options }: PersonalScheduleOptions,
   requester: { readonly learner: Learner; readonly user: ChatUser; readonly channelRef: ChannelRef },
   { store, now, outbox, chatEvent }: PersonalScheduleServices & { readonly chatEvent: ChatEvent },
-): Promise<DailySchedule | string> {
+): Promise<() => Promise<DailySchedule | string>> {
   const { learner } = requester;
   const existing = await store.schedules.findByOwner(learner.id, kind);
   // A guest of the web app is only visiting from chat, so their messages keep going there.
@@ -87,7 +95,8 @@ export async function startPersonalSchedule(
         : (await outbox(user.platform)?.sendDirect(user, greeting, Boolean(chatEvent.crashedAttemptCount)))
             ?.channelRef;
   if (channelRef === undefined)
-    return 'I can’t send you direct messages. Allow direct messages from me in your settings, then try again.';
+    return async () =>
+      'I can’t send you direct messages. Allow direct messages from me in your settings, then try again.';
   const settings: ScheduleSettings = {
     kind,
     channelRef,
@@ -104,8 +113,10 @@ export async function startPersonalSchedule(
     timezone,
     updatedAt: now(),
   };
-  const nextDueAt = await computeNextDueTime({ ...settings, id: existing?.id }, { store, now });
-  return store.schedules.save(settings, nextDueAt);
+  return async () => {
+    const nextDueAt = await computeNextDueTime({ ...settings, id: existing?.id }, { store, now });
+    return store.schedules.save(settings, nextDueAt);
+  };
 }
 
 /** Returns the options that would create a schedule again, apart from its time zone. */

@@ -3,7 +3,12 @@ import type { RequestContext } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
-import type { DeliveryRepository, Learner, LearnerRepository } from '../../infra/db/index.ts';
+import type {
+  DeliveryRepository,
+  Learner,
+  LearnerRepository,
+  TransactionalStore,
+} from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type {
   AnswerRepository,
@@ -18,7 +23,7 @@ import type { DailyPostRepository } from './store/daily-posts.ts';
 import type { ScheduleRepository } from './store/schedules.ts';
 
 /** The repositories that this feature uses. */
-export interface DailyStore {
+export interface DailyStore extends TransactionalStore {
   readonly deliveries: DeliveryRepository;
   readonly schedules: ScheduleRepository;
   readonly dailyPosts: DailyPostRepository & DailyAnswerRepository;

@@ -26,7 +26,12 @@ export {
 export { designJob, outlineJob, reviewTranslationJob, rightSizeJob } from './jobs.ts';
 export { presentListedDesign } from './judge/listed-designs.ts';
 export { formatTargetTitle, getWorkspacePath, normalizeDesign } from './judge/rules.ts';
-export { assertNotInterviewedOn, requireUnlockedTarget, submitDesign } from './judge/submissions.ts';
+export {
+  assertNotInterviewedOn,
+  type PreparedSubmission,
+  prepareSubmission,
+  requireUnlockedTarget,
+} from './judge/submissions.ts';
 export {
   buildBriefBlocks,
   buildBriefSummaryBlocks,

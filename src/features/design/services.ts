@@ -2,7 +2,12 @@ import type { RequestContext } from '../../bot/command.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { MessageBlock } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
-import type { DeliveryRepository, DraftRepository, LearnerRepository } from '../../infra/db/index.ts';
+import type {
+  DeliveryRepository,
+  DraftRepository,
+  LearnerRepository,
+  TransactionalStore,
+} from '../../infra/db/index.ts';
 import type { InterviewerModel } from '../../infra/llm/interviewer-model.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerRepository } from '../practice/index.ts';
@@ -14,7 +19,7 @@ import type { DesignSubmissionRepository } from './store/submissions.ts';
 import type { DesignTranslationRepository } from './store/translations.ts';
 
 /** The repositories that this feature uses. */
-interface DesignStore {
+interface DesignStore extends TransactionalStore {
   readonly answers: AnswerRepository;
   readonly deliveries: DeliveryRepository;
   readonly designs: DesignRepository;
@@ -33,16 +38,18 @@ interface DesignStore {
 }
 
 /**
- * Lets a feature that builds on this one hear of every submission once it is saved. A repeated request calls it again.
+ * Lets a feature that builds on this one add its own writes to the transaction that saves a submission. A repeated
+ * request calls it again.
  *
  * @param startedAt When the design joined the judge's queue, in epoch milliseconds.
- * @returns A notice to show with the verdict in chat. It may be empty.
+ * @returns A function to call after the commit, which does any slow work and returns a notice, possibly empty, to show
+ *   with the verdict in chat. An interrupted request never calls it, so the listener must save what remains to be done.
  */
 export type SubmissionListener = (
   submission: DesignSubmission,
   request: Pick<RequestContext, 'learner' | 'user' | 'channelRef' | 'eventKey'>,
   startedAt: number,
-) => Promise<readonly MessageBlock[]>;
+) => Promise<() => Promise<readonly MessageBlock[]>>;
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface DesignServices extends PuzzleServices {

@@ -8,6 +8,7 @@ import type {
   DraftRepository,
   LearnerRepository,
   RatingRepository,
+  TransactionalStore,
 } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { BugHuntSolutionRepository, ExerciseAttemptRepository } from '../exercises/index.ts';
@@ -17,7 +18,7 @@ import type { CertificateRepository } from './store/certificates.ts';
 import type { ExamRepository } from './store/exams.ts';
 
 /** The repositories that this feature uses. */
-export interface ExamStore {
+export interface ExamStore extends TransactionalStore {
   readonly deliveries: DeliveryRepository;
   readonly exams: ExamRepository;
   readonly certificates: CertificateRepository;

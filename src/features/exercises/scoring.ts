@@ -41,8 +41,8 @@ interface ScoringContext {
 }
 
 /**
- * Saves the attempt and awards points for its stages. It is idempotent per chat event, even if an earlier
- * call was interrupted. A locally graded attempt earns no points.
+ * Saves the attempt and awards points for its stages, in one transaction. It is idempotent per chat event.
+ * A locally graded attempt earns no points.
  */
 export async function saveAttemptAndAwardPoints(
   exercise: CodingExercise,
@@ -68,48 +68,50 @@ export async function saveAttemptAndAwardPoints(
   const reviewQuestionIds =
     verdict === 'fail' ? await pickReviewQuestions(exercise, passedStageIds.length, context) : [];
   const identity = { learner: learner.id, exercise: exercise.id, event: eventKey, at: now() };
-  const attempt = await store.exerciseAttempts.save(
-    {
-      ...identity,
-      language,
-      isGradedLocally,
-      verdict,
-      passedStageIds,
-      violatedProperty,
-      passedRunCount,
-      runCount,
-      reviewQuestionIds,
-    },
-    failed,
-  );
-  let points = 0;
-  for (const [i, stage] of isGradedLocally ? [] : passedStageIds.entries()) {
-    // The attempt that unlocked a stage was not aimed at that stage yet, so it does not count as a failure.
-    const attemptsAtStage = earlierAttempts.slice(
-      i === 0 ? 0 : earlierAttempts.findIndex((other) => other.passedStageIds.length >= i) + 1,
+  return store.transaction(async () => {
+    const attempt = await store.exerciseAttempts.save(
+      {
+        ...identity,
+        language,
+        isGradedLocally,
+        verdict,
+        passedStageIds,
+        violatedProperty,
+        passedRunCount,
+        runCount,
+        reviewQuestionIds,
+      },
+      failed,
     );
-    const hasFailedBefore = attemptsAtStage.some(
-      (other) => other.verdict === 'fail' && other.passedStageIds.length === i,
-    );
-    if (!earlierAttempts.some((other) => !other.isGradedLocally && other.passedStageIds.includes(stage)))
-      points += await awardPoints(
-        exercise,
-        stage,
-        exercise.level * (hasFailedBefore ? POINTS_PER_LEVEL.afterFailure : POINTS_PER_LEVEL.firstTry),
-        context,
+    let points = 0;
+    for (const [i, stage] of isGradedLocally ? [] : passedStageIds.entries()) {
+      // The attempt that unlocked a stage was not aimed at that stage yet, so it does not count as a failure.
+      const attemptsAtStage = earlierAttempts.slice(
+        i === 0 ? 0 : earlierAttempts.findIndex((other) => other.passedStageIds.length >= i) + 1,
       );
-  }
-  const previousBest = earlierAttempts.reduce(
-    (best, other) => Math.max(best, other.passedStageIds.length),
-    0,
-  );
-  return {
-    attempt,
-    attemptNumber: earlierAttempts.length + 1,
-    points,
-    hasUnlockedStage: passedStageIds.length > previousBest,
-    keptPassNotice: describeKeptPass(attempt, earlierAttempts),
-  };
+      const hasFailedBefore = attemptsAtStage.some(
+        (other) => other.verdict === 'fail' && other.passedStageIds.length === i,
+      );
+      if (!earlierAttempts.some((other) => !other.isGradedLocally && other.passedStageIds.includes(stage)))
+        points += await awardPoints(
+          exercise,
+          stage,
+          exercise.level * (hasFailedBefore ? POINTS_PER_LEVEL.afterFailure : POINTS_PER_LEVEL.firstTry),
+          context,
+        );
+    }
+    const previousBest = earlierAttempts.reduce(
+      (best, other) => Math.max(best, other.passedStageIds.length),
+      0,
+    );
+    return {
+      attempt,
+      attemptNumber: earlierAttempts.length + 1,
+      points,
+      hasUnlockedStage: passedStageIds.length > previousBest,
+      keptPassNotice: describeKeptPass(attempt, earlierAttempts),
+    };
+  });
 }
 
 /**

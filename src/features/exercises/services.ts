@@ -5,7 +5,12 @@ import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { GradingService } from '../../grader/index.ts';
-import type { DraftRepository, LearnerRepository, RatingRepository } from '../../infra/db/index.ts';
+import type {
+  DraftRepository,
+  LearnerRepository,
+  RatingRepository,
+  TransactionalStore,
+} from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerRepository, CardRepository } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
@@ -13,7 +18,7 @@ import type { BugHuntSolutionRepository } from './store/bug-hunt-solutions.ts';
 import type { ExerciseAttemptRepository } from './store/exercise-attempts.ts';
 
 /** The repositories that this feature uses. */
-export interface ExerciseStore extends RunViewStore {
+export interface ExerciseStore extends TransactionalStore, RunViewStore {
   readonly exerciseAttempts: ExerciseAttemptRepository;
   readonly drafts: DraftRepository;
   readonly bugHuntSolutions: BugHuntSolutionRepository;

@@ -13,6 +13,7 @@ import {
   text,
 } from '../../chat/index.ts';
 import { retryOnDatabaseOutage } from '../../chat/outage.ts';
+import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
 import { postOnce } from '../../chat/post-once.ts';
 import { isHoldingThread, parseThreadSubject } from './behavioral/round.ts';
 import { isInterviewOver } from './interview.ts';
@@ -68,13 +69,13 @@ export async function assertThreadIsNotReserved({ store, channelRef }: Interview
     );
 }
 
-/** Sends the messages of the request's thread to this interview. It does nothing outside a thread. */
+/** Sends the messages of the request's thread to this interview. It does nothing if a thread has yet to be opened. */
 export async function claimThread(
   { id, learner }: Pick<InterviewRecord, 'id' | 'learner'>,
   { store, channelRef, now }: InterviewContext,
   subject = String(id),
 ): Promise<void> {
-  if (channelRef.thread !== undefined)
+  if (channelRef.thread !== undefined || PLATFORM_TRAITS[channelRef.platform].lacksThreads)
     await store.threads.assign(channelRef, { command: 'mock', subject, learner, at: now() });
 }
 

@@ -36,7 +36,9 @@ import {
   findDesignInMessage,
   findRevealedTask,
   NOTATION_BUTTON,
+  type PreparedMove,
   rebuildDesignBlocks,
+  UNSAVED_SUBMISSION_ID,
 } from './design/task.ts';
 import { formatReplyText, type InterviewEffect, shouldJudgeDesign } from './effects.ts';
 import { showFaultRun } from './fault-run.ts';
@@ -55,7 +57,6 @@ import {
 } from './state-machine.ts';
 import {
   type InterviewRecord,
-  type InterviewRepository,
   listReplyEffects,
   type TranscriptLine,
   toReplyLines,
@@ -248,7 +249,7 @@ async function prepareMove(
   { state }: InterviewRecord,
   problem: Problem,
   context: InterviewContext,
-): Promise<{ readonly move: InterviewMove } & Pick<InterviewMoveResult, 'buildDesignBlocks'>> {
+): Promise<PreparedMove> {
   if ('message' in move && move.message.trim() === '')
     throw new UserError('Your answer was empty. Write a few sentences and try again.');
   switch (move.type) {
@@ -267,14 +268,29 @@ async function prepareMove(
   }
 }
 
-/** Rolls back a move that was computed from a state which has changed since. */
-class StaleStateError extends Error {
-  readonly state: InterviewState;
+/** Rolls back a request's moves because one of them has no plan yet, or has one for a state that has changed since. */
+class UnplannedMoveError extends Error {
+  readonly createPlan: () => Promise<void>;
 
-  constructor(state: InterviewState) {
-    super('The interview changed while a move was being applied.');
-    this.state = state;
+  constructor(createPlan: () => Promise<void>) {
+    super('A move has to be planned outside the transaction.');
+    this.createPlan = createPlan;
   }
+}
+
+/** The results of a move's slow work. */
+interface MovePlan extends PreparedMove {
+  readonly now: number;
+  getTransition(state: InterviewState): InterviewTransition | undefined;
+}
+
+/** One attempt at saving a request's moves. */
+interface MoveBatch {
+  /** The plans by event, which carry over to the next attempt. */
+  readonly plans: Map<string, MovePlan>;
+  /** The transcript lines that this attempt has written. */
+  readonly lines: TranscriptLine[];
+  readonly afterCommit: (() => Promise<unknown>)[];
 }
 
 /** These moves read the candidate's text, which can take long. */
@@ -310,30 +326,65 @@ async function computeTransition(
 }
 
 /**
- * Applies a move and saves it. If the move ends the predictions about a design, this also submits that design. A
- * redelivered `event` changes nothing and returns the same reply.
+ * Applies a move and saves it. If the move ends the predictions about a design, this also submits that design, in the
+ * same transaction. Whenever that reaches a move whose slow work has yet to be done, it rolls back, does the work and
+ * starts over. A redelivered `event` changes nothing and returns the same reply.
+ *
+ * @param options.relayedLines Lines to add to the transcript before the move's own.
  */
 export async function applyAndSaveMove(
   id: number,
   move: RequestedInterviewMove,
   context: InterviewContext,
-  event = context.eventKey,
+  {
+    event = context.eventKey,
+    relayedLines = [],
+  }: { event?: string; relayedLines?: readonly TranscriptLine[] } = {},
+): Promise<InterviewMoveResult> {
+  const { store } = context;
+  const plans = new Map<string, MovePlan>();
+  for (;;) {
+    try {
+      const { result, batch } = await store.transaction(async () => {
+        const batch: MoveBatch = { plans, lines: [...relayedLines], afterCommit: [] };
+        if (relayedLines.length > 0)
+          await store.interviews.applyUpdate(id, `${event} relayed`, ({ state }) => ({
+            state,
+            lines: relayedLines,
+          }));
+        return { result: await applyMoves(id, move, context, event, batch), batch };
+      });
+      for (const task of batch.afterCommit) await task();
+      return result;
+    } catch (error) {
+      if (!(error instanceof UnplannedMoveError)) throw error;
+      await error.createPlan();
+    }
+  }
+}
+
+async function applyMoves(
+  id: number,
+  move: RequestedInterviewMove,
+  context: InterviewContext,
+  event: string,
+  batch: MoveBatch,
 ): Promise<InterviewMoveResult> {
   // Ending the interview must not cost the candidate a design that they have submitted.
   if (move.type === 'end') {
     const releaseEvent = `${event} released`;
-    // An earlier attempt may have stopped between releasing the verdict and judging the design.
+    // An earlier version may have stopped between releasing the verdict and judging the design.
     if (
       (await loadInterview(id, context)).state.isVerdictHeld ||
       (await listLinesOfEarlierAttempt(id, context, releaseEvent)).length > 0
     )
-      await applyAndSaveMove(id, { type: 'next' }, context, releaseEvent);
+      await applyMoves(id, { type: 'next' }, context, releaseEvent, batch);
   }
-  const result = await applyOneMove(id, move, context, event);
+  const result = await applyOneMove(id, move, context, event, batch);
   const { design } = result.record.state;
   if (!shouldJudgeDesign(result.effects) || design === undefined) return result;
   const submission = { type: 'enter-design', text: design, shouldSubmit: true } as const;
-  const judged = await applyOneMove(id, submission, context, `${event} judged`);
+  const judged = await applyOneMove(id, submission, context, `${event} judged`, batch);
   return {
     ...judged,
     candidateMessage: result.candidateMessage,
@@ -350,11 +401,14 @@ async function applyOneMove(
   move: RequestedInterviewMove,
   context: InterviewContext,
   event: string,
+  batch: MoveBatch,
 ): Promise<InterviewMoveResult> {
   const before = await loadInterview(id, context);
   const { record, lines, buildDesignBlocks } =
-    (await findSavedMove(before, move, context, event)) ?? (await saveNewMove(before, move, context, event));
-  if (lines.length > 0) await addDebrief(record, requireInterviewProblem(record), context);
+    (await findSavedMove(before, move, context, event)) ??
+    (await saveNewMove(before, move, context, event, batch));
+  if (lines.length > 0)
+    batch.afterCommit.push(() => addDebrief(record, requireInterviewProblem(record), context));
   const ownLineCount = move.type === 'interviewer-message' ? 1 : 0;
   return {
     record,
@@ -387,36 +441,49 @@ async function saveNewMove(
   requestedMove: RequestedInterviewMove,
   context: InterviewContext,
   event: string,
+  batch: MoveBatch,
 ): Promise<SavedMove> {
   const { id } = before;
-  const now = context.now();
   const problem = requireInterviewProblem(before);
-  const { move, buildDesignBlocks } = await prepareMove(requestedMove, before, problem, context);
+  const plan = batch.plans.get(event);
   // Skip the reply if a newer message has arrived or it was already sent.
   const isSkipped = ({ pendingMessages }: InterviewState) =>
-    move.type === 'reply' && pendingMessages?.lastEventKey !== context.eventKey;
-  const save = async (expected: InterviewState): ReturnType<InterviewRepository['applyUpdate']> => {
+    requestedMove.type === 'reply' && pendingMessages?.lastEventKey !== context.eventKey;
+  const createPlan = async (expected: InterviewState) => {
+    const now = plan?.now ?? context.now();
+    const prepared = plan ?? (await prepareMove(requestedMove, before, problem, context));
+    const unsaved = { lines: batch.lines, verdict: prepared.submission?.unsaved.verdict };
     const getTransition = isSkipped(expected)
       ? () => undefined
-      : await computeTransition(id, expected, problem, move, now, context);
-    return context.store.interviews
-      .applyUpdate(id, event, ({ state }) => {
-        if (isSkipped(state)) return { state, lines: [] };
-        const transition = getTransition(state);
-        if (!transition) throw new StaleStateError(state);
-        const { interview, effects } = transition;
-        return {
-          state: interview,
-          ...(isInterviewOver(interview) && { scorecard: scoreInterview(interview, problem) }),
-          lines: [...toTranscriptLines(move, context), ...toReplyLines(effects, now)],
-        };
-      })
-      .catch((error) => (error instanceof StaleStateError ? save(error.state) : Promise.reject(error)));
+      : await computeTransition(id, expected, problem, prepared.move, now, { ...context, unsaved });
+    batch.plans.set(event, { ...prepared, now, getTransition });
   };
-  const result = await save(before.state);
+  if (!plan) throw new UnplannedMoveError(() => createPlan(before.state));
+
+  const saved = await plan.submission?.save();
+  if (saved?.afterCommit) batch.afterCommit.push(saved.afterCommit);
+  const result = await context.store.interviews.applyUpdate(id, event, ({ state }) => {
+    if (isSkipped(state)) return { state, lines: [] };
+    const transition = plan.getTransition(state);
+    if (!transition) throw new UnplannedMoveError(() => createPlan(state));
+    const interview = saved
+      ? setSubmissionId(transition.interview, saved.submission.id)
+      : transition.interview;
+    return {
+      state: interview,
+      ...(isInterviewOver(interview) && { scorecard: scoreInterview(interview, problem) }),
+      lines: [...toTranscriptLines(plan.move, context), ...toReplyLines(transition.effects, plan.now)],
+    };
+  });
   if (!result) throw createInterviewNotFoundError();
-  return { ...result, buildDesignBlocks };
+  batch.lines.push(...result.lines);
+  return { ...result, buildDesignBlocks: plan.buildDesignBlocks };
 }
+
+const setSubmissionId = (interview: InterviewState, id: number): InterviewState => ({
+  ...interview,
+  submissions: interview.submissions.map((one) => (one.id === UNSAVED_SUBMISSION_ID ? { ...one, id } : one)),
+});
 
 function toTranscriptLines(move: InterviewMove, { learner, now }: InterviewContext): TranscriptLine[] {
   if (move.type === 'interviewer-message')
@@ -518,7 +585,10 @@ async function recordAndDebounceReply(
   await applyAndSaveMove(id, { type: 'partial-answer', message, debounceKey: eventKey }, context);
   const delayMs = getRemainingReplyDelayMs((await loadInterview(id, context)).state, eventKey, now());
   if (delayMs !== undefined) await context.sleep(delayMs);
-  return toReply(await applyAndSaveMove(id, { type: 'reply' }, context, `${eventKey} answered`), context);
+  return toReply(
+    await applyAndSaveMove(id, { type: 'reply' }, context, { event: `${eventKey} answered` }),
+    context,
+  );
 }
 
 const toReply = async (result: InterviewMoveResult, context: InterviewContext): Promise<Reply> =>

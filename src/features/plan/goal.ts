@@ -4,7 +4,7 @@ import { stripMarkdown } from '@quorum/util';
 import { UserError } from '../../bot/command.ts';
 import { getLearnerStudyDate, getLocalDate, getStudyDayStart } from '../../bot/learner-days.ts';
 import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
-import type { Learner, LearnerRepository, StudyGoal } from '../../infra/db/index.ts';
+import type { Learner, LearnerRepository, StudyGoal, TransactionalStore } from '../../infra/db/index.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { formatLongDate, parseIsoDate } from '../../lib/time/parse-and-format.ts';
 import { LEVEL_NAMES } from '../interview/index.ts';
@@ -41,19 +41,21 @@ export function findActiveGoal(
 export async function saveStudyGoal(
   learner: Learner,
   { interviewDate, ...changes }: { readonly interviewDate: string | null } & Partial<StudyGoal>,
-  store: { readonly learners: LearnerRepository; readonly cards: CardRepository },
+  store: TransactionalStore & { readonly learners: LearnerRepository; readonly cards: CardRepository },
   now: number,
 ): Promise<void> {
   const startedOn = findActiveGoal(learner, now)?.startedOn ?? getLearnerStudyDate(learner, now);
-  await store.learners.updatePreferences(
-    learner.id,
-    interviewDate === null
-      ? { goal: null, soloMockAt: null, dayPlan: null }
-      : { goal: { ...DEFAULT_GOAL, ...learner.preferences?.goal, ...changes, startedOn }, dayPlan: null },
-  );
-  await store.learners.setStudyPlan(learner.id, { interviewDate });
-  if (interviewDate !== null)
-    await store.cards.capDueDates(learner.id, getStudyDayStart(learner.timezone, interviewDate));
+  await store.transaction(async () => {
+    await store.learners.updatePreferences(
+      learner.id,
+      interviewDate === null
+        ? { goal: null, soloMockAt: null, dayPlan: null }
+        : { goal: { ...DEFAULT_GOAL, ...learner.preferences?.goal, ...changes, startedOn }, dayPlan: null },
+    );
+    await store.learners.setStudyPlan(learner.id, { interviewDate });
+    if (interviewDate !== null)
+      await store.cards.capDueDates(learner.id, getStudyDayStart(learner.timezone, interviewDate));
+  });
 }
 
 /**

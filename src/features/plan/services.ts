@@ -1,5 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
+import type { TransactionalStore } from '../../infra/db/index.ts';
 import type { CourseServices } from '../course/index.ts';
 import type { DailyServices } from '../daily/index.ts';
 import type { DesignSubmissionRepository, OwnProblemRepository } from '../design/index.ts';
@@ -10,7 +11,8 @@ import type { PuzzlePlayRepository } from '../puzzles/index.ts';
 
 /** What computing a plan reads. This feature has no tables, because the goal is part of the learner's settings. */
 export interface PlanSources {
-  readonly store: CourseServices['store'] &
+  readonly store: TransactionalStore &
+    CourseServices['store'] &
     Pick<InterviewServices['store'], 'interviews' | 'behavioralRounds' | 'meetings'> & {
       readonly designSubmissions: DesignSubmissionRepository;
       readonly ownProblems: OwnProblemRepository;

@@ -71,6 +71,14 @@ export interface PracticeSessionService {
     shuffleSeed: string,
     at: number,
   ): Promise<QuizItem>;
+  /** Starts a session with these question instances, and returns its first item, or `undefined` if there are none. */
+  openSession(
+    learner: Learner,
+    mode: PracticeSession['mode'],
+    questions: readonly string[],
+    filter: QuizFilter,
+    now: number,
+  ): Promise<QuizItem | undefined>;
   /** Starts a quiz and returns its first item, or `undefined` if no question matches. */
   startQuiz(
     learner: Learner,
@@ -157,38 +165,37 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
     };
   };
 
-  const openSession = async (
-    learner: Learner,
-    mode: PracticeSession['mode'],
-    questions: readonly string[],
-    filter: QuizFilter,
-    now: number,
-  ): Promise<QuizItem | undefined> => {
-    if (questions.length === 0) return undefined;
-    const session = await store.practiceSessions.open({
-      learner: learner.id,
-      mode,
-      questions,
-      filter,
-      at: now,
+  const saveSession = (session: Omit<PracticeSession, 'id'>) =>
+    store.transaction(async () => {
+      const { id } = await store.practiceSessions.open(session);
+      return requireDefined(
+        await store.practiceSessions.presentItem(id, 0, session.at),
+        'the first item of a new session',
+      );
     });
-    return loadItem(await store.practiceSessions.presentItem(session.id, 0, now), now);
+
+  const openSession: PracticeSessionService['openSession'] = async (
+    learner,
+    mode,
+    questions,
+    filter,
+    now,
+  ) => {
+    if (questions.length === 0) return undefined;
+    return loadItem(await saveSession({ learner: learner.id, mode, questions, filter, at: now }), now);
   };
 
   return {
     getQuestion,
+    openSession,
     async startPostedSession(learner, instanceId, question, shuffleSeed, at) {
-      const session = await store.practiceSessions.open({
+      const sessionItem = await saveSession({
         learner,
         mode: 'daily',
         questions: [instanceId],
         filter: { shuffleSeed },
         at,
       });
-      const sessionItem = requireDefined(
-        await store.practiceSessions.presentItem(session.id, 0, at),
-        'the first item of a new session',
-      );
       return buildQuizItem(sessionItem, question, at);
     },
     async startQuiz(learner, filter, now, random) {

@@ -1,4 +1,4 @@
-import type { LearnerRepository } from '../../infra/db/index.ts';
+import type { LearnerRepository, TransactionalStore } from '../../infra/db/index.ts';
 import type { MissedQuestionRepositories } from './missed.ts';
 import type { AnswerRepository } from './store/answers.ts';
 import type { CardRepository } from './store/cards.ts';
@@ -8,7 +8,7 @@ import type { QuestionReportRepository } from './store/question-reports.ts';
 import type { PracticeSessionRepository } from './store/sessions.ts';
 
 /** The repositories behind asking, answering and spaced repetition. */
-export interface LearningStore extends MissedQuestionRepositories {
+export interface LearningStore extends TransactionalStore, MissedQuestionRepositories {
   readonly learners: LearnerRepository;
   readonly practiceSessions: PracticeSessionRepository;
   readonly answers: AnswerRepository;

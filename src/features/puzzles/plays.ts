@@ -90,7 +90,7 @@ export async function openPuzzle(id: string, context: PuzzleContext): Promise<Pu
   const puzzle = requirePuzzle(id);
   const { row, notice } = await loadPlay(puzzle, context);
   const { view } = await context.workers.run(playPuzzleJob, { puzzle, play: row.play });
-  // Crediting again changes nothing, unless a failure came between saving the end and crediting it.
+  // Crediting again earns nothing more, and says what the attempt earned.
   return {
     ...toState(row, view, notice),
     credit: view.result && (await creditAttempt(puzzle, row, context)),
@@ -137,9 +137,12 @@ export async function actOnPuzzle(
     next.score = { isCalled, movesOverPar, isFixed, ...mark };
     next.finishedAt = next.updatedAt;
   }
+  const state = await store.transaction(async () => {
+    if (!(await store.puzzlePlays.save(next))) return undefined;
+    return { ...toState(next, view), credit: view.result && (await creditAttempt(puzzle, next, context)) };
+  });
   // An action that lost the race must not show its outcome, or a player could try every answer at once.
-  if (!(await store.puzzlePlays.save(next))) return refuse();
-  return { ...toState(next, view), credit: view.result && (await creditAttempt(puzzle, next, context)) };
+  return state ?? refuse();
 }
 
 export async function listPuzzleSummaries({ store, learner }: PuzzleContext): Promise<PuzzleSummary[]> {

@@ -1,6 +1,6 @@
 import type { RequestContext } from '../../bot/command.ts';
 import type { ChannelRef } from '../../chat/index.ts';
-import type { WorkspaceIdentity } from '../../infra/db/index.ts';
+import type { TransactionalStore, WorkspaceIdentity } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerRepository, CardRepository, LearningService } from '../practice/index.ts';
 import type { PuzzlePlayRepository } from './store/plays.ts';
@@ -23,7 +23,7 @@ interface PuzzlePostSource {
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface PuzzleServices {
-  readonly store: {
+  readonly store: TransactionalStore & {
     readonly puzzlePlays: PuzzlePlayRepository;
     readonly answers: AnswerRepository;
     readonly cards: CardRepository;

@@ -6,6 +6,7 @@ import { listJudgedTitles, requireJudgedTarget } from '../../content/problems/ju
 import { findNextUnclaimedOccurrence, runAllDespiteErrors } from '../daily/index.ts';
 import { isOwnProblemId } from '../design/index.ts';
 import { deliverDuePosts } from './delivery.ts';
+import { rankPendingDesigns } from './entries.ts';
 import type { WeekServices } from './services.ts';
 import type { WeekSchedule } from './store/weeks.ts';
 
@@ -13,6 +14,8 @@ import type { WeekSchedule } from './store/weeks.ts';
 const MIN_WEEK_MS = 3 * DAY_MS;
 /** The results wait this long for verdicts that are still in the queue. One that comes even later updates them. */
 const MAX_RESULT_DELAY_MS = 15 * MINUTE_MS;
+/** After this long, a tick leaves the other pending entries to the next one, so that they don't hold up the posts. */
+const MAX_RANKING_MS = 10_000;
 
 /** Lists the problems in which a design can be accepted and has a cost, easiest first. */
 export async function listWeeklyProblems(): Promise<{ id: string; title: string }[]> {
@@ -57,7 +60,14 @@ export async function advanceWeeks(services: WeekServices): Promise<void> {
     now() < closesAt + MAX_RESULT_DELAY_MS &&
     (await store.weeks.hasUnansweredEventsBefore(closesAt));
   const due = (await store.weeks.listDueSchedules(now())).filter(({ platform }) => outbox(platform));
+  const pending = (await store.weekEntries.listPending()).filter(({ week }) =>
+    outbox(week.channelRef.platform),
+  );
+  const rankingDeadline = now() + MAX_RANKING_MS;
   await runAllDespiteErrors([
+    ...pending.map(({ week, learner }) => async () => {
+      if (now() < rankingDeadline) await rankPendingDesigns(week, learner, services);
+    }),
     ...due.map(({ id, closesAt }) => async () => {
       if (!(await isWaitingForVerdicts(closesAt))) await advanceSchedule(id, services);
     }),

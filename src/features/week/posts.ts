@@ -28,6 +28,7 @@ const UNRANKED_REASONS = {
   assistant: 'sent by an assistant',
   copy: 'same steps as a published design',
   help: 'written after seeing an answer',
+  pending: 'not right-sized yet',
   unsized: 'could not be right-sized',
   author: 'by the problem’s author',
 };
@@ -45,6 +46,8 @@ export function describeEntry(entry: WeekEntry | undefined): string {
   if (!entry.design) return 'None of your designs has been accepted yet.';
   const { monthlyCost, unrankedReason } = entry.design;
   if (unrankedReason === 'no-load') return 'Your entry is accepted.';
+  if (unrankedReason === 'pending')
+    return 'Your entry is accepted, and the judge will work out its cost shortly.';
   if (unrankedReason === 'unsized')
     return 'Your entry is accepted, but has no rank because the judge couldn’t right-size it. Submit it again, or simplify it.';
   const cost = `Right-sized by the judge, your entry costs ${formatDollars(monthlyCost)} a month.`;

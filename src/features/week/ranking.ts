@@ -39,7 +39,7 @@ export function rankEntries(entries: readonly WeekEntry[]): { tiers: Tier[]; unr
 
 /** Prefers a design that can be ranked, then the cheaper one, and then the earlier one. */
 export function chooseBetterDesign(earlier: EnteredDesign | null, later: EnteredDesign): EnteredDesign {
-  if (!earlier) return later;
+  if (!earlier || earlier.unrankedReason === 'pending') return later;
   if (Boolean(earlier.unrankedReason) !== Boolean(later.unrankedReason))
     return later.unrankedReason ? earlier : later;
   return later.monthlyCost < earlier.monthlyCost ? later : earlier;

@@ -1,7 +1,7 @@
 import type { RequestContext } from '../../bot/command.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
-import type { DraftRepository, LearnerRepository } from '../../infra/db/index.ts';
+import type { DraftRepository, LearnerRepository, TransactionalStore } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type {
   DesignSubmissionRepository,
@@ -15,7 +15,8 @@ import type { WeekRepository } from './store/weeks.ts';
 
 /** The repositories that this feature uses. */
 interface WeekStore
-  extends Pick<InterviewServices['store'], 'interviews' | 'meetings'>,
+  extends TransactionalStore,
+    Pick<InterviewServices['store'], 'interviews' | 'meetings'>,
     Pick<PracticeServices['store'], 'answers' | 'leaderboards'> {
   readonly weeks: WeekRepository;
   readonly weekEntries: WeekEntryRepository;

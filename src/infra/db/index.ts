@@ -16,6 +16,7 @@ export type * from './repositories/saved-replies.ts';
 export type * from './repositories/threads.ts';
 export type * from './repositories/workspaces.ts';
 export * from './scope.ts';
+export type { TransactionalStore } from './sql/shared-transaction.ts';
 
 /**
  * The database cannot be opened. The message is one line for the operator, worded to follow the name of the

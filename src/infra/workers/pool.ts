@@ -9,6 +9,7 @@ import {
   getParkingListener,
   type Requester,
 } from '../../chat/request-context.ts';
+import { isInSharedTransaction } from '../db/sql/shared-transaction.ts';
 import { JobTimeoutError } from './errors.ts';
 import type { JobOutcome, JobRunner, WorkerJobDescriptor } from './job.ts';
 import { collectGarbageWhenIdle, IDLE_TIMEOUT_MS, isMemoryScarce } from './memory.ts';
@@ -118,6 +119,7 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
   }
 
   async function runOnce(job: UntypedJob, input: unknown): Promise<unknown> {
+    if (isInSharedTransaction()) throw new Error(`the job ${job.name} was started inside a transaction`);
     const key = job.skipsCache ? randomUUID() : JSON.stringify([job.name, input]);
     const cached = cache.get(key);
     if (cached) {

@@ -61,7 +61,7 @@ export async function creditSolution(
     : `This design counts toward your streak, but earned no points${reason ? `, because ${reason}` : ''}.`;
 }
 
-/** It runs no worker job, because a full queue must not cost a learner their only chance at the points. */
+/** It runs no worker job, because it is part of the submission's transaction. */
 async function explainNoPoints(
   target: ResolvedTarget,
   { id, problem, text, origin }: DesignSubmission,

@@ -119,13 +119,32 @@ export async function submitDesign(
   request: JudgeTarget,
   text: string,
   context: JudgeContext,
-  { isTranslated = false } = {},
+  options?: { readonly isTranslated?: boolean },
 ): Promise<{ submission: DesignSubmission; reward?: string; notice: readonly MessageBlock[] }> {
+  const prepared = await prepareSubmission(request, text, context, options);
+  const { submission, reward, afterCommit } = await prepared.save();
+  return { submission, reward, notice: (await afterCommit?.()) ?? [] };
+}
+
+export type PreparedSubmission = Awaited<ReturnType<typeof prepareSubmission>>;
+
+/**
+ * Does the slow part of `submitDesign`, for a caller that saves the submission together with writes of its own.
+ *
+ * @returns The `unsaved` submission, and `save`, which keeps it with all of its effects and can join a transaction.
+ * @throws InvalidInputError if the problem has no specification or the queue is full.
+ */
+export async function prepareSubmission(
+  request: JudgeTarget,
+  text: string,
+  context: JudgeContext,
+  { isTranslated = false } = {},
+) {
   const { store, learner, eventKey, now } = context;
   const startedAt = now();
   const target = await requireTarget(request, context);
   const verdict = await judgeInWorker(target, text, context);
-  const submission = await store.designSubmissions.save(learner.id, eventKey, {
+  const unsaved: Omit<DesignSubmission, 'id' | 'recheck' | 'isDisputed'> = {
     problem: target.problem,
     followUp: target.followUp,
     at: now(),
@@ -134,13 +153,15 @@ export async function submitDesign(
     problemVersion: target.own?.version,
     isAssisted: await checkIsAssisted(target, text, context),
     origin: isTranslated ? 'translated' : await findOrigin(target, text, context),
-  });
-  const reward = await creditSolution(target, submission, context);
-  return {
-    submission,
-    reward,
-    notice: (await context.onDesignSubmitted?.(submission, context, startedAt)) ?? [],
   };
+  const save = () =>
+    store.transaction(async () => {
+      const submission = await store.designSubmissions.save(learner.id, eventKey, unsaved);
+      const reward = await creditSolution(target, submission, context);
+      const afterCommit = await context.onDesignSubmitted?.(submission, context, startedAt);
+      return { submission, reward, afterCommit };
+    });
+  return { unsaved, save };
 }
 
 /** A design keeps its origin if it is submitted again, such as from the draft that an assistant left. */

@@ -103,19 +103,20 @@ export async function setExtraTime(input: string, minutes: number, context: Exam
   const { store, channelRef, now } = context;
   const member = await findMember(input, context);
   const extraMs = minutes * 60_000;
-  await store.exams.setAccommodation(member.id, getWorkspaceScope(channelRef), extraMs);
+  const running = (await store.exams.listByLearner(member.id)).find(({ endedAt }) => endedAt === null);
+  const managed = running && (await canManageAttempt(running, context)) ? running : undefined;
+  const attempt = await store.transaction(async () => {
+    await store.exams.setAccommodation(member.id, getWorkspaceScope(channelRef), extraMs);
+    return (
+      managed && store.exams.updateAttempt(managed.id, (current) => grantExtraTime(current, extraMs, now()))
+    );
+  });
   const sentences = [
     minutes > 0
       ? `${formatMember(member)} now gets ${formatMinutes(extraMs)} of extra time for each knowledge exam taken here or in a direct message. To remove it, set the minutes to 0.`
       : `${formatMember(member)} will get no extra time in future exams.`,
   ];
-  const running = (await store.exams.listByLearner(member.id)).find(({ endedAt }) => endedAt === null);
-  if (running && (await canManageAttempt(running, context))) {
-    const attempt = await store.exams.updateAttempt(running.id, (current) =>
-      grantExtraTime(current, extraMs, now()),
-    );
-    if (attempt.endedAt === null)
-      sentences.push(`Their exam in progress ends at ${formatTimeTag(getExamDeadline(attempt))}.`);
-  }
+  if (attempt?.endedAt === null)
+    sentences.push(`Their exam in progress ends at ${formatTimeTag(getExamDeadline(attempt))}.`);
   return reply(text(sentences.join(' ')));
 }

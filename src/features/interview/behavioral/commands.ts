@@ -112,12 +112,15 @@ export async function startBehavioralRound(
     eventKey,
     now,
   );
-  const round = await store.behavioralRounds.create(
-    { learner: learner.id, channelRef, state, at: now },
-    eventKey,
-  );
+  const round = await store.transaction(async () => {
+    const created = await store.behavioralRounds.create(
+      { learner: learner.id, channelRef, state, at: now },
+      eventKey,
+    );
+    await claimThread(created, context, formatThreadSubject(created.id));
+    return created;
+  });
   const subject = formatThreadSubject(round.id);
-  await claimThread(round, context, subject);
   const hasEndedAnother = past.some((other) => other.id !== round.id && !isRoundOver(other.state, now));
   return {
     ...reply(

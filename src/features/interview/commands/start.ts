@@ -63,8 +63,6 @@ export async function startInterview(
   // A repeated request gets the interview of its first attempt, which may have drawn another problem.
   const problem = requireInterviewProblem(record);
   const { format } = record.state;
-  // The next request in this thread can be handled before `onOpened` is called.
-  await claimThread(record, context);
   await loadRubric(problem);
   warmUpMatching(problem, context);
   const buildOpening = (openingLimit: ListeningLimit | undefined) => [
@@ -105,16 +103,21 @@ async function createInterview(
       );
   const state = createInterviewState({ ...chooseInterviewSetup(problem, options, context), ...plan }, now);
   const scope = await loadProblemScope(problem.id, state.isFollowUpTask);
-  return store.interviews.create(
-    {
-      learner: learner.id,
-      channelRef,
-      state: { ...state, scope, ...chooseConductor(options, context) },
-      at: now,
-    },
-    eventKey,
-    [{ speaker: 'interviewer', text: `${problem.prompt}\n\n${getOpeningText(state)}`, at: now }],
-  );
+  return store.transaction(async () => {
+    const record = await store.interviews.create(
+      {
+        learner: learner.id,
+        channelRef,
+        state: { ...state, scope, ...chooseConductor(options, context) },
+        at: now,
+      },
+      eventKey,
+      [{ speaker: 'interviewer', text: `${problem.prompt}\n\n${getOpeningText(state)}`, at: now }],
+    );
+    // The next request in this thread can be handled before `onOpened` is called. An assistant relays messages itself.
+    if (record && !options.isPractice) await claimThread(record, context);
+    return record;
+  });
 }
 
 const getOpeningText = ({ format }: InterviewState): string =>

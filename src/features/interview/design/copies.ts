@@ -7,11 +7,11 @@ import type { InterviewContext } from '../services.ts';
 import { detectCopyJob } from './jobs.ts';
 
 /**
- * Compares a submission with the learner's earlier solutions to the same task, and with its listed answers. Right designs
+ * Compares an unsaved design with the learner's earlier solutions to the same task, and with its listed answers. Right designs
  * often have the same steps, so an answer that the learner never opened counts only if it is repeated word for word.
  */
 export async function isCopiedDesign(
-  { id, problem, followUp, text }: DesignSubmission,
+  { problem, followUp, text }: Pick<DesignSubmission, 'problem' | 'followUp' | 'text'>,
   hasPassed: (verdict: Verdict) => boolean,
   { store, learner, workers }: InterviewContext,
 ): Promise<boolean> {
@@ -21,7 +21,7 @@ export async function isCopiedDesign(
   const submissions = await store.designSubmissions.list(learner.id, target);
   const answerViewedAt = await store.designSubmissions.findLastAnswerView(learner.id, target);
   const originals = [
-    ...submissions.filter((earlier) => earlier.id < id && hasPassed(earlier.verdict)),
+    ...submissions.filter((earlier) => hasPassed(earlier.verdict)),
     ...(answerViewedAt === undefined ? [] : answers),
   ].map((original) => original.text);
   return workers.run(detectCopyJob, {

@@ -37,8 +37,9 @@ import {
   type DesignSubmission,
   ORIGIN_LABELS,
   offerCounterexample,
+  type PreparedSubmission,
+  prepareSubmission,
   saveDesign,
-  submitDesign,
 } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import type { SubmissionResult } from '../api.ts';
@@ -177,13 +178,23 @@ export async function findDesignInMessage(
   return design.split('\n').some((line) => isDesignLine(line.trim())) ? design : undefined;
 }
 
+/** A move refers to its submission by this id until both are saved. No saved submission has it. */
+export const UNSAVED_SUBMISSION_ID = 0;
+
+/** A move whose message has been read or whose design has been judged. */
+export interface PreparedMove {
+  readonly move: InterviewMove;
+  /** It must be saved in the same transaction as the move. */
+  readonly submission?: PreparedSubmission;
+  /** Shows the design. Drawing a counterexample can fail, so it has to wait until the move has been saved. */
+  buildDesignBlocks?(): Promise<MessageBlock[]>;
+}
+
 /**
- * Looks for mistakes in a design's text. If it has none and `shouldSubmit` is set, this submits it to the judge, and it
- * joins the candidate's other submissions to the problem. When the design leads the interview, the first one that runs
+ * Looks for mistakes in a design's text. If it has none and `shouldSubmit` is set, this has it judged, so that it can
+ * join the candidate's other submissions to the problem. When the design leads the interview, the first one that runs
  * is held: nothing is judged or kept until the candidate has predicted how it behaves.
  *
- * @returns The move that records the result, and a function that shows it. Drawing a counterexample can fail, so it has
- *   to wait until the submission has been counted.
  * @throws UserError if the text is empty or too long, or InvalidInputError if the worker pool turns it down.
  */
 export async function checkCandidateDesign(
@@ -191,7 +202,7 @@ export async function checkCandidateDesign(
   interview: InterviewState,
   problem: Problem,
   context: InterviewContext,
-): Promise<{ readonly move: InterviewMove; buildDesignBlocks?(): Promise<MessageBlock[]> }> {
+): Promise<PreparedMove> {
   if (designText.trim() === '') throw new UserError('The design was empty. Write one and try again.');
   if (designText.length > MAX_DESIGN_LENGTH)
     throw new UserError(`A design can have up to ${formatThousands(MAX_DESIGN_LENGTH)} characters.`);
@@ -226,15 +237,15 @@ export async function checkCandidateDesign(
     return { move: { ...entered, features, probes, note }, buildDesignBlocks: echoDesign };
   }
   const target = { problem: problem.id, followUp: getFollowUpNumber(interview) };
-  const { submission } = await submitDesign(target, designText, context, {
+  const submission = await prepareSubmission(target, designText, context, {
     isTranslated: readbackId !== undefined || interview.isTranslated,
   });
-  const { id, verdict } = submission;
+  const { verdict } = submission.unsaved;
   const hasPassed = (one: Verdict) => isPassingResult(interpretVerdict(one, isSizingOnly));
   const isCopy =
     requiresNewDesign(interview) &&
     hasPassed(verdict) &&
-    (await isCopiedDesign(submission, hasPassed, context));
+    (await isCopiedDesign(submission.unsaved, hasPassed, context));
   return {
     move: {
       ...entered,
@@ -243,11 +254,16 @@ export async function checkCandidateDesign(
       ...(interview.isDesignLed && { followUpChange }),
       ...(hasPassed(verdict) && { scope: await loadProblemScope(problem.id, isOnFollowUp(interview)) }),
       note: `${formatVerdictTitle(verdict)}. ${verdict.headline}`,
-      submission: { id, result: interpretVerdict(verdict, isSizingOnly), ...(isCopy && { isCopy }) },
+      submission: {
+        id: UNSAVED_SUBMISSION_ID,
+        result: interpretVerdict(verdict, isSizingOnly),
+        ...(isCopy && { isCopy }),
+      },
     },
+    submission,
     buildDesignBlocks() {
-      offerCounterexample(brief, submission, verdict);
-      return buildJudgedDesignBlocks(submission, context);
+      offerCounterexample(brief, submission.unsaved, verdict);
+      return rebuildDesignBlocks({ text: designText, shouldSubmit }, interview, problem, context);
     },
   };
 }
@@ -268,7 +284,7 @@ const buildJudgedDesignBlocks = async (
   buttons({ action: crossFeatureActions.judge.dispute.id({ submissionId: id }), label: 'Dispute' }),
 ];
 
-/** Shows a design that an earlier attempt at this request entered. It submits nothing, so a held verdict stays held. */
+/** Shows a design that this request has already entered. It submits nothing, so a held verdict stays held. */
 export async function rebuildDesignBlocks(
   { text: designText, shouldSubmit }: DesignEntry,
   interview: InterviewState,

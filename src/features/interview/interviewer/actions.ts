@@ -138,15 +138,16 @@ const judgeDesign = {
   description:
     'Get the judge’s verdict on the design that the candidate submitted last, with the steps that break it.',
   input: noInput,
-  async run(_input, { interview, problem }, { store, learner }) {
+  async run(_input, { interview, problem }, { store, learner, unsaved }) {
     if (!hasDesignTask(problem))
       return 'The judge doesn’t have this problem, so discuss the design in words.';
     if (interview.isVerdictHeld)
       return 'The candidate has submitted a design. The verdict comes after their last prediction.';
     const latest = interview.submissions.at(-1);
-    const submission = latest && (await store.designSubmissions.get(learner.id, latest.id));
-    return submission
-      ? `${formatVerdict(submission.verdict)}\n\n${describeSubmissions(interview)}`
+    const verdict =
+      unsaved?.verdict ?? (latest && (await store.designSubmissions.get(learner.id, latest.id))?.verdict);
+    return verdict
+      ? `${formatVerdict(verdict)}\n\n${describeSubmissions(interview)}`
       : 'The candidate hasn’t submitted a design. They can from the high-level design section on.';
   },
 } satisfies InterviewerAction;

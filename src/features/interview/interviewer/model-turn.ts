@@ -78,7 +78,11 @@ export async function conductTurn(
   const session: RefereeSession = {
     interview: graded.interview,
     problem,
-    transcript: [...(await context.store.interviews.getTranscript(id)), ...unsaved],
+    transcript: [
+      ...(await context.store.interviews.getTranscript(id)),
+      ...(context.unsaved?.lines ?? []),
+      ...unsaved,
+    ],
   };
   const gradedText = formatReplyText(graded.effects);
   const news =

@@ -159,10 +159,12 @@ const showGoal = (context: PlanContext) =>
 /** Sets the learner's time zone, moves their reminder into it, and returns the context with the updated learner. */
 async function changeTimezone(choice: string, context: PlanContext): Promise<PlanContext> {
   const timezone = parseTimezoneOrThrow(choice);
-  await setLearnerTimezone(context.learner, timezone, context.store);
   const updated = { ...context, learner: { ...context.learner, timezone } };
-  for (const kind of ['reminder', 'personal'] as const)
-    await movePersonalScheduleToZone(kind, timezone, updated);
+  await context.store.transaction(async () => {
+    await setLearnerTimezone(context.learner, timezone, context.store);
+    for (const kind of ['reminder', 'personal'] as const)
+      await movePersonalScheduleToZone(kind, timezone, updated);
+  });
   return updated;
 }
 

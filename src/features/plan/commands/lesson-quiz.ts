@@ -30,12 +30,5 @@ export async function startLessonQuiz(lesson: Lesson, context: PlanContext) {
     const related = { topic: lesson.topic.id, focusRun: { scenario: lesson.scenario?.id ?? lesson.id } };
     return learning.startQuiz(learner, { ...related, count: QUIZ_LENGTH }, now(), random);
   }
-  const session = await store.practiceSessions.open({
-    learner: learner.id,
-    mode: 'quiz',
-    questions,
-    filter: { nextButton: TODAY_BUTTON },
-    at: now(),
-  });
-  return learning.presentItem(session.id, 0, now());
+  return learning.openSession(learner, 'quiz', questions, { nextButton: TODAY_BUTTON }, now());
 }

@@ -8,7 +8,7 @@ import { buttons, type Form, heading, type MessageBlock, text } from '../../../c
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import { loadCourseProgress, recommendPlacement } from '../../course/index.ts';
-import { type DailySchedule, describeReminder, startPersonalSchedule } from '../../daily/index.ts';
+import { type DailySchedule, describeReminder, preparePersonalSchedule } from '../../daily/index.ts';
 import { LEVEL_NAMES } from '../../interview/index.ts';
 import { planActions } from '../actions.ts';
 import {
@@ -88,7 +88,7 @@ export async function saveGoalForm(
   interaction: ActionInteraction,
   context: PlanContext,
 ): Promise<MessageBlock[]> {
-  const { store, user, channelRef } = context;
+  const { store } = context;
   const now = context.now();
   const readField = (name: string) => getFormFieldValue(interaction, name).trim();
   const interviewDate = parseInterviewDate(readField('interview'), context.learner, now);
@@ -98,12 +98,15 @@ export async function saveGoalForm(
     readField('remind') === '' ? undefined : unwrapOrThrow(parseTimeOfDay(readField('remind')));
 
   const isNewPlan = findActiveGoal(context.learner, now) === undefined;
-  await saveStudyGoal(context.learner, { interviewDate, level, hoursPerWeek }, store, now);
-  const learner = (await store.learners.get(context.learner.id)) ?? context.learner;
-  const reminder =
+  const saveReminder =
     minuteOfDay === undefined
       ? undefined
-      : await startPersonalSchedule('reminder', { minuteOfDay }, { learner, user, channelRef }, context);
+      : await preparePersonalSchedule('reminder', { minuteOfDay }, context, context);
+  const reminder = await store.transaction(async () => {
+    await saveStudyGoal(context.learner, { interviewDate, level, hoursPerWeek }, store, now);
+    return saveReminder?.();
+  });
+  const learner = (await store.learners.get(context.learner.id)) ?? context.learner;
   const notes = reminder === undefined ? [] : buildReminderNotes(reminder, { ...context, learner });
   const plan = requireDefined(await loadStudyPlan(learner, context, now), 'the plan that was just saved');
   const placement = isNewPlan ? recommendPlacement(await loadCourseProgress(context)) : undefined;

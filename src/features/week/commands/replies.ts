@@ -137,9 +137,11 @@ export async function buildDesignReply(week: Week, author: number, context: Week
   const [current] = entry?.shownAs ? await dropFormerMembers([entry], week.channelRef, context) : [];
   const { design, shownAs } = current ?? {};
   if (!design || !shownAs) throw new UserError('That design isn’t shown.');
-  if (author !== learner.id) await store.designSubmissions.recordAnswerView(learner.id, target, now());
-  // With an entry, the reader can't take the design to another server and be ranked for it there.
-  await store.weekEntries.update(week.id, learner.id);
+  await store.transaction(async () => {
+    if (author !== learner.id) await store.designSubmissions.recordAnswerView(learner.id, target, now());
+    // With an entry, the reader can't take the design to another server and be ranked for it there.
+    await store.weekEntries.update(week.id, learner.id);
+  });
   return privateReply(
     text(`**${escapeDisplayName(shownAs)}**: ${escapeDisplayName(title)}, ${formatResult(design)}`),
     code(design.text),

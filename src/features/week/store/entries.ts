@@ -74,6 +74,16 @@ export function createWeekEntryRepository(database: Database) {
           .where(and(eq(entries.week, week), eq(entries.hasSubmitted, true)))
           .orderBy(entries.learner),
       ),
+    /** Lists the entries of every week that have pending designs. */
+    listPending: (): Promise<readonly { week: Week; learner: number }[]> =>
+      database.read((db) =>
+        db
+          .select({ week: weeks, learner: entries.learner })
+          .from(entries)
+          .innerJoin(weeks, eq(weeks.id, entries.week))
+          .where(isNotNull(entries.pendingDesigns))
+          .orderBy(weeks.closesAt, weeks.id, entries.learner),
+      ),
     countSolved: (week: number): Promise<number> =>
       database.read(async (db) => {
         const query = db
@@ -147,7 +157,8 @@ export function createWeekEntryRepository(database: Database) {
             ),
           ),
       );
-      return rows.flatMap(({ design }) => (design ? [design.outline] : []));
+      // Every design would count as a copy of an empty outline.
+      return rows.flatMap(({ design }) => (design?.outline.length ? [design.outline] : []));
     },
   };
 }

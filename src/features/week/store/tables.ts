@@ -9,14 +9,35 @@ export interface EnteredDesign {
   readonly text: string;
   /** US dollars per month, once right-sized if that was possible. */
   readonly monthlyCost: number;
-  /** The result of `outlineDesign`, by which later copies are recognized. */
+  /** The result of `outlineDesign`, by which later copies are recognized. It is empty if it isn't known. */
   readonly outline: readonly string[];
   /**
    * `copy` means that it matches a published design, `help` that its author had seen the answer, `author` that they wrote
    * the problem, `unsized` that it could not be right-sized, and `no-load` that the problem has no load, so that no design
-   * has a cost. The others are the submission's `origin`.
+   * has a cost. `pending` stands in for a `PendingDesign`. The others are the submission's `origin`.
    */
-  readonly unrankedReason?: 'copy' | 'help' | 'author' | 'unsized' | 'no-load' | 'translated' | 'assistant';
+  readonly unrankedReason?:
+    | 'copy'
+    | 'help'
+    | 'author'
+    | 'unsized'
+    | 'no-load'
+    | 'pending'
+    | 'translated'
+    | 'assistant';
+}
+
+/** An accepted design that has yet to be right-sized and compared with the published ones. */
+export interface PendingDesign {
+  readonly submissionId: number;
+  readonly text: string;
+  /** When it arrived. */
+  readonly at: number;
+  /** US dollars per month, with the sizes that it states. */
+  readonly monthlyCost: number;
+  readonly origin?: 'translated' | 'assistant';
+  /** Whether its author had seen an answer by then. */
+  readonly hadHelp: boolean;
 }
 
 /** A way in which a design was rejected, in the problem's own words. It has nothing from the design. */
@@ -90,8 +111,14 @@ export const weekTables = defineTables((schema) => {
       /** Each is listed once, however often the member ran into it. */
       failures: json<readonly Failure[]>().notNull(),
       design: json<EnteredDesign>(),
+      /** The work that remains from saved submissions, oldest first, or null if there is none. */
+      pendingDesigns: json<readonly PendingDesign[]>(),
     },
-    (t) => [primaryKey(t.week, t.learner), index('week_entries_learner').on(t.learner)],
+    (t) => [
+      primaryKey(t.week, t.learner),
+      index('week_entries_learner').on(t.learner),
+      index('week_entries_pending').on(t.week).where(sql`"pendingDesigns" is not null`),
+    ],
   );
 
   /** A transactional outbox. A row stays after its message is sent, so that the message can be updated. */

@@ -1,7 +1,9 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
+import { getElementOrThrow } from '@quorum/util';
 import { getDatabaseUnwritableReason } from '../../../chat/index.ts';
 import type { Transaction } from './connection.ts';
 import type { Database } from './database.ts';
+import { isInSharedTransaction } from './shared-transaction.ts';
 
 /** Writing this many answers takes about 50 ms, during which SQLite can do nothing else. */
 const MAX_GROUP_SIZE = 200;
@@ -16,7 +18,8 @@ export interface GroupCommit<Item, Result> {
 /**
  * Writes items that arrive together in a single transaction. An fsync or a round trip costs more than the rows
  * themselves, so items share a transaction if they arrive in the same turn of the event loop or while the previous
- * group is being written. If a group fails, its items are retried one by one, so that a bad item fails alone.
+ * group is being written. If a group fails, its items are retried one by one, so that a bad item fails alone. An item
+ * that is added within a shared transaction is written there instead.
  *
  * @param writeGroup Writes the items and returns one result for each, in the same order.
  */
@@ -52,11 +55,14 @@ export function createGroupCommit<Item, Result>(
 
   return {
     add(item) {
+      if (isInSharedTransaction())
+        return database.transaction(async (tx) => getElementOrThrow(await writeGroup(tx, [item]), 0));
       if (openGroup === undefined || openGroup.length === MAX_GROUP_SIZE) openGroup = startGroup();
       const entry = { item, ...Promise.withResolvers<Result>() };
       openGroup.push(entry);
       return entry.promise;
     },
-    flush: () => lastCommit,
+    // A queued group may be waiting for the caller's own transaction.
+    flush: () => (isInSharedTransaction() ? Promise.resolve() : lastCommit),
   };
 }

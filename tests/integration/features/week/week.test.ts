@@ -1,10 +1,11 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createInbox } from '../../../../src/bot/inbox.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
+import { getCurrentRequester } from '../../../../src/chat/request-context.ts';
 import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
 import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
 import { judgeJob, rightSizeJob } from '../../../../src/features/design/jobs.ts';
-import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
+import { JobTimeoutError, WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
 import { waitForIdleStores } from '../../../support/engine.ts';
 import { createGroupMember, type GroupMember, TestStudyGroup } from '../../../support/group.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
@@ -140,6 +141,51 @@ it('gives no rank for help, or for a copy of a design that an earlier week showe
 it('gives no rank to a design that could not be right-sized', async () => {
   group.site.workers.stub(rightSizeJob, () => Promise.reject(new JobTimeoutError(1000)));
   expect(await attempt(ana, createSubmission(RIGHT_DESIGN))).toMatch(/You earned.*couldn’t right-size it/s);
+});
+
+it('enters a submission whose connection is dropped as soon as it is saved', async () => {
+  await group.perform(ana, '/week show');
+  const connection = new AbortController();
+  group.site.workers.stub(rightSizeJob, () => {
+    connection.abort();
+    getCurrentRequester().signal?.throwIfAborted();
+    return 1234;
+  });
+  const input = { problem: 'payments', followUp: 0, text: createUnlistedDesign(4) };
+  await group.site.bot.callEndpoint({
+    ...ana,
+    endpoint: 'design/submit',
+    id: 'a',
+    input,
+    signal: connection.signal,
+  });
+  expect(await group.site.store.answers.listByLearner(await group.getLearnerId(ana))).toMatchObject([
+    { points: 160 },
+  ]);
+  expect(await group.perform(ana, '/week show')).toContain('your entry costs $1,234 a month');
+  await group.advanceMinutes(FIRST_WEEK_MINUTES);
+  expect(readPosts('Results')[0]).toMatch(/1 member submitted.*\$1,234/s);
+});
+
+it('ranks a design at the next tick if the queue is full, by what its author had seen when they submitted it', async () => {
+  group.site.workers.stub(rightSizeJob, () => Promise.reject(new WorkerQueueFullError()));
+  const { designSubmissions, weekEntries } = group.site.store;
+  await group.perform(ana, '/week show');
+  const learner = await group.getLearnerId(ana);
+  const viewAnswer = () => designSubmissions.recordAnswerView(learner, payments, group.site.services.now());
+  await viewAnswer();
+  await group.advanceMinutes(25 * 60);
+  expect(await attempt(ana, createSubmission(createUnlistedDesign(4)))).toContain(
+    'work out its cost shortly',
+  );
+  expect(await weekEntries.countSolved(1)).toBe(1);
+  await viewAnswer();
+  group.site.workers.stub(rightSizeJob, () => 1234);
+  await group.advanceMinutes(1);
+  expect(await weekEntries.get(1, learner)).toMatchObject({
+    design: { monthlyCost: 1234, unrankedReason: 'help' },
+    pendingDesigns: null,
+  });
 });
 
 it('gives no rank to a translation, even once it is resized and submitted as text', async () => {

@@ -13,6 +13,7 @@ it('ties costs within 10% of the cheapest in a tier, without chaining', () => {
     shownAs: null,
     hasSubmitted: true,
     failures: [],
+    pendingDesigns: null,
     design: { text: '', outline: [], monthlyCost },
   }));
   expect(

@@ -49,7 +49,7 @@ import {
   getPersonalScheduleOptions,
   movePersonalScheduleToZone,
   type PersonalScheduleKind,
-  startPersonalSchedule,
+  preparePersonalSchedule,
   stopPersonalSchedule,
 } from '../../../daily/index.ts';
 import { parseInterviewDate, saveStudyGoal } from '../../../plan/index.ts';
@@ -275,54 +275,43 @@ async function applySettingsChanges(changes: LearnerSettingsInput, context: Acco
   const routineChange = parseStudyRoutineChange(changes, { ...learner, timezone }, now());
   if (Object.values(changes).every((requested) => requested === undefined)) return showSettings(context);
 
-  if (zone !== undefined) await setLearnerTimezone(learner, zone, store);
-  if (interview !== undefined) await saveStudyGoal({ ...learner, timezone }, { interviewDate }, store, now());
-  if (easyDays !== undefined) await store.learners.setStudyPlan(learner.id, { easyDays });
-  if (Object.keys(routineChange).length > 0)
-    await store.learners.updatePreferences(learner.id, routineChange);
-  if (changes.public !== undefined) await store.learners.setHidden(learner.id, !changes.public);
+  const zonedContext = { ...context, learner: { ...learner, timezone } };
+  const saveReminder = await prepareScheduleChange('reminder', remind, zone, zonedContext);
+  const saveDaily = await prepareScheduleChange('personal', daily, zone, zonedContext);
+  const notes = await store.transaction(async () => {
+    if (zone !== undefined) await setLearnerTimezone(learner, zone, store);
+    if (interview !== undefined)
+      await saveStudyGoal({ ...learner, timezone }, { interviewDate }, store, now());
+    if (easyDays !== undefined) await store.learners.setStudyPlan(learner.id, { easyDays });
+    if (Object.keys(routineChange).length > 0)
+      await store.learners.updatePreferences(learner.id, routineChange);
+    if (changes.public !== undefined) await store.learners.setHidden(learner.id, !changes.public);
+    return [await saveReminder(), await saveDaily()].filter((result) => typeof result === 'string');
+  });
   const updatedLearner = (await store.learners.get(learner.id)) ?? learner;
-  const notes: string[] = [];
-  for (const [kind, requested] of [
-    ['reminder', remind],
-    ['personal', daily],
-  ] as const) {
-    const reason = await updatePersonalSchedule(kind, requested, zone, {
-      ...context,
-      learner: updatedLearner,
-    });
-    if (reason !== undefined) notes.push(reason);
-  }
   return showSettings({ ...context, learner: updatedLearner }, notes);
 }
 
-/**
- * Creates, stops or updates a personal schedule, including when only the owner's time zone has changed.
- * @returns A message for the user if the schedule could not be saved.
- */
-async function updatePersonalSchedule(
+/** Returns a function that saves the change, or resolves with a string that says why it was refused. */
+async function prepareScheduleChange(
   kind: PersonalScheduleKind,
   requested: ScheduleTimeSetting | undefined,
   zone: string | undefined,
   context: AccountContext,
-): Promise<string | undefined> {
+): Promise<() => Promise<unknown>> {
   const { store, learner, user, channelRef } = context;
-  if (requested === 'off') {
-    await stopPersonalSchedule(kind, learner, context);
-    return undefined;
-  }
+  if (requested === 'off') return () => stopPersonalSchedule(kind, learner, context);
   if (requested === undefined)
-    return zone === undefined ? undefined : movePersonalScheduleToZone(kind, zone, context);
+    return async () => (zone === undefined ? undefined : movePersonalScheduleToZone(kind, zone, context));
   const existing = await store.schedules.findByOwner(learner.id, kind);
   const base = existing === undefined ? {} : getPersonalScheduleOptions(existing);
   const timezone = learner.timezone ?? 'UTC';
-  const result = await startPersonalSchedule(
+  return preparePersonalSchedule(
     kind,
     { ...base, ...requested, timezone },
     { learner, user, channelRef },
     context,
   );
-  return typeof result === 'string' ? result : undefined;
 }
 
 async function showSettings(context: AccountContext, notes: readonly string[] = []): Promise<Reply> {

@@ -1,5 +1,4 @@
 /** The placement quiz, which chat and the web app share. */
-import { requireDefined } from '@quorum/util';
 import { learnActions } from '../../actions.ts';
 import type { Placement } from '../../api.ts';
 import { loadCourseProgress } from '../../load-progress.ts';
@@ -21,16 +20,8 @@ export async function openPlacementQuiz(context: CourseContext) {
   const questions = selectPlacementQuestions(await loadCourseProgress(context), random).filter(
     (id) => !suspendedIds.has(id),
   );
-  if (questions.length === 0) return undefined;
   const filter = { nextButton: { action: learnActions.placed.id(), label: 'See my results' } };
-  const { id } = await store.practiceSessions.open({
-    learner: learner.id,
-    mode: 'quiz',
-    questions,
-    filter,
-    at: now(),
-  });
-  return requireDefined(await learning.presentItem(id, 0, now()), 'the first item of a new quiz');
+  return learning.openSession(learner, 'quiz', questions, filter, now());
 }
 
 export const describePlacement = (progress: CourseProgress): Placement => ({

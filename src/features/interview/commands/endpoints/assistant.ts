@@ -125,19 +125,17 @@ const recordMessage = {
     const design = await findDesignInMessage(message, record.state, problem);
     const at = context.now();
     // A design is stored apart from the transcript, but the remarks around it must be quotable too.
-    await context.store.interviews.applyUpdate(record.id, `${context.eventKey} relayed`, ({ state }) => ({
-      state,
-      lines: [
-        ...(previousTurn === undefined ? [] : [{ speaker: 'interviewer' as const, text: previousTurn, at }]),
-        ...(design === undefined ? [] : [{ speaker: 'candidate' as const, text: message, at }]),
-      ],
-    }));
+    const relayedLines = [
+      ...(previousTurn === undefined ? [] : [{ speaker: 'interviewer' as const, text: previousTurn, at }]),
+      ...(design === undefined ? [] : [{ speaker: 'candidate' as const, text: message, at }]),
+    ];
     const result = await applyAndSaveMove(
       record.id,
       design === undefined
         ? { type: 'answer', message }
         : { type: 'enter-design', text: design, shouldSubmit: true },
       context,
+      { relayedLines },
     );
     const response = formatBlocks((await buildReplyContent(result, context)).blocks);
     const { state } = result.record;

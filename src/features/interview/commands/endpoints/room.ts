@@ -105,6 +105,13 @@ export async function submitDesign(
   { interviewId, text }: InterviewApi['mock/submit-design']['input'],
   context: InterviewContext,
 ): Promise<{ message: string }> {
-  const { blocks } = await playMove(interviewId, { type: 'enter-design', text, shouldSubmit: true }, context);
+  // Nothing marks a browser's retry, and the same text can mean another move in the section that it led to.
+  const isRetry = (await context.store.interviews.listLinesOfEvent(interviewId, context.eventKey)).length > 0;
+  const chatEvent = { ...context.chatEvent, crashedAttemptCount: Number(isRetry) };
+  const { blocks } = await playMove(
+    interviewId,
+    { type: 'enter-design', text, shouldSubmit: true },
+    { ...context, chatEvent },
+  );
   return { message: toPlainText(blocks.filter(({ kind }) => kind === 'text' || kind === 'footnote')) };
 }
