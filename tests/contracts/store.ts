@@ -20,6 +20,7 @@ import { describeLearnerContract } from './store-learner.ts';
 import { describeMeetingStoreContract } from './store-meetings.ts';
 import { describeConcurrencyContract } from './store-races.ts';
 import { describeRankingContract } from './store-ranking.ts';
+import { describeTransactionsContract } from './store-transactions.ts';
 import { describeWebStoreContract } from './store-web.ts';
 
 const createEventBase = (id: string) => ({
@@ -210,6 +211,7 @@ export function describeStoreContract(subject: StoreUnderTest): void {
     describeAnswersContract(getFixture);
     describeAttemptsContract(getFixture);
     describeDesignSubmissionsContract(getFixture);
+    describeTransactionsContract(() => fixture);
     describeDraftsContract(getFixture);
     describeWebStoreContract(() => fixture);
     describeInstallationsContract(getFixture);

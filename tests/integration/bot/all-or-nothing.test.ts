@@ -1,0 +1,265 @@
+/**
+ * Nothing replays a request from the web app's views or from an assistant. Each action here therefore meets a disk that
+ * fills up at its first write, then at its second, and so on. It must leave all of its effects or none.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import SqliteClient from 'better-sqlite3';
+import { omit } from 'es-toolkit';
+import { afterAll, expect, it } from 'vitest';
+import type { Bot, Outbox } from '../../../src/chat/adapter.ts';
+import { readPuzzle } from '../../../src/content/puzzles.ts';
+import { publishedSolutionJob } from '../../../src/features/exercises/jobs.ts';
+import { advanceWeeks } from '../../../src/features/week/lifecycle.ts';
+import { loadExercise } from '../../../src/grader/index.ts';
+import { isInSharedTransaction } from '../../../src/infra/db/sql/shared-transaction.ts';
+import type { WorkerPool } from '../../../src/infra/workers/pool.ts';
+import { createUnpublishedSolution } from '../../support/grading.ts';
+import { allCommands } from '../../support/group.ts';
+import {
+  finishPredictions,
+  loadOwnInterview,
+  skipToStage,
+  startMockInterview,
+} from '../../support/interviews.ts';
+import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
+import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../../support/own-problems.ts';
+import { DAY_MS, TEST_NOON_MS } from '../../support/store.ts';
+import { createTestApp, TestUser } from '../../support/test-app.ts';
+
+const disk = { writesLeft: Number.POSITIVE_INFINITY };
+const statementPrototype = Object.getPrototypeOf(new SqliteClient(':memory:').prepare('select 1'));
+for (const method of ['run', 'all']) {
+  const original = statementPrototype[method];
+  statementPrototype[method] = function (this: SqliteClient.Statement, ...args: unknown[]) {
+    const isWrite = this.source === 'commit' || !(this.readonly || this.source.startsWith('begin'));
+    if (isWrite && disk.writesLeft-- <= 0)
+      throw new SqliteClient.SqliteError('database or disk is full', 'SQLITE_FULL');
+    return original.apply(this, args);
+  };
+  afterAll(() => {
+    statementPrototype[method] = original;
+  });
+}
+
+/** Prepares a learner, and returns the action to interrupt. */
+type Flow = (ana: TestUser) => Promise<() => Promise<unknown>>;
+
+const PAYMENTS = { problem: 'payments', followUp: 0 };
+const DESIGN = createUnlistedDesign(4);
+const FIRST_ITEM = { sessionId: 1, position: 0 };
+
+/** Opens a week on the web app, without posting it. */
+async function openWeek(ana: TestUser, { isJoined = true } = {}): Promise<void> {
+  const { weeks, weekEntries } = ana.site().store;
+  const channelRef = { platform: 'page', workspaceId: 'page', channel: 'general' } as const;
+  const { id } = await weeks.saveSchedule({
+    channelRef,
+    learner: null,
+    weekday: 1,
+    minuteOfDay: 0,
+    timezone: 'UTC',
+    nextProblem: null,
+  });
+  await weeks.advance(id, TEST_NOON_MS, () => ({
+    problem: 'payments',
+    opensAt: TEST_NOON_MS,
+    closesAt: TEST_NOON_MS + DAY_MS,
+  }));
+  for (const post of await weeks.listDuePosts(TEST_NOON_MS)) await weeks.postponePost(post, null);
+  if (isJoined) await weekEntries.update(1, (await ana.learner()).id);
+}
+
+const saveProblem = (ana: TestUser) =>
+  ana.callEndpoint<{ id: string }>('design/save-problem', { text: LOCKER_PROBLEM });
+
+const finishPuzzle: Flow = async (ana) => {
+  const { id, answer } = readPuzzle('shelter-adoption');
+  const act = (revision: number, kind: string, index: number) =>
+    ana.callEndpoint('design/puzzle-act', { id, revision, action: { kind, index } });
+  await act(0, 'call', answer.requirement);
+  await act(1, 'move', 0);
+  await act(2, 'move', 1);
+  return () => act(3, 'fix', answer.fix);
+};
+
+const WEB_FLOWS: Readonly<Record<string, Flow>> = {
+  async 'solving the problem of the week'(ana) {
+    await openWeek(ana);
+    return () => ana.callEndpoint('design/submit', { ...PAYMENTS, text: DESIGN });
+  },
+  async 'failing the problem of the week'(ana) {
+    await openWeek(ana);
+    return () => ana.callEndpoint('design/submit', { ...PAYMENTS, text: LOST_CHARGE_DESIGN });
+  },
+  async 'joining a week after solving its problem'(ana) {
+    await ana.callEndpoint('design/submit', { ...PAYMENTS, text: DESIGN });
+    await openWeek(ana, { isJoined: false });
+    return () => ana.runCommand('/week show');
+  },
+  async 'confirming a translation'(ana) {
+    const id = await ana
+      .site()
+      .store.designTranslations.replace((await ana.learner()).id, PAYMENTS, { design: DESIGN });
+    return () => ana.callEndpoint('design/confirm', { id });
+  },
+  'saving a problem': async (ana) => () => saveProblem(ana),
+  async 'deleting a problem with its designs'(ana) {
+    const { id } = await saveProblem(ana);
+    await ana.callEndpoint('design/submit', { problem: id, followUp: 0, text: RIGHT_LOCKER_DESIGN });
+    return () => ana.callEndpoint('design/delete-problem', { id });
+  },
+  'finishing a puzzle': finishPuzzle,
+  async 'declaring tables in an interview'(ana) {
+    await startMockInterview(ana, 'payments');
+    await skipToStage(ana, 'data');
+    return () => ana.callEndpoint('mock/submit-design', { interviewId: 1, text: DESIGN });
+  },
+  async 'repairing a design in an interview'(ana) {
+    await openWeek(ana);
+    await startMockInterview(ana, 'payments');
+    await skipToStage(ana, 'design');
+    await ana.fill('Enter design', { text: LOST_CHARGE_DESIGN });
+    await finishPredictions(ana);
+    return () => ana.callEndpoint('mock/submit-design', { interviewId: 1, text: DESIGN });
+  },
+  async 'answering a question'(ana) {
+    await ana.callEndpoint('quiz/start', {});
+    return () => ana.callEndpoint('quiz/answer', { ...FIRST_ITEM, response: { type: 'skip' } });
+  },
+  async 'undoing an answer'(ana) {
+    await ana.answerQuiz(true);
+    return () => ana.callEndpoint('quiz/undo', FIRST_ITEM);
+  },
+  async 'passing the stages of an exercise'(ana) {
+    const { services, workers } = ana.site();
+    const { id, stages } = await loadExercise('vector-clock');
+    const grade = { verdict: 'pass', done: stages.map((stage) => stage.id), stages: [], passed: 1, seeds: 1 };
+    Object.assign(services.grading, { grade: async () => grade });
+    workers.stub(publishedSolutionJob, () => false);
+    const source = await createUnpublishedSolution(id);
+    return () => ana.callEndpoint('exercise/submit', { exercise: id, language: 'typescript', source });
+  },
+  async 'saving a plan'(ana) {
+    await ana.answerQuiz(true);
+    return () => ana.callEndpoint('plan/save', { interviewDate: 'tomorrow', level: 4, hoursPerWeek: 5 });
+  },
+};
+
+const conduct = (ana: TestUser, action: string, input = {}) =>
+  ana.callEndpoint('mock/interviewer', { action, ...input });
+
+const ASSISTANT_FLOWS: Readonly<Record<string, Flow>> = {
+  async 'solving the problem of the week'(ana) {
+    await openWeek(ana);
+    return () => ana.runCommand(`/design submit payments\n${DESIGN}`);
+  },
+  'finishing a puzzle': finishPuzzle,
+  'starting a quiz': async (ana) => () => ana.runCommand('/quiz'),
+  'starting an interview': async (ana) => () => ana.runCommand('/mock start payments'),
+  async 'relaying a message'(ana) {
+    await conduct(ana, 'start', { problem: 'payments' });
+    return () =>
+      conduct(ana, 'record_message', {
+        previousTurn: 'Any questions?',
+        message: 'How many buyers are there?',
+      });
+  },
+  async 'ending an interview whose verdict is held'(ana) {
+    await startMockInterview(ana, 'payments');
+    await skipToStage(ana, 'design');
+    await ana.fill('Enter design', { text: DESIGN });
+    expect((await loadOwnInterview(ana)).state.isVerdictHeld).toBe(true);
+    return () => ana.runCommand('/mock end');
+  },
+  async 'changing several settings'(ana) {
+    await ana.answerQuiz(true);
+    return () =>
+      ana.runCommand('/settings timezone=Pacific/Auckland interview=tomorrow easy=sun remind=19:00');
+  },
+};
+
+/** Every attempt would otherwise run the same jobs again. */
+const jobOutputs = new Map<string, Promise<unknown>>();
+
+async function prepare(flow: Flow, platform: 'page' | 'mcp') {
+  const site = await createTestApp('file::memory:', allCommands, () => TEST_NOON_MS);
+  const run: WorkerPool['run'] = site.workers.run.bind(site.workers);
+  Object.assign(site.workers, {
+    run(...call: Parameters<typeof run>) {
+      expect(isInSharedTransaction()).toBe(false);
+      const key = JSON.stringify(call);
+      return jobOutputs.get(key) ?? jobOutputs.set(key, run(...call)).get(key);
+    },
+  });
+  let requestCount = 0;
+  let actionId: string | undefined;
+  const getId = () => actionId ?? `request-${requestCount++}`;
+  const bot: Bot = {
+    ...site.bot,
+    handle: (event) => site.bot.handle({ ...event, id: getId() }),
+    callEndpoint: (request) => site.bot.callEndpoint({ ...request, id: getId() }),
+  };
+  const ana = new TestUser(() => ({ ...site, bot }), 'Ana', platform);
+  ana.direct = platform === 'mcp';
+  await ana.runCommand('/help');
+  const action = await flow(ana);
+  const { id } = await ana.learner();
+  actionId = 'action';
+  return {
+    site,
+    /** Resolves with the reply or the error's message. */
+    act: () => action().catch((error: Error) => error.message),
+    readTables: () => site.store.learners.exportData(id),
+  };
+}
+
+/**
+ * Leaves out random ids, and what is meant to be saved apart from the action: the learner's text, which must survive a
+ * failure, and what showing a reply or today's plan stores.
+ */
+const describeEffects = (tables: Readonly<Record<string, readonly object[]>>): unknown =>
+  JSON.parse(JSON.stringify(omit(tables, ['drafts', 'designs', 'savedReplies'])), (key, value) => {
+    if (key === 'dayPlan' || (key === 'id' && typeof value === 'string')) return undefined;
+    return value;
+  });
+
+it
+  .skipIf(process.env.TEST_ENGINE === 'postgres')
+  .each([
+    ...Object.entries(WEB_FLOWS).map(([name, flow]) => [name, 'page', flow] as const),
+    ...Object.entries(ASSISTANT_FLOWS).map(([name, flow]) => [name, 'mcp', flow] as const),
+  ])('saves all or nothing, and only once, when %s (%s)', async (_name, platform, flow) => {
+  const reference = await prepare(flow, platform);
+  const nothing = describeEffects(await reference.readTables());
+  await reference.act();
+  const everything = describeEffects(await reference.readTables());
+  expect(everything).not.toEqual(nothing);
+  await reference.act();
+  expect(describeEffects(await reference.readTables())).toEqual(everything);
+  expect(reference.site.errors).toEqual([]);
+  await reference.site.store.close();
+
+  let subject: typeof reference | undefined;
+  for (let allowedWrites = 0, hasFailed = true; hasFailed; allowedWrites++) {
+    subject ??= await prepare(flow, platform);
+    const { site, act, readTables } = subject;
+    const before = await readTables();
+    disk.writesLeft = allowedWrites;
+    const reply = await act();
+    hasFailed = disk.writesLeft < 0;
+    disk.writesLeft = Number.POSITIVE_INFINITY;
+
+    // The scheduler's next tick finishes the follow-up work. It has nothing to post.
+    await advanceWeeks({ ...site.services, outbox: () => ({}) as Outbox });
+    const after = await readTables();
+    if (isDeepStrictEqual(describeEffects(after), describeEffects(before))) {
+      expect(reply).toContain('I can’t save anything right now because the disk is full.');
+      // The next round is this one's retry.
+      if (isDeepStrictEqual(after, before)) continue;
+      await act();
+    }
+    expect(describeEffects(await readTables()), `after ${allowedWrites} writes`).toEqual(everything);
+    await site.store.close();
+    subject = undefined;
+  }
+});
