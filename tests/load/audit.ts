@@ -84,7 +84,10 @@ function auditStoredData(episodes: readonly Episode[]): AuditFinding[] {
   return [...people].flatMap(([id, { name, episode }]): AuditFinding[] => {
     const tables = findUserExport(episode, id);
     if (!tables) return [{ kind: 'lost', description: `the export of ${name}` }];
-    const { reviews = [], cards, standings = [] } = tables;
+    const { reviews = [], cards, standings = [], designSubmissions = [] } = tables;
+    const solved = designSubmissions.filter(
+      ({ isAccepted, problemVersion }) => isAccepted && !problemVersion,
+    );
     const boards = standings.filter(
       ({ scope, period, topic }) => scope === reviews[0]?.scope && period === 'all' && topic === '',
     );
@@ -103,6 +106,11 @@ function auditStoredData(episodes: readonly Episode[]): AuditFinding[] {
         `${name}: repetitions on cards`,
         sumColumn(cards, 'reps'),
         exactly(reviews.filter(({ mode }) => mode !== 'design').length),
+      ),
+      ...checkCount(
+        `${name}: credits for solved problems`,
+        reviews.filter(({ mode }) => mode === 'design').length,
+        exactly(new Set(solved.map(({ problem, followUp }) => `${problem} ${followUp}`)).size),
       ),
       ...checkCount(
         `${name}: points on the board`,

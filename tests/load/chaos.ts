@@ -1,6 +1,6 @@
 /**
  * The soak test with fault injection behind `npm run task -- chaos`. Start reading at `episode.ts`, then `flows.ts`,
- * `judge-flows.ts`, `faults.ts` and `audit.ts`. It runs on `deployment.ts` and `platforms.ts`, which the parity test and the
+ * `judge-flows.ts`, `web-flows.ts`, `faults.ts` and `audit.ts`. It runs on `deployment.ts` and `platforms.ts`, which the parity test and the
  * load benchmarks share.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -42,6 +42,7 @@ import {
   sharing,
   simulation,
 } from './flows.ts';
+import { canFillDisk } from './full-disk.ts';
 import {
   createGuestFlow,
   createWeekFlow,
@@ -50,6 +51,7 @@ import {
   submission,
 } from './judge-flows.ts';
 import { seedAnswerHistory } from './seed-history.ts';
+import { createAssistantFlow, createBrowserFlow } from './web-flows.ts';
 
 const DETAILS = `
 Simulated users study, submit designs, take interviews and sign in to the web app, from a local Discord and Slack, while
@@ -90,6 +92,7 @@ program.action(async (values) => {
     throw new UsageError(`This ${POSTGRES_REQUIRED_MESSAGE}.`);
   const timeoutMs = values.timeout * 1000;
   console.log(`${engine}, processes: ${processes}, seed ${seed}`);
+  if (!canFillDisk) console.log('The fault “disk full” is left out, because it needs Linux’s `prlimit`.');
   process.exitCode = await TestDeployment.run(engine, async (deployment) => {
     const roles = assignRoles(deployment, values.flows);
     const regulars = roles.map(({ pair }) => pair).filter(({ isNew }) => !isNew);
@@ -116,11 +119,23 @@ interface Role {
 
 /** Every flow is someone's first on each platform. Those that wait for the scheduler are performed only then. */
 function assignRoles(deployment: TestDeployment, flowNames?: readonly string[]): Role[] {
-  const newcomerFlows = [submission, submission, judgedInterview, createGuestFlow(deployment), sharing];
+  const newcomerFlows = [
+    submission,
+    submission,
+    judgedInterview,
+    createGuestFlow(deployment),
+    createBrowserFlow(deployment),
+    createAssistantFlow(deployment),
+    sharing,
+  ];
   const allRoles = [
     ...[...new Set(REGULAR_FLOWS), scheduled].map((first) => ({ first, mix: REGULAR_FLOWS, isNew: false })),
     ...newcomerFlows.map((first) => ({ first, mix: newcomerFlows, isNew: true })),
-    ...[createWeekFlow(deployment), reminder].map((first) => ({ first, mix: [], isNew: true })),
+    ...[createWeekFlow(deployment), reminder].map((first) => ({
+      first,
+      mix: [],
+      isNew: true,
+    })),
   ];
   const knownNames = new Set(allRoles.map(({ first }) => first.name));
   if (flowNames?.some((name) => !knownNames.has(name)))
@@ -220,6 +235,10 @@ function printReport(episodes: readonly Episode[], findings: readonly AuditFindi
     'acknowledged, and asked to try again': apologies.length,
     ...Object.fromEntries(
       [...Map.groupBy(apologies, String)].map(([content, { length }]) => [`  “${content}”`, length]),
+    ),
+    'web and MCP connections dropped': sum(({ webRequests }) => webRequests.dropped),
+    'web and MCP requests told that the disk is full': sum(
+      ({ webRequests }) => webRequests.refusedOnFullDisk,
     ),
     'designs from Slack that waited in the queue': texts.filter((text) => QUEUE_NOTICE_PATTERN.test(text))
       .length,

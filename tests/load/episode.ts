@@ -75,6 +75,7 @@ export class Episode {
   readonly expected = new Map<string, MessageMatcher & CountRange>();
   readonly claims: StoredDataClaim[] = [];
   readonly acts = { acknowledged: 0, unacknowledged: 0 };
+  readonly webRequests = { dropped: 0, refusedOnFullDisk: 0 };
   /** The observations that must be the same in every deployment. */
   readonly transcript: string[] = [];
   /** The time from each acknowledged action to its reply. */

@@ -4,6 +4,7 @@ import { pickRandom } from '@quorum/sim';
 import type { BotProcess } from '../support/process.ts';
 import { KILLED_REASON, type UncertainWindow } from './audit.ts';
 import type { TestDeployment } from './deployment.ts';
+import { canFillDisk, type FreeSpace, fillDisk, fillTables } from './full-disk.ts';
 import type { LoadTestPlatform } from './platforms.ts';
 
 interface ApiFailure {
@@ -104,6 +105,8 @@ export class FaultInjector {
       ['kill -9', 14, () => this.#kill()],
       ['database restarted', restarts, () => this.#restartDatabase('fast')],
       ['database crashed', restarts, () => this.#restartDatabase('immediate')],
+      ['disk full', canFillDisk ? 8 : 0, () => this.#fillDisk(fillDisk)],
+      ['disk full for some tables', 3 * restarts, () => this.#fillDisk(fillTables)],
       ['socket dropped', 20, () => this.#dropSocket()],
       ['429, told to wait', 100, () => this.#fail({ status: 429, done: false })],
       ['500, not done', 130, () => this.#fail({ status: 500, done: false })],
@@ -198,6 +201,19 @@ export class FaultInjector {
         if (tries === 5) throw error;
       }
     }
+  }
+
+  async #fillDisk(
+    fill: (deployment: TestDeployment, random: () => number) => Promise<FreeSpace>,
+  ): Promise<string> {
+    await this.#waitUntilBusy();
+    const from = Date.now();
+    const freeSpace = await fill(this.#deployment, this.#random);
+    // No other fault comes meanwhile, because a duplicate of an event that couldn't be recorded is answered again.
+    await sleep(1000 + this.#random() * 3000);
+    await freeSpace();
+    this.#lastDatabaseOutage = { from, to: Date.now() };
+    return 'ours';
   }
 
   async #restartDatabase(mode: 'fast' | 'immediate'): Promise<string> {

@@ -1,7 +1,5 @@
 /** The flows in which designs are judged. Each needs new users, so that their drafts and direct messages are its own. */
-import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { pickRandom } from '@quorum/sim';
 import Database from 'better-sqlite3';
 import { getListedDesign } from '../support/interviews.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../support/judged-designs.ts';
@@ -21,6 +19,7 @@ import {
 } from './flows.ts';
 import type { LoadTestUser, PostedBotMessage } from './platforms.ts';
 import { queryDeployment } from './resource-usage.ts';
+import { signIn, type WebClient } from './web-client.ts';
 
 /** These turn on sign-in links. The test never opens the address, and sends the link's token to any process. */
 export const GUEST_SETTINGS = {
@@ -34,11 +33,17 @@ const DISPUTE_FORM: FormOpener = { label: 'Dispute', title: /Dispute/ };
 
 /** Every text is different, so that no verdict comes from a cache. */
 const createTableName = (rng: () => number) => `sales${Math.floor(rng() * 1e9)}`;
-const writeRightDesign = (rng: () => number) => createUnlistedDesign(4, createTableName(rng));
+export const writeRightDesign = (rng: () => number) => createUnlistedDesign(4, createTableName(rng));
 const writeWrongDesign = (rng: () => number) =>
   LOST_CHARGE_DESIGN.replaceAll('payments', createTableName(rng));
 
-const expectSubmission = (episode: Episode, user: LoadTestUser, name: string, design: string, tries = 1) =>
+export const expectSubmission = (
+  episode: Episode,
+  user: LoadTestUser,
+  name: string,
+  design: string,
+  tries = 1,
+) =>
   episode.expectStored(
     user,
     name,
@@ -175,68 +180,32 @@ export const judgedInterview: UserFlow = async (episode, rng) => {
   await endInterview(episode, findLatestTurn());
 };
 
+export const hasSubmission = async (client: WebClient, problem: string): Promise<boolean> =>
+  (await client.call('design/problem', { problem, followUp: 0 })).submissions.length > 0;
+
+/** Submits a user's first design for a problem, and closes the tab as soon as the problem lists it. */
+export async function submitInBrowser(
+  episode: Episode,
+  user: LoadTestUser,
+  client: WebClient,
+  problem: string,
+  text: string,
+): Promise<void> {
+  const request = client.prepareCall('design/submit', { problem, followUp: 0, text });
+  await client.actAndDisconnect('a submission', request, () => hasSubmission(client, problem));
+  expectSubmission(episode, user, 'designs from the browser', text);
+}
+
 /** Signs in with a link, and then saves drafts and submits a design in the web app, on any process. */
 export function createGuestFlow(deployment: TestDeployment): UserFlow {
   return async function guest(episode, rng) {
     const [user] = episode.people;
-    /** Repeats a request until a process answers it, as the browser does. */
-    const post = async (path: string, body: object, cookie = '') => {
-      const signal = AbortSignal.timeout(episode.options.timeoutMs);
-      for (let tries = 1; !signal.aborted; tries++) {
-        await episode.options.beforeAct();
-        const { url } = pickRandom(deployment.processes, rng)!;
-        const request = { method: 'POST', headers: { cookie }, body: JSON.stringify(body), signal };
-        const answer = await fetch(url + path, request)
-          .then(async (response) => ({
-            status: response.status,
-            headers: response.headers,
-            text: await response.text(),
-            tries,
-          }))
-          .catch(() => undefined);
-        const isAnswered = answer && answer.status < 500 && answer.status !== 429;
-        episode.acts[isAnswered ? 'acknowledged' : 'unacknowledged']++;
-        if (isAnswered) return answer;
-        await sleep(1000);
-      }
-      throw new Error(`an answer from ${path}`);
-    };
-
-    let cookie: string | undefined;
-    let linkCount = 0;
-    while (cookie === undefined) {
-      const link = await episode.actAndAwaitReply(
-        user,
-        typeCommand('/settings browser'),
-        createMatcher('a sign-in link', /Open Quorum in your browser/, user),
-      );
-      linkCount++;
-      const token = /#([0-9a-f]{64})/.exec(JSON.stringify(link.raw))?.[1];
-      const { headers, tries, text } = await post('/api/sign-in', { token });
-      cookie = headers.getSetCookie()[0]?.split(';')[0];
-      // A link is gone if a repeated command replaced it, or if a sign-in whose response was lost used it up.
-      if (!cookie && linkCount === 1 && link.tries === 1 && tries === 1)
-        throw new Error(`a session, but got ${text}`);
-      if ((await post('/api/sign-in', { token })).status !== 403)
-        throw new Error('a used link to be refused');
-    }
-    episode.expectStored(
-      user,
-      'browser sessions',
-      ({ guestSessions = [] }) => guestSessions.filter(({ guestId }) => guestId !== null).length,
-      1,
-      linkCount,
-    );
-
-    const call = async (endpoint: string, input: object) => {
-      const { status, text } = await post(`/api/call/${endpoint}`, { id: randomUUID(), input }, cookie);
-      if (status !== 200) throw new Error(`an answer from ${endpoint}, but got ${status} ${text}`);
-      return JSON.parse(text);
-    };
+    const client = await signIn(deployment, episode, user, rng);
     let design = '';
     for (let i = 1; i <= 5; i++) {
       design = writeRightDesign(rng);
-      await call('settings/save-draft', {
+      await episode.options.beforeAct();
+      await client.call('settings/save-draft', {
         name: 'judge/payments',
         version: `v${i}`,
         replaces: [`v${i - 1}`],
@@ -244,9 +213,9 @@ export function createGuestFlow(deployment: TestDeployment): UserFlow {
       });
     }
     expectDraft(episode, user, design);
-    const { status } = await call('design/submit', { problem: 'payments', followUp: 0, text: design });
+    await submitInBrowser(episode, user, client, 'payments', design);
+    const { status } = await client.call('design/problem', { problem: 'payments', followUp: 0 });
     if (status !== 'solved') throw new Error(`a solved problem, but it is ${status}`);
-    expectSubmission(episode, user, 'designs from the browser', design);
   };
 }
 
@@ -255,7 +224,7 @@ const WEEKLY_PROBLEM = 'url-shortener';
 
 /** Runs one problem of the week from start to finish. A workspace has only one, so each can do this once. */
 export function createWeekFlow(deployment: TestDeployment): UserFlow {
-  return async function week(episode) {
+  return async function week(episode, rng) {
     const [organizer, member] = episode.people;
     await episode.actAndAwaitReply(
       organizer,
@@ -273,15 +242,23 @@ export function createWeekFlow(deployment: TestDeployment): UserFlow {
       episode.refresh(entry).text.includes('Your design will be shown'),
     );
     const design = await getListedDesign(WEEKLY_PROBLEM, 'accepted');
-    const enter = async (user: LoadTestUser) => {
-      await submitDesign(episode, user, await openProblem(episode, user, WEEKLY_PROBLEM), design, 'Accepted');
+    await submitDesign(
+      episode,
+      organizer,
+      await openProblem(episode, organizer, WEEKLY_PROBLEM),
+      design,
+      'Accepted',
+    );
+    const client = await signIn(deployment, episode, member, rng);
+    // The comment keeps the right-sizing from coming out of a cache.
+    await submitInBrowser(episode, member, client, WEEKLY_PROBLEM, `${design}\n# ${rng()}`);
+    for (const user of episode.people)
       episode.expectStored(
         user,
         'entries in the week',
-        ({ weekEntries = [] }) => weekEntries.filter((row) => row.design !== null).length,
+        ({ weekEntries = [] }) =>
+          weekEntries.filter((row) => row.design !== null && !row.pendingDesigns).length,
       );
-    };
-    await Promise.all(episode.people.map(enter));
 
     await moveDeadlineToNow(deployment, episode);
     const results = await episode.awaitBotPost(createMatcher('its results', /Results:/));
