@@ -102,10 +102,11 @@ function auditStoredData(episodes: readonly Episode[]): AuditFinding[] {
           }).map((finding) => ({ ...finding, episode: sameClaims[0]!.episode }));
         },
       ),
+      // A design has no card, and neither has a puzzle that was solved at the first attempt.
       ...checkCount(
         `${name}: repetitions on cards`,
         sumColumn(cards, 'reps'),
-        exactly(reviews.filter(({ mode }) => mode !== 'design').length),
+        exactly(reviews.filter(({ mode }) => mode !== 'design' && mode !== 'puzzle').length),
       ),
       ...checkCount(
         `${name}: credits for solved problems`,

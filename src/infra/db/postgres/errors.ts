@@ -27,8 +27,10 @@ export class SanitizedPostgresError extends Error {
     super(state.startsWith('22') ? message.replace(/".*"/s, '…') : message);
     this.state = state;
     const isFromServer = driverError instanceof Error && 'severity' in driverError;
+    // A file that reaches a size limit or a quota is reported as an internal error, and not as an I/O error.
+    const isFileError = state === 'XX000' && /^could not (?:extend|write) /.test(message);
     this.code = isFromServer
-      ? (TEMPORARY_FAILURES.find(([states]) => states.test(state))?.[1] ?? state)
+      ? (TEMPORARY_FAILURES.find(([states]) => states.test(isFileError ? '58030' : state))?.[1] ?? state)
       : POSTGRES_UNREACHABLE_CODE;
   }
 
