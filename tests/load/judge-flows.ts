@@ -183,7 +183,7 @@ export const judgedInterview: UserFlow = async (episode, rng) => {
 export const hasSubmission = async (client: WebClient, problem: string): Promise<boolean> =>
   (await client.call('design/problem', { problem, followUp: 0 })).submissions.length > 0;
 
-/** Submits a user's first design for a problem, and closes the tab as soon as the problem lists it. */
+/** Submits a user's first, right design for a problem, and closes the tab as soon as the problem lists it. */
 export async function submitInBrowser(
   episode: Episode,
   user: LoadTestUser,
@@ -194,6 +194,8 @@ export async function submitInBrowser(
   const request = client.prepareCall('design/submit', { problem, followUp: 0, text });
   await client.actAndDisconnect('a submission', request, () => hasSubmission(client, problem));
   expectSubmission(episode, user, 'designs from the browser', text);
+  const [{ verdict }] = (await client.call('design/problem', { problem, followUp: 0 })).submissions;
+  if (verdict.verdict !== 'accepted') throw new Error(`an accepted design, but got: ${verdict.headline}`);
 }
 
 /** Signs in with a link, and then saves drafts and submits a design in the web app, on any process. */

@@ -126,7 +126,8 @@ export async function withPostgresClient<T>(
   url: string,
   work: (client: pg.Client) => Promise<T>,
 ): Promise<T> {
-  const client = new pg.Client(url);
+  // A lost connection fails the query too, and without a listener it would end the process.
+  const client = new pg.Client(url).on('error', () => {});
   await client.connect();
   try {
     return await work(client);

@@ -128,7 +128,8 @@ it('pays nothing for guesses, and brings the missed kind back unnamed in another
   expect(await ana.runCommand('/review')).not.toContain('puzzle is due');
 });
 
-it('credits an attempt that was saved just before a failure when it is next opened', async () => {
+it('credits an attempt that an earlier version saved just before a failure when it is next opened', async () => {
+  vi.spyOn(group.site.store, 'transaction').mockImplementation((work) => work());
   await open(ana);
   vi.spyOn(group.site.store.answers, 'record').mockRejectedValueOnce(new Error('disk full'));
   await finish(ana);
