@@ -1,5 +1,4 @@
 import { PermissionFlagsBits } from 'discord.js';
-import { partition } from 'es-toolkit';
 import { expect, it } from 'vitest';
 import { decodeDiscordMessage } from '../../../adapters/discord/decode.ts';
 import { allowAll } from '../../../src/bot/command.ts';
@@ -168,11 +167,10 @@ it('gives a forged button no more access than a real one [AUTH-2]', { tags: 'slo
   );
   expect(neverParsed).toEqual([]);
   // Every action gets at least one forgery that parses and, if there is one, one that doesn't.
-  const forgedControls = [...guarded, { name: 'quiz:constructor', definition: undefined }].flatMap(
-    ({ name, definition }) =>
-      partition(forgeries, (args) => Boolean(definition?.parse(args.split(':'))))
-        .flatMap((similar) => similar)
-        .map((forgedArgs): ShownControl => ({ kind: 'submit', action: `${name}:${forgedArgs}`, fields: {} })),
+  const forgedControls = [...guarded, { name: 'quiz:constructor' }].flatMap(({ name }) =>
+    forgeries.map(
+      (forgedArgs): ShownControl => ({ kind: 'submit', action: `${name}:${forgedArgs}`, fields: {} }),
+    ),
   );
   expect([...(await findBreaches(group, forgedControls)), ...group.site.errors]).toEqual([]);
   const publicControls = actions.flatMap(({ name, may }): ShownControl[] =>
