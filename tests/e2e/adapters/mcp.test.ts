@@ -140,7 +140,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     expect(getResultImages(result)).toHaveLength(1);
   });
 
-  it('states the bounds of an accepted design, and warns of its deadlock', async () => {
+  it('states the bounds of an accepted design, and warns of its deadlock', { tags: 'slow' }, async () => {
     const result = await call('design_submit', {
       problem: 'digital-wallet',
       design: DEADLOCKING_WALLET_DESIGN,

@@ -24,6 +24,7 @@ import {
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
 import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../../support/own-problems.ts';
 import { DAY_MS, TEST_NOON_MS } from '../../support/store.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 import { createTestApp, TestUser } from '../../support/test-app.ts';
 
 const disk = { writesLeft: Number.POSITIVE_INFINITY };
@@ -226,8 +227,8 @@ const describeEffects = (tables: Readonly<Record<string, readonly object[]>>): u
 it
   .skipIf(process.env.TEST_ENGINE === 'postgres')
   .each([
-    ...Object.entries(WEB_FLOWS).map(([name, flow]) => [name, 'page', flow] as const),
-    ...Object.entries(ASSISTANT_FLOWS).map(([name, flow]) => [name, 'mcp', flow] as const),
+    ...sampleSweep(Object.entries(WEB_FLOWS), 1).map(([name, flow]) => [name, 'page', flow] as const),
+    ...sampleSweep(Object.entries(ASSISTANT_FLOWS), 1).map(([name, flow]) => [name, 'mcp', flow] as const),
   ])('saves all or nothing, and only once, when %s (%s)', async (_name, platform, flow) => {
   const reference = await prepare(flow, platform);
   const nothing = describeEffects(await reference.readTables());

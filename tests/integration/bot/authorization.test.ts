@@ -114,13 +114,14 @@ async function runFlowWithIntruders(flow: string, commandList = allCommands) {
 
 it.each(Object.keys(studyGroupFlows))(
   'lets no unauthorized user read or change anything through the buttons of %s [AUTH-1]',
+  { tags: 'slow' },
   async (flow) => {
     const { group, found } = await runFlowWithIntruders(flow);
     expect([...found, ...group.site.errors]).toEqual([]);
   },
 );
 
-it('detects a breach when one policy is removed [AUTH-1]', async () => {
+it('detects a breach when one policy is removed [AUTH-1]', { tags: 'slow' }, async () => {
   const mock = allCommands.find(({ name }) => name === 'mock')!;
   const transcript = { ...mock.actions!.transcript!, policy: allowAll };
   const { found } = await runFlowWithIntruders('a panel', [
@@ -166,7 +167,6 @@ it('gives a forged button no more access than a real one [AUTH-2]', { tags: 'slo
     ({ definition }) => !forgeries.some((args) => definition.parse(args.split(':'))),
   );
   expect(neverParsed).toEqual([]);
-  // Every action gets at least one forgery that parses and, if there is one, one that doesn't.
   const forgedControls = [...guarded, { name: 'quiz:constructor' }].flatMap(({ name }) =>
     forgeries.map(
       (forgedArgs): ShownControl => ({ kind: 'submit', action: `${name}:${forgedArgs}`, fields: {} }),
@@ -182,7 +182,9 @@ it('gives a forged button no more access than a real one [AUTH-2]', { tags: 'slo
   ]).toEqual([]);
 });
 
-it('denies a command to users without permission however it is invoked, and says in help who may use it [AUTH-7]', async () => {
+it('denies a command to users without permission however it is invoked, and says in help who may use it [AUTH-7]', {
+  tags: 'slow',
+}, async () => {
   const group = await TestStudyGroup.open();
   await studyGroupFlows['an exam']!(group);
   for (const line of ['/daily post at=23:00', '/round start next lock', '/week start'])

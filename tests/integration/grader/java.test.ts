@@ -99,7 +99,7 @@ it('the self-test passes in the sandbox and fails outside it [CODE-2]', { tags: 
   expect((await findFailedSandboxChecks({ jdk: await findJdk() })).length).toBeGreaterThanOrEqual(8);
 });
 
-it('the kernel kills a process that exceeds its CPU time limit', async ({ skip }) => {
+it('the kernel kills a process that exceeds its CPU time limit', { tags: 'slow' }, async ({ skip }) => {
   skip(isSandboxMissing, SANDBOX_SKIP_REASON);
   const { home: jdk } = await findJdk();
   const files = {
@@ -126,7 +126,7 @@ it.for([
     'exceeded the memory limit',
   ],
   ['new java.io.FileReader("/etc/passwd").close();', 'No such file'],
-] as const)('submitted to the bot: %s', async ([body, text], { skip }) => {
+] as const)('submitted to the bot: %s', { tags: 'slow' }, async ([body, text], { skip }) => {
   skip(isSandboxMissing, SANDBOX_SKIP_REASON);
   expect(await site.grading.grade(createJavaRequest(createSource(body)))).toMatchObject({
     verdict: 'error',

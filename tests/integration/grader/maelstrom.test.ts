@@ -155,12 +155,16 @@ describe('the checkers', () => {
       ['snapshot-isolation', '', 'pass', /All checks passed/],
       ['snapshot-isolation', 'last committer wins', 'fail', /^Lost update/],
       ['serializable', '', 'fail', /^Write skew \(G2-item\)/],
-    ])('check a snapshot store against %s (bug: "%s")', async (level, bug, verdict, detail) => {
-      const settings = parseSettings(name, `--node-count 1 --concurrency 6 --consistency-models ${level}`);
-      const grade = await gradeRun(name, settings, snapshotIsolationNode, bug);
-      expect([grade.verdict, grade.detail]).toEqual([verdict, expect.stringMatching(detail)]);
-      expect(grade.isolationViolation?.isolation).toBe(verdict === 'fail' ? level : undefined);
-    });
+    ])(
+      'check a snapshot store against %s (bug: "%s")',
+      { tags: 'slow' },
+      async (level, bug, verdict, detail) => {
+        const settings = parseSettings(name, `--node-count 1 --concurrency 6 --consistency-models ${level}`);
+        const grade = await gradeRun(name, settings, snapshotIsolationNode, bug);
+        expect([grade.verdict, grade.detail]).toEqual([verdict, expect.stringMatching(detail)]);
+        expect(grade.isolationViolation?.isolation).toBe(verdict === 'fail' ? level : undefined);
+      },
+    );
   });
 
   it('check each requested isolation level, and draw the anomaly', { tags: 'slow' }, async () => {

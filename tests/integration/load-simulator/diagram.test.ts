@@ -165,7 +165,7 @@ describe('design diagram', () => {
     expect([...findClippedLabels(sheet), ...findOverlappingLabels(sheet)]).toEqual([]);
   });
 
-  it('marks the bottleneck and the affected components with icons', () => {
+  it('marks the bottleneck and the affected components with icons', { tags: 'slow' }, () => {
     const view = getTicketShopView();
     expect(view.boxes.filter((box) => box.role === 'bottleneck').map((box) => box.name)).toEqual(['Seats']);
     expect(view.boxes.filter((box) => box.role === 'affected').map((box) => box.name)).toContain(
@@ -211,7 +211,7 @@ message age < 1 min`);
     expect(boxes.filter(({ role }) => role !== undefined)).toEqual([]);
   });
 
-  it('shows killed components with their downtime, and lost zones', () => {
+  it('shows killed components with their downtime, and lost zones', { tags: 'slow' }, () => {
     const view = getOutageView();
     expect(view.boxes.find((box) => box.name === 'Seats')).toMatchObject({
       role: 'bottleneck',
@@ -235,7 +235,7 @@ message age < 1 min`);
     expect(words).toMatch(/Booking API .* also affected → Seat cache \(reads seats\), Seats/);
   });
 
-  it('summarizes the alt text when the full version is too long', () => {
+  it('summarizes the alt text when the full version is too long', { tags: 'slow' }, () => {
     const words = buildDesignAltText(createFixtureView(getOrdersRun())).join('\n');
     expect(words.length).toBeLessThanOrEqual(1000);
     expect(words).toMatch(/the bottleneck is Order events \(backlog of [\d,]+\)/);

@@ -25,7 +25,7 @@ describe('agreement with queueing theory', () => {
     expect(compareDesignWithTheory(c).filter(({ ok }) => !ok)).toEqual([]);
   });
 
-  it('an immediate hedge halves exponential latency and doubles the work', () => {
+  it('an immediate hedge halves exponential latency and doubles the work', { tags: 'slow' }, () => {
     const wide = createComponent('wide', 'service', {
       instances: 1,
       concurrency: 10_000,
@@ -60,7 +60,7 @@ describe('calls', () => {
 });
 
 describe('components', () => {
-  it('a cache absorbs its hit rate of the database load', () => {
+  it('a cache absorbs its hit rate of the database load', { tags: 'slow' }, () => {
     const metrics = measure(
       [
         createClient(200),

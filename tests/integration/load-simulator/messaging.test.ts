@@ -136,7 +136,7 @@ describe('Kafka', () => {
         'log',
       );
 
-    it('loses nothing and keeps accepting writes with three replicas', () => {
+    it('loses nothing and keeps accepting writes with three replicas', { tags: 'slow' }, () => {
       const { get } = loseBroker('leader election 1 s');
       expect(get('log').messages!.lost).toBe(0);
       expect(get('log').errors).toBeLessThan(20);

@@ -104,7 +104,9 @@ const TINY = {
 };
 
 describe('exhaustive exploration', () => {
-  it('two concurrent commands, one crash, and one duplicate violate no guaranteed property', () => {
+  it('two concurrent commands, one crash, and one duplicate violate no guaranteed property', {
+    tags: 'slow',
+  }, () => {
     const result = exploreStateSpace(
       eventSourcing,
       createRunConfig(eventSourcing, 'append-and-project', { settings: TINY }),

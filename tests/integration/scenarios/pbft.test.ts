@@ -74,7 +74,7 @@ describe('pbft', () => {
     },
   );
 
-  it('survives two Byzantine replicas out of seven that each become primary', () => {
+  it('survives two Byzantine replicas out of seven that each become primary', { tags: 'slow' }, () => {
     for (const pair of [
       ['equivocate', 'silent'],
       ['lie', 'equivocate'],

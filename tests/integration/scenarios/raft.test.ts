@@ -203,7 +203,7 @@ describe('metrics', () => {
     expect(exact.metrics.leader_elected_ms).toBe(candidacy.at / 1000 + 1 + 10 + 7 + 10);
   });
 
-  it('a narrow range of timeouts splits votes more often', () => {
+  it('a narrow range of timeouts splits votes more often', { tags: 'slow' }, () => {
     expect(getMeanMetric({ electionTimeout: 'uniform:150:155' }, 'terms_tried')).toBeGreaterThan(
       1.2 * getMeanMetric({ electionTimeout: 'uniform:150:300' }, 'terms_tried'),
     );

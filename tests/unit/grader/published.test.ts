@@ -11,7 +11,9 @@ it('recognizes every published solution after it is renamed, reordered, reformat
   expect(scores.filter(({ isFlagged }) => !isFlagged)).toEqual([]);
 });
 
-it('leaves a wide margin for independent solutions, even short ones that follow the hints', async () => {
+it('leaves a wide margin for independent solutions, even short ones that follow the hints', {
+  tags: 'slow',
+}, async () => {
   const scores = await scoreIndependentSolutions();
   expect(scores.length).toBeGreaterThan(5);
   expect(scores.filter(({ similarity, threshold }) => similarity > threshold - 0.15)).toEqual([]);

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { getMaxSubmissionNodeCount } from '../../../src/grader/exercise.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
@@ -28,7 +30,7 @@ describe('exercises between callers and services', () => {
     ['saga', 'undone', 'responses are accurate'],
     ['event-store', 'ok', 'one event per accepted request'],
     ['projection', { balance: 0, position: 0 }, 'the read model catches up'],
-  ])('%s rejects a solution that only replies %j', { tags: 'slow' }, async (id, answer, property) => {
+  ])('%s rejects a solution that only replies %j', async (id, answer, property) => {
     const source = `export const onClient = (node, request) => node.reply(request, ${JSON.stringify(answer)});`;
     expect(await runFirstSeed(id, source)).toMatchObject({ verdict: 'fail', property });
   });

@@ -44,7 +44,7 @@ describe('serialized values', () => {
     });
   });
 
-  it('decodes plain data for display', () => {
+  it('decodes plain data for display', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.json({ stringUnit: 'binary' }), (json) => {
         serializeExpression(`JSON.parse(${JSON.stringify(json)})`);

@@ -284,7 +284,11 @@ describe('a `limit` or `newest`', () => {
         "select version from releases where service = :service order by version desc limit 50\n  select artifact from releases where service = :service and version in (:version) and status = 'promoted'",
       ],
     ],
-  ])('rejects %s', expectRejection(/This run scales `(limit|newest) \d+` on line \d+ down to 1 row\.$/));
+  ])(
+    'rejects %s',
+    { tags: 'slow' },
+    expectRejection(/This run scales `(limit|newest) \d+` on line \d+ down to 1 row\.$/),
+  );
 
   it.each<Case>([
     ['a page with a cursor', CHAT],
@@ -342,7 +346,9 @@ describe('a `limit` or `newest`', () => {
     ],
   ])('passes %s', { tags: 'slow' }, expectToPassRaces);
 
-  it('says why the scaled run is fair, and blames only the bound that matters', async () => {
+  it('says why the scaled run is fair, and blames only the bound that matters', {
+    tags: 'slow',
+  }, async () => {
     const { headline, counterexample } = await judgeCase(CHAT, [
       trimMessages,
       ['  call alert', '  select sender from messages where conversation = :conversation limit 50\n$&'],
@@ -475,7 +481,7 @@ describe('a cached read', () => {
   ])('passes %s', expectToPassRaces);
 });
 
-it('states in an accepted verdict what the design added to the search', async () => {
+it('states in an accepted verdict what the design added to the search', { tags: 'slow' }, async () => {
   expect(formatVerdict(await judgeCase(SHORTENER, []))).toContain('with one more reader of `recent`');
   const verdict = await judgeCase(WALLET, [[':amount, :details)', '$& ttl 90 days']]);
   expect(formatVerdict(verdict)).toContain('It waited up to 90 days');

@@ -103,7 +103,7 @@ describe('branches', () => {
 describe('a wait outside a workflow', () => {
   const UPDATE = '    update seats set status = :next';
 
-  it('keeps its locks, and lets those who wait for them go on afterward', () => {
+  it('keeps its locks, and lets those who wait for them go on afterward', { tags: 'slow' }, () => {
     const text = RIGHT.replace(UPDATE, `    wait 1 s\n${UPDATE}`);
     expect(judgeRaces(text)).toMatchObject({ errors: [], verdict: 'accepted' });
   });
@@ -142,7 +142,7 @@ describe('a loop', async () => {
     );
   const TRY_EACH = tryEach(`${CLAIM} and ${IS_IDLE}`, 'if found: call offer; return ok');
 
-  it('tries each candidate until one returns', () => {
+  it('tries each candidate until one returns', { tags: 'slow' }, () => {
     expect(judgeDesign(rides.specification, TRY_EACH)).toMatchObject({ errors: [], verdict: 'accepted' });
     const racy = tryEach(
       `select 1 from drivers where driver = :driver and ${IS_IDLE}`,

@@ -284,7 +284,7 @@ describe('the length of a page', () => {
 });
 
 describe('a periodic flush', () => {
-  it('writes the hottest row once in a period', () => {
+  it('writes the hottest row once in a period', { tags: 'slow' }, () => {
     const { verdict, headline } = judge('url-shortener', FLUSHED_COUNTER);
     expect(verdict, headline).toBe('accepted');
   });
@@ -312,7 +312,7 @@ it('blames the bill, and not the top ad, for an archive that has an object for e
 describe('a component that is billed by use', () => {
   const specification = getSpecification('ad-clicks');
 
-  it('reports what it is billed for, in a verdict and in a stress test', () => {
+  it('reports what it is billed for, in a verdict and in a stress test', { tags: 'slow' }, () => {
     const stress = stressDesign(specification, CLICK_ARCHIVE, { traffic: 1, killed: [] });
     const bill =
       /`s3` \(s3\): .*billed for [\d,]+ writes per second, [\d,]+ reads per second, and [\d,]+ GB stored/;

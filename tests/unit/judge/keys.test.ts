@@ -34,7 +34,7 @@ on browse:
 `;
 
 describe('a partial unique index', () => {
-  it('lets only one live order have a seat, and keeps the others', async () => {
+  it('lets only one live order have a seat, and keeps the others', { tags: 'slow' }, async () => {
     expect((await judge('ticket-sales', TICKETS)).verdict).toBe('accepted');
   });
 
@@ -48,7 +48,9 @@ describe('a partial unique index', () => {
     });
   });
 
-  it('is the same in standard SQL, where `ON CONFLICT` must repeat its condition', async () => {
+  it('is the same in standard SQL, where `ON CONFLICT` must repeat its condition', {
+    tags: 'slow',
+  }, async () => {
     const text = TICKETS.replace(
       /table orders .*/,
       `CREATE TABLE orders (order_id UUID, seat INT, section INT, status TEXT, expires TIMESTAMPTZ, PRIMARY KEY ((order_id)));
@@ -71,7 +73,7 @@ CREATE INDEX ON orders (status, expires);`,
     expect((await lookUp('')).test).toBe('Capacity');
   });
 
-  it('needs an `else` in a transaction only for a write that can enter it', async () => {
+  it('needs an `else` in a transaction only for a write that can enter it', { tags: 'slow' }, async () => {
     const expire = "update orders set status = 'expired' where order_id = :order_id and status = 'held'";
     const judgeWrite = (write: string) =>
       judge('ticket-sales', TICKETS.replace(expire, `transaction:\n    ${write}`));
@@ -90,7 +92,7 @@ describe('`else on`', () => {
     expect(counterexample.map(({ text }) => text).join()).toContain('but another row has the same `seat`');
   });
 
-  it('can be on lines of its own, and can run named steps', async () => {
+  it('can be on lines of its own, and can run named steps', { tags: 'slow' }, async () => {
     const text = `${TICKETS.replace(' else on (order_id) return ok else on (seat) return taken', '\n    else on (seat) run refuse\n    else\n      run agree')}
 steps refuse:
   return taken

@@ -55,14 +55,14 @@ describe('the probes of a right design', { tags: 'slow' }, () => {
   });
 });
 
-it('asks about a store that has only one copy', () => {
+it('asks about a store that has only one copy', { tags: 'slow' }, () => {
   const probe = probeWithSeeds(OUTBOX.replace(', standby', ''), 1).find(
     ({ topic }) => topic === 'lost server',
   );
   expect(probe).toMatchObject({ answerIndex: 1, explanation: expect.stringContaining('No other server') });
 });
 
-it('asks about a race that the design has, but never blames it on a change', () => {
+it('asks about a race that the design has, but never blames it on a change', { tags: 'slow' }, () => {
   const probes = probeWithSeeds(OUTBOX.replace(' idempotency key :purchase_id', ''), 4);
   const doubleCharges = probes.filter(({ explanation }) => DOUBLE_CHARGE.test(explanation));
   expect(new Set(doubleCharges.map(({ isWhatIf }) => isWhatIf))).toEqual(new Set([false]));

@@ -182,7 +182,7 @@ it("losing a Region takes down all of its instances, and losing a zone only that
 it.each([
   ['dynamodb', { keys: 'zipf:2', writeShare: 1 }],
   ['stream', { keys: 'zipf:2', shards: 8 }],
-] as const)('retries do not cure a hot key of a %s', (kind, settings) => {
+] as const)('retries do not cure a hot key of a %s', { tags: 'slow' }, (kind, settings) => {
   const components = [
     createComponent('people', 'client', { requestRate: 'poisson:3000' }),
     createComponent('store', kind, settings),

@@ -87,7 +87,7 @@ describe('findings', () => {
     expect(run(`${SHOP}\n${lines}`).headline).toMatch(headline);
   });
 
-  it('reports measurements that match an M/M/2 queue', () => {
+  it('reports measurements that match an M/M/2 queue', { tags: 'slow' }, () => {
     // At 50% utilization, Erlang C gives a waiting probability and a mean queue length of 1/3 each.
     const { clients, components, bottleneck } = JSON.parse(
       JSON.stringify(run('Q\nu: client, 100/s\ns: service, 1 instance, concurrency 2, 10 ms\nu -> s', 300)),

@@ -189,7 +189,7 @@ describe('random clock jumps', () => {
     ['restart', { clock: 'hybrid' }],
     ['skew', { clock: 'lamport' }],
     ['skew', { clock: 'hybrid', think: 'uniform:1:20' }],
-  ])('%s %j keeps its guarantees', (preset, set) => {
+  ])('%s %j keeps its guarantees', { tags: 'slow' }, (preset, set) => {
     const rng = createRandomStream(7, `${preset} jumps`);
     const failures: string[] = [];
     for (let seed = 1; seed <= 150; seed++) {

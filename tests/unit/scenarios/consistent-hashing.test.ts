@@ -17,7 +17,9 @@ const measureMean = (metric: MetricName, seeds: number, preset: string, set: Rec
   );
 
 describe('consistent hashing agrees with real implementations', () => {
-  it('moves 80% of the keys under hash mod n, 60% between old servers, as nginx 1.31.1 does', () => {
+  it('moves 80% of the keys under hash mod n, 60% between old servers, as nginx 1.31.1 does', {
+    tags: 'slow',
+  }, () => {
     expect(Math.abs(measureMean('moved_share', 5, 'modulo') - 0.799)).toBeLessThan(0.02);
     expect(Math.abs(measureMean('needlessly_moved_share', 5, 'modulo') - 0.602)).toBeLessThan(0.02);
   });

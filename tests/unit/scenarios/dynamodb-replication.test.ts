@@ -37,6 +37,7 @@ describe('transactions', () => {
 
   it.each(['tc1', 'tc2', 'A', 'B', 'C'])(
     'stay atomic and all finish whenever %s crashes and restarts',
+    { tags: 'slow' },
     (node) => {
       for (const atUs of crashTimesUs) {
         const run = runPreset('transaction-conflict', {
@@ -104,7 +105,7 @@ describe('transactions', () => {
 });
 
 describe('a replicated partition', () => {
-  it('serves no strong read from the old leader once the new leader is serving', () => {
+  it('serves no strong read from the old leader once the new leader is serving', { tags: 'slow' }, () => {
     for (const seed of seeds) {
       const run = runPreset('leader-partitioned', { seed });
       const heal = run.events.find((event) => event.kind === 'fault' && event.fault === 'heal')!.at;
@@ -168,7 +169,9 @@ describe('a global table', () => {
     expect(lost).toBeGreaterThan(0);
   });
 
-  it('has local write latency under eventual consistency and cross-Region latency under strong consistency', () => {
+  it('has local write latency under eventual consistency and cross-Region latency under strong consistency', {
+    tags: 'slow',
+  }, () => {
     for (const seed of seeds) {
       const settings = { regionDelay: 'fixed:20' };
       const eventual = runPreset('global-tables', { seed, settings }, 0).metrics;

@@ -125,7 +125,9 @@ describe('capacity compared with closed-form results', () => {
     expect(Math.abs(average(observed) - (0.5 + central / 2))).toBeLessThan(0.008);
   });
 
-  it("under Zipf, the hottest partition gets at least the top key's share plus an equal share of the rest", () => {
+  it("under Zipf, the hottest partition gets at least the top key's share plus an equal share of the rest", {
+    tags: 'slow',
+  }, () => {
     const topKeyShare = parseKeyDistribution('zipf:1').shares(500)[0]!;
     const observed = Array.from({ length: 30 }, (_, seed) =>
       getMetric(runPreset('key-distribution', { simSeconds: '10' }, seed), 'hottest_share'),

@@ -122,7 +122,7 @@ describe('shard limits', () => {
     expect(getMetric(run, 'given_up_share')).toBeCloseTo(1 - 256 / 600, 1);
   });
 
-  it("one key is capped at one shard's limit, even after a split", () => {
+  it("one key is capped at one shard's limit, even after a split", { tags: 'slow' }, () => {
     const run = runPreset('hot-shard', { skew: 'hot:1', arrivals: 'constant:1500' });
     expect(getMetric(run, 'hot_key_before')).toBeCloseTo(1000, -2);
     expect(getMetric(run, 'hot_key_after')).toBeCloseTo(1000, -1);
@@ -154,6 +154,7 @@ describe('propagation delay', () => {
     [5, 1000],
   ])(
     'with %i consumers polling every %i ms, the delay is half the interval on average and all of it at worst',
+    { tags: 'slow' },
     (n, idle) => {
       const run = runFanOut({
         consumers: String(n),
@@ -227,7 +228,7 @@ describe('leases', () => {
     }
   });
 
-  it('a lease takeover needs between 2/3 and 5/3 of failoverTimeMillis', () => {
+  it('a lease takeover needs between 2/3 and 5/3 of failoverTimeMillis', { tags: 'slow' }, () => {
     // The last write is up to a third of the period before the crash. That write and the lease's expiry are
     // each observed up to a third late.
     const times = Array.from({ length: 40 }, (_, i) =>

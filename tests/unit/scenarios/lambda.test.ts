@@ -24,7 +24,7 @@ describe('documented values', () => {
 });
 
 describe('the pool', () => {
-  it('the detailed and aggregated simulations make the same decisions', () => {
+  it('the detailed and aggregated simulations make the same decisions', { tags: 'slow' }, () => {
     const aggregated: Scenario = { ...lambda, actors: () => [{ id: 'lambda', role: 'fleet' }] };
     for (let seed = 1; seed <= 40; seed++) {
       const config = createRunConfig(lambda, 'cold-start', { seed });
@@ -67,7 +67,7 @@ describe('the pool', () => {
     expect(getMetric(runPreset('provisioned', { provisioned: '0' }), 'cold_starts')).toBeGreaterThan(100);
   });
 
-  it('reserved concurrency is both a guarantee and a cap, and 0 stops the function', () => {
+  it('reserved concurrency is both a guarantee and a cap, and 0 stops the function', { tags: 'slow' }, () => {
     expect(getMetric(runPreset('noisy-neighbor'), 'throttled_share')).toBe(0);
     expect(getMetric(runPreset('noisy-neighbor', { reserved: '-1' }), 'throttled_share')).toBeGreaterThan(
       0.2,
@@ -145,7 +145,7 @@ describe('asynchronous invocation', () => {
     ).toBeGreaterThan(0);
   });
 
-  it('every event ends up succeeded, dead-lettered, or waiting', () => {
+  it('every event ends up succeeded, dead-lettered, or waiting', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const run = runPreset(
         'async-retries-dlq',

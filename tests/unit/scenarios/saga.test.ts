@@ -4,7 +4,6 @@ import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import saga from '../../../scenarios/saga/scenario.ts';
 import { listViolatedGuarantees } from '../../support/guarantees.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
 
 const describeRun = (run: SimulationRun) =>
   `${run.runConfig.preset} seed=${run.runConfig.seed} ${JSON.stringify(run.runConfig.settings)} ${run.runConfig.interventions
@@ -56,10 +55,10 @@ describe('every crash point', () => {
     );
   });
 
-  it('two crashes, slow disks and a lossy, reordering network', () => {
+  it('two crashes, slow disks and a lossy, reordering network', { tags: 'slow' }, () => {
     const rng = createRandomStream(11, 'double crashes');
     const pick = <T>(list: readonly T[]): T => list[Math.floor(rng() * list.length)] as T;
-    const seeds = chooseSweepSize({ quick: 80, full: 400 });
+    const seeds = 400;
     function* generateConfigs(): Generator<RunConfig> {
       for (let seed = 1; seed <= seeds; seed++) {
         const style = pick(['orchestrated', 'choreographed']);

@@ -17,7 +17,9 @@ import {
 afterEach(closeOpenResources);
 
 describe('Discord mentions and direct messages', () => {
-  it('receives only mentions and direct messages without the Message Content intent', async () => {
+  it('receives only mentions and direct messages without the Message Content intent', {
+    tags: 'slow',
+  }, async () => {
     const { ana, bot, server } = await setUpDiscordTest({
       handle: (i) => ({
         blocks: [text(`heard ${i.kind === 'message' && i.text}`)],

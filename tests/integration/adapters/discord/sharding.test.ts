@@ -225,7 +225,9 @@ describe.skipIf(isPostgresUnavailable)(
       expect([gateway.counts.identified, gateway.violations]).toEqual([4, []]);
     });
 
-    it("respects shard ranges, requires one shard total and posts to servers on other processes' shards", async () => {
+    it("respects shard ranges, requires one shard total and posts to servers on other processes' shards", {
+      tags: 'slow',
+    }, async () => {
       const [a, b] = await joinTwoProcesses();
       const { server, start, waitForAllShards, ana, channelByShard } = await setUpShardedServer({
         maxConcurrency: 4,

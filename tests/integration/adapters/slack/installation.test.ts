@@ -70,7 +70,9 @@ const requestGreeting = async (world: FakeSlackWorkspace, name: string) => {
 };
 
 describe('Slack OAuth installation', () => {
-  it('can start in one process and finish in another, and stores neither the plaintext token nor the installer [DATA-4]', async () => {
+  it('can start in one process and finish in another, and stores neither the plaintext token nor the installer [DATA-4]', {
+    tags: 'slow',
+  }, async () => {
     const world = site.server.oauth.workspace('R&D <b>');
     expect(await requestGreeting(world, 'Ana')).toContain(`${PUBLIC_URL}/slack/install`);
     expect(await site.install(world)).toMatch(/^200 .*installed in R&amp;D &lt;b&gt;/s);
@@ -118,6 +120,7 @@ describe('Slack OAuth installation', () => {
 describe('uninstalling the Slack app', () => {
   it.each(['01', '10', '0', '1'])(
     'removes the installation on events %s and keeps a newer one when they are redelivered',
+    { tags: 'slow' },
     async (order) => {
       const [world, other] = [await site.installed('A'), await site.installed('B')];
       await postFromBothProcesses(world);
@@ -218,7 +221,7 @@ describe('encrypted Slack tokens', () => {
 });
 
 describe('multiple Slack workspaces', () => {
-  it('share neither uploaded images nor cached user profiles [DATA-3]', async () => {
+  it('share neither uploaded images nor cached user profiles [DATA-3]', { tags: 'slow' }, async () => {
     site.server.endpoint = site.server.endpoints[0];
     const [a, b] = [await site.installed('A', 'E0GRID'), await site.installed('B', 'E0GRID')];
     const admin = a.user('Admin');
@@ -237,7 +240,7 @@ describe('multiple Slack workspaces', () => {
     expect(site.server.calls.filter(({ error }) => error)).toEqual([]);
   });
 
-  it("are not delayed by another workspace's rate limit", async () => {
+  it("are not delayed by another workspace's rate limit", { tags: 'slow' }, async () => {
     const [slow, quick] = [await site.installed('A'), await site.installed('B')];
     let throttledCalls = 0;
     site.server.chooseFault = (_, world) =>

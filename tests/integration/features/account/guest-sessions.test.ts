@@ -154,7 +154,7 @@ describe('a sign-in link', () => {
     expect(await ben.runCommand('/settings')).toContain('Linked platforms: **Slack**');
   });
 
-  it('opens the room from the status of an interview or a behavioral round', async () => {
+  it('opens the room from the status of an interview or a behavioral round', { tags: 'slow' }, async () => {
     const visitor = new Visitor();
     const followLink = async () => {
       await ana.runCommand('/mock status');

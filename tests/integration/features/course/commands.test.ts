@@ -169,7 +169,9 @@ describe('answers from a language model', () => {
     return { shown: await user.runCommand(`/ask ${question}`), requests: server.requests };
   }
 
-  it('names the model, cites only supplied passages, and sends nothing about the learner', async () => {
+  it('names the model, cites only supplied passages, and sends nothing about the learner', {
+    tags: 'slow',
+  }, async () => {
     const { shown, requests } = await askWithModel({ answer: `# **${ANSWER}**`, citations: [1, 1, 99, 0] });
     expect(shown).toMatch(/^Kafka keeps records.*\n.*A language model \(ollama\) wrote this/);
     expect(shown.match(/\[Source: .*?\]/g)).toEqual([expect.stringContaining('Trade-offs')]);
@@ -276,6 +278,7 @@ describe('free-text questions', () => {
 
 it.each(['/help', '/learn'])(
   'offers a puzzle, a problem and a mock interview after a first %s',
+  { tags: 'slow' },
   async (line) => {
     const user = createUser(`First ${line}`, 'discord');
     await user.runCommand(line);

@@ -18,7 +18,7 @@ const content = await loadCourseContent();
 const search = await getLessonSearch(content);
 
 describe('lesson search', () => {
-  it('finds the right lesson for the queries that it was tuned on', async () => {
+  it('finds the right lesson for the queries that it was tuned on', { tags: 'slow' }, async () => {
     const { top1, answerable } = await measureAskAccuracy(content, readSearchQueries('open'));
     expect(top1 / answerable).toBeGreaterThanOrEqual(0.85);
   });

@@ -126,7 +126,9 @@ it('never changes a verdict in Deep check, and is undecided if the worker has to
   expect((await call(ana, 'design/submission', accepted)).submission).toEqual(accepted);
 });
 
-it('is listed apart in progress, and never counts toward readiness, a plan, points or a certificate [AUTH-13]', async () => {
+it('is listed apart in progress, and never counts toward readiness, a plan, points or a certificate [AUTH-13]', {
+  tags: 'slow',
+}, async () => {
   await group.perform(ana, '/settings interview=2027-02-01');
   async function readProgress() {
     const replies = [];
@@ -217,7 +219,7 @@ it('is exported, and deleted with its submissions and drafts', async () => {
   expect(JSON.stringify(await exportData())).not.toContain('locker');
 });
 
-it('offers valid templates without spoilers', async () => {
+it('offers valid templates without spoilers', { tags: 'slow' }, async () => {
   const spoilers = '\n# Spoiler\nhint "Spoiler"\ndeep dive "Spoiler":\n\n  "Spoiler"\n';
   expect(
     removeSpoilers(`${LOCKER_RULES}${spoilers}load 100/s of rent\n# Spoiler\nfollow-up x\nload 1/s of rent`),

@@ -79,7 +79,7 @@ it('says nothing about a solution that the judge can’t decide, and doesn’t t
   expect(judgedCount).toBe(1);
 });
 
-it('counts a text that the notation no longer allows as failing', async () => {
+it('counts a text that the notation no longer allows as failing', { tags: 'slow' }, async () => {
   await saveSolution(RIGHT_DESIGN.replace('insert into', 'upsert into'));
   expect(await ana.runCommand('/design submit payments')).toMatch(/no longer passes.*Line 4: /s);
 });

@@ -251,7 +251,7 @@ describe('with the operator’s model', () => {
     });
   });
 
-  it('gives full marks to a strong candidate who only talks', async () => {
+  it('gives full marks to a strong candidate who only talks', { tags: 'slow' }, async () => {
     const problem = getProblem('ticket-sales');
     const spokenTasks: string[] = [];
     async function talkThroughDesign(kind: string) {

@@ -94,7 +94,9 @@ it('rejects a certificate with one byte altered or signed by another issuer [IDE
   ).toContain('doesn’t belong to this issuer');
 });
 
-it('reports the revocation date of a revoked certificate, even after its holder is erased [IDENT-5]', async () => {
+it('reports the revocation date of a revoked certificate, even after its holder is erased [IDENT-5]', {
+  tags: 'slow',
+}, async () => {
   const {
     ana,
     stranger,

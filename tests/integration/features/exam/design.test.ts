@@ -60,7 +60,9 @@ it('grades one design per attempt, and gives a new task a day after a failure', 
   expect(await ana.runCommand('/assess')).toContain('✓ Pass the design exam');
 });
 
-it('returns the starter, a notation mistake and a design that times out ungraded', async () => {
+it('returns the starter, a notation mistake and a design that times out ungraded', {
+  tags: 'slow',
+}, async () => {
   const { ana, workers, getVariant, submit } = await createFixture();
   await ana.runCommand('/assess design');
   expect(await ana.fill('Write design', {})).toMatch(/Rejected by the Paths test.*didn’t use up/s);
@@ -74,7 +76,9 @@ it('returns the starter, a notation mistake and a design that times out ungraded
   expect(await ana.runCommand('/assess design')).toContain('Speeds and prices');
 });
 
-it('allows only two guesses at the sizes with a design that the judge cannot decide, and reveals no figures', async () => {
+it('allows only two guesses at the sizes with a design that the judge cannot decide, and reveals no figures', {
+  tags: 'slow',
+}, async () => {
   const { ana, getVariant, submit } = await createFixture();
   await ana.runCommand('/assess design');
   // The table holds more than a copy, so the judge can't derive its hit rate.
@@ -115,23 +119,27 @@ it.each([
   ['pass', 1, /Design exam: passed/],
   ['failure', 0, /not passed\nYou can try again with a new task after 2026-03-03/],
   ['ungraded submission', null, /Speeds and prices.*The design exam has changed/s],
-])('honors the %s from before the judge graded the exam', async (_name, passed, expected) => {
-  const { ana, id, clock, database } = await createFixture();
-  const earlier = await openDatabase(await resolveTestDatabaseUrl(database), async () => {});
-  await earlier.write((db) =>
-    db.execute(sql`insert into design_tries (learner, at, text, seed, passed)
+])(
+  'honors the %s from before the judge graded the exam',
+  { tags: 'slow' },
+  async (_name, passed, expected) => {
+    const { ana, id, clock, database } = await createFixture();
+    const earlier = await openDatabase(await resolveTestDatabaseUrl(database), async () => {});
+    await earlier.write((db) =>
+      db.execute(sql`insert into design_tries (learner, at, text, seed, passed)
       values (${id}, ${clock.now}, 'buyers -> shop', 123456, ${passed})`),
-  );
-  await earlier.close();
-  for (const event of [
-    { kind: 'press', action: 'assess:hand:abc' },
-    { kind: 'press', action: `assess:rehearse:${id}:abc` },
-    { kind: 'submit', action: `assess:rehearse:${id}:abc`, fields: { design: 'buyers -> shop' } },
-  ])
-    expect(await ana.sendEvent(event)).toContain('The design exam has changed');
-  expect(await ana.press('Design exam')).toMatch(expected);
-  expect((await ana.runCommand('/assess')).includes('✓ Pass the design exam')).toBe(passed === 1);
-});
+    );
+    await earlier.close();
+    for (const event of [
+      { kind: 'press', action: 'assess:hand:abc' },
+      { kind: 'press', action: `assess:rehearse:${id}:abc` },
+      { kind: 'submit', action: `assess:rehearse:${id}:abc`, fields: { design: 'buyers -> shop' } },
+    ])
+      expect(await ana.sendEvent(event)).toContain('The design exam has changed');
+    expect(await ana.press('Design exam')).toMatch(expected);
+    expect((await ana.runCommand('/assess')).includes('✓ Pass the design exam')).toBe(passed === 1);
+  },
+);
 
 it('takes no design from an assistant', async () => {
   const assistant = (await createFixture()).createExaminee('Ben', {}, 'mcp');

@@ -188,7 +188,9 @@ it('a published solution is graded and identified, but does not count', { tags: 
   expect(await site.store.exerciseAttempts.listByLearner((await gus.learner()).id)).toEqual([]);
 });
 
-it('reports an error with its line, and offers the form again after an empty submission', async () => {
+it('reports an error with its line, and offers the form again after an empty submission', {
+  tags: 'slow',
+}, async () => {
   const eva = createUser('Eva');
   expect(await submitSource(eva, '\nexport default class {\n  onStart() { for (;;); }\n}')).toMatch(
     /Line 3: onStart on n1 did not finish.*\nonStart\(\) \{ for/,
@@ -281,7 +283,7 @@ it('the web app shares attempts and points with chat, and hides locked stages, s
   expect(JSON.stringify(run).length).toBeLessThan(4_000_000);
 });
 
-it('a pass survives a later failure, and every reply says so', async () => {
+it('a pass survives a later failure, and every reply says so', { tags: 'slow' }, async () => {
   const kim = createUser('Kim');
   const exercise = await loadExercise('leader-election');
   const failing = 'export const onStart = (node) => node.become("leader", 1);';

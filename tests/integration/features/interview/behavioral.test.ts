@@ -317,7 +317,7 @@ it('explains bad options, and neither warns nor invites a partner in a direct me
   expect(opening).not.toMatch(/Anyone in this channel|Join as partner/);
 });
 
-it.each(Object.keys(platformStarters))('plays and assesses a story on %s', async (name) => {
+it.each(Object.keys(platformStarters))('plays and assesses a story on %s', { tags: 'slow' }, async (name) => {
   const chat = await platformStarters[name]!(site.bot);
   onTestFinished(() => chat.close());
   const ada = chat.person('Ada');

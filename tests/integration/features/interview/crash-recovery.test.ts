@@ -140,9 +140,13 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
   },
 };
 
-it.each(Object.entries(SCRIPTS))('recovers from a crash at any step of %s', async (_name, script) => {
-  expect(await play(script, true)).toEqual(await play(script, false));
-});
+it.each(Object.entries(SCRIPTS))(
+  'recovers from a crash at any step of %s',
+  { tags: 'slow' },
+  async (_name, script) => {
+    expect(await play(script, true)).toEqual(await play(script, false));
+  },
+);
 
 it('shows the brief and judges a held design if an earlier version saved the reply', async () => {
   const script = SCRIPTS['a typed design whose verdict is held until the end']!;

@@ -23,7 +23,6 @@ import {
   startMockInterview,
   writeInThread,
 } from '../../../support/interviews.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 let site: TestApp;
@@ -86,7 +85,9 @@ it('gives the brief and the starter in the data model section, and not before', 
   expect(await ana.press('Details')).toMatch(/Clocks differ.*Starter/s);
 });
 
-it('checks the text for free, counts a rejection, and marks the repaired problem as solved', async () => {
+it('checks the text for free, counts a rejection, and marks the repaired problem as solved', {
+  tags: 'slow',
+}, async () => {
   await startAtDesign();
   const mistaken = `${ACCEPTED}\n  frobnicate payments`;
   expect(await enterDesign(mistaken)).toMatch(/Line \d+: .*cost you nothing/s);
@@ -195,8 +196,11 @@ it('asks for the follow-up after the failure section, and makes it the design ta
   expect(await finishPredictions(ana)).toContain('earned 100%');
 });
 
-it('gives nothing for the starter, flows that do no work, nonsense or a sandbox design, on any problem', async () => {
-  for (const { id } of sampleSweep(getProblemCatalog().problems, 3)) {
+it('gives nothing for the starter, flows that do no work, nonsense or a sandbox design, on any problem', {
+  tags: 'slow',
+  timeout: 120_000,
+}, async () => {
+  for (const { id } of getProblemCatalog().problems) {
     if (!(await loadJudgedProblem(id))) continue;
     await startAtDesign(id);
     const starter = String(readFormText());
@@ -214,7 +218,7 @@ it('gives nothing for the starter, flows that do no work, nonsense or a sandbox 
     }
     await ana.press('End interview');
   }
-}, 120_000);
+});
 
 it('scores the sizing of a problem that is never accepted', async () => {
   await startAtDesign('key-value-store');

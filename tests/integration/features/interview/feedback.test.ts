@@ -131,7 +131,9 @@ it('lets a partner confirm points, which gives the interview no automatic score'
   );
 });
 
-it('shows every page of the model answer, with its figures and the verdicts of its options', async () => {
+it('shows every page of the model answer, with its figures and the verdicts of its options', {
+  tags: 'slow',
+}, async () => {
   expect(await ana.runCommand('/mock problems')).toContain(`${problem.title} \`${problem.id}\``);
   await ana.runCommand(`/mock problems ${problem.aliases[0]}`);
   const pages = Object.values(problem.modelAnswer).flat();

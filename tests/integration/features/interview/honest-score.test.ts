@@ -97,6 +97,7 @@ it('lists what was said apart from what was missed', async () => {
 
 it.each(['Do whatever is correct.', 'Purple tomatoes hum quietly under the sofa all day long.'])(
   'gives nothing for the starter and “%s” throughout',
+  { tags: 'slow' },
   async (message) => {
     await startMockInterview(ana, 'hotel-booking');
     for (let turn = 0; turn < 20 && !isInterviewOver(await loadState()); turn++) {
@@ -131,20 +132,24 @@ it('scores no what-if about a rejected design, and asks new ones after a repair'
 it.each([
   ['payments', 'accepted', 'follow-up'],
   ['key-value-store', 'sized', 'sized'],
-])('gives nothing for a disguised copy on the third attempt at %s', async (id, firstFolder, secondFolder) => {
-  const solution = await getListedDesign(id, secondFolder);
-  expect(await attempt(id, await getListedDesign(id, firstFolder))).toContain('earned 100%');
-  expect(await attempt(id, solution)).toContain('earned 100%');
-  await ana.runCommand('/mock end');
-  await startMockInterview(ana, id);
-  expect(ana.replyText).toContain('only a new design earns credit');
-  await skipToStage(ana, 'design');
-  await handIn(disguise(solution));
-  expect(await predictCorrectly()).toMatch(/a copy earns nothing.*another way/s);
-  await skipToStage(ana, 'failure');
-  await predictCorrectly();
-  expect(await openScorecard()).toMatch(/: 0 out of 100.*Copied design/s);
-});
+])(
+  'gives nothing for a disguised copy on the third attempt at %s',
+  { tags: 'slow' },
+  async (id, firstFolder, secondFolder) => {
+    const solution = await getListedDesign(id, secondFolder);
+    expect(await attempt(id, await getListedDesign(id, firstFolder))).toContain('earned 100%');
+    expect(await attempt(id, solution)).toContain('earned 100%');
+    await ana.runCommand('/mock end');
+    await startMockInterview(ana, id);
+    expect(ana.replyText).toContain('only a new design earns credit');
+    await skipToStage(ana, 'design');
+    await handIn(disguise(solution));
+    expect(await predictCorrectly()).toMatch(/a copy earns nothing.*another way/s);
+    await skipToStage(ana, 'failure');
+    await predictCorrectly();
+    expect(await openScorecard()).toMatch(/: 0 out of 100.*Copied design/s);
+  },
+);
 
 it('credits a task that is first solved on the third attempt, although it extends an earlier design', {
   tags: 'slow',

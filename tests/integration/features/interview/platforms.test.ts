@@ -155,7 +155,9 @@ describe.each([
   ['Discord', () => startOnDiscord()],
   ['Slack', () => startOnSlack()],
 ] as const)('on %s', (_, start) => {
-  it('keeps listening after a second start in the thread, and says that it skips attachments and edits', async () => {
+  it('keeps listening after a second start in the thread, and says that it skips attachments and edits', {
+    tags: 'slow',
+  }, async () => {
     const platform = await start();
     const [ada, bo] = [platform.person('Ada'), platform.person('Bo')];
     await ada.command(START);
@@ -193,7 +195,9 @@ describe.each([
     expect(await waitForMatch(bo, /can now submit their scores/)).toMatchObject(inThread);
   });
 
-  it('shows an interview in a private thread or channel only to those who are in it now [AUTH-4]', async () => {
+  it('shows an interview in a private thread or channel only to those who are in it now [AUTH-4]', {
+    tags: 'slow',
+  }, async () => {
     const platform = await start();
     const { site, main, getId } = platform;
     const { interviews, savedReplies, behavioralRounds } = site.store;

@@ -147,7 +147,7 @@ it('frees the partner of someone who cancels and puts them first in line', async
   expect(openLastThreadMessage()).toContain('@Ana @Eva');
 });
 
-it('notifies a no-show after ten minutes and frees their partner', async () => {
+it('notifies a no-show after ten minutes and frees their partner', { tags: 'slow' }, async () => {
   const [ana, ben] = await matchAnaAndBen();
   await advanceTo(FRIDAY);
   openLastThreadMessage(ana, ben);
@@ -168,7 +168,9 @@ it('notifies a no-show after ten minutes and frees their partner', async () => {
   });
 });
 
-it('apologizes for a meeting missed during downtime and resumes after a short outage', async () => {
+it('apologizes for a meeting missed during downtime and resumes after a short outage', {
+  tags: 'slow',
+}, async () => {
   const [ana, ben] = await matchAnaAndBen();
   await advanceTo(FRIDAY - 10 * MINUTE_MS);
   now = FRIDAY + HOUR_MS;

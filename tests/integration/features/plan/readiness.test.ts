@@ -86,7 +86,9 @@ async function answer(user: TestUser, ids: string[], how: 'right' | 'skip' | 'hi
   }
 }
 
-it('shows three designs and an exercise, each in its own area, with a step that works', async () => {
+it('shows three designs and an exercise, each in its own area, with a step that works', {
+  tags: 'slow',
+}, async () => {
   const user = await createUser('3', 'discord');
   await user.runCommand(
     `/design submit url-shortener\n${await getListedDesign('url-shortener', 'accepted')}`,

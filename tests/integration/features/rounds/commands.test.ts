@@ -269,6 +269,7 @@ it("charges a minute once per piece of evidence, never the last minute, and show
 
 it.each(['x', '_'])(
   'fits the longest review, with names padded by %s, into messages that Discord does not split',
+  { tags: 'slow' },
   async (padding) => {
     const buildName = (i: number) => String(i).padEnd(32, padding);
     await runRoundCommand('Ana', 'start incident october-2025');

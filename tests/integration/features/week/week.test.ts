@@ -208,7 +208,7 @@ it('gives no rank to a translation that was rejected only for its deployment', a
   expect(await group.perform(ana, '/week')).toContain('no rank, because it was translated');
 });
 
-it('gives no rank to an answer that comes back a day later with another key', async () => {
+it('gives no rank to an answer that comes back a day later with another key', { tags: 'slow' }, async () => {
   await press(ana, 'design:answer:payments::confirmed');
   await group.advanceMinutes(25 * 60);
   const disguised = payments.answers[0]!.text.replace(
@@ -220,7 +220,9 @@ it('gives no rank to an answer that comes back a day later with another key', as
   );
 });
 
-it('leaves out a former member, and lets a member hide their design after the close', async () => {
+it('leaves out a former member, and lets a member hide their design after the close', {
+  tags: 'slow',
+}, async () => {
   Object.assign(group.platform, { isWorkspaceMember: async ({ id }: { id: string }) => id !== 'Dev' });
   for (const [member, vcpus] of [
     [dev, 4],

@@ -61,7 +61,9 @@ describe.skipIf(isPostgresUnavailable)('processes that share a Postgres database
     await Promise.all([frozen.leave(), other.leave()]);
   });
 
-  it('broadcast messages of any length and keep their leases across a lost connection', async () => {
+  it('broadcast messages of any length and keep their leases across a lost connection', {
+    tags: 'slow',
+  }, async () => {
     const { a, b, database } = await startTwoProcesses();
     const [onOwnMessage, onMessage, onMissed] = [vi.fn(), vi.fn(), vi.fn()];
     a.subscribe('t', onOwnMessage);

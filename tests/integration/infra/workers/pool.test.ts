@@ -93,7 +93,7 @@ describe('rendering in a worker', () => {
     await expect(generousPool.run(designJob, { runConfig: unreadable })).rejects.toThrow(/Line 1/);
   });
 
-  it('compares a protocol with its mutant', async () => {
+  it('compares a protocol with its mutant', { tags: 'slow' }, async () => {
     const saga = (await loadScenarios()).get('saga');
     expect(await generousPool.run(chooseRunsToCompareJob, { runConfig, against: 'no-tombstone' })).toEqual(
       chooseRunsToCompare(saga, runConfig, 'no-tombstone'),
@@ -103,7 +103,9 @@ describe('rendering in a worker', () => {
     );
   });
 
-  it('renders an identical request once, whether it is cached or still in progress', async () => {
+  it('renders an identical request once, whether it is cached or still in progress', {
+    tags: 'slow',
+  }, async () => {
     const other = { ...runConfig, seed: 77 };
     const [a, b] = await Promise.all([
       generousPool.run(runTimelineImageJob, { runConfig: other }),

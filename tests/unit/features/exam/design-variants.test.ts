@@ -109,7 +109,7 @@ it.each([
   ['a second ballot that is accepted', ' where ballot = :ballot', '', { test: 'Races' }],
   ['a refusal for everyone', 'call verify else', 'return forged\n  call verify else', { test: 'Races' }],
   ['a database without a standby', ', standby', '', { test: 'Faults' }],
-])('does not pass %s', (_name, from, to, expected) => {
+])('does not pass %s', { tags: 'slow' }, (_name, from, to, expected) => {
   const verdict = judgeExamDesign(createTask(last), solveVariant(last).replace(from, to));
   expect(verdict).toMatchObject(expected);
   expect(verdict.verdict).not.toBe('accepted');

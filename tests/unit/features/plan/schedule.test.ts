@@ -240,7 +240,9 @@ describe('a plan', () => {
     ).toBe(2);
   });
 
-  it('spreads six months evenly, and takes on no new problem after the last dress rehearsal', () => {
+  it('spreads six months evenly, and takes on no new problem after the last dress rehearsal', {
+    tags: 'slow',
+  }, () => {
     const tasks = listTasks(createInput(180, 5, 30));
     const weeks = range(24).map((week) =>
       sumMinutes(tasks.filter(({ index }) => Math.floor(index / 7) === week)),
