@@ -44,6 +44,9 @@ for entry in $running; do kill -s "\${entry%:*}" -- "-\${entry#*:}"; done
 sleep 1
 rm -rf -- "$1"`;
 
+/** Runs a program after a line of input, so that it never starts if this process dies before telling the watchdog. */
+const GATE_SCRIPT = 'read -r line && exec "$@" < /dev/null';
+
 export class Workspace {
   /** A temporary folder that only its owner can enter. Processes start in it. */
   readonly folder: string;
@@ -130,12 +133,11 @@ export class Workspace {
     // An interrupted experiment may still be running, and nothing would stop a process that it started now.
     if (this.#isClosed) throw new LabError('The experiment has ended.');
     // Its own process group keeps Ctrl-C from reaching the process, and lets one signal reach its children too.
-    const subprocess = spawn(path, args, {
+    const subprocess = spawn('/bin/sh', ['-c', GATE_SCRIPT, 'quorum-lab', path, ...args], {
       ...this.#owner,
       cwd: this.folder,
       env: { ...this.#env, ...env },
       detached: true,
-      stdio: ['ignore', 'pipe', 'pipe'],
     });
     let output = '';
     let wasKilled = false;
@@ -175,6 +177,8 @@ export class Workspace {
     };
     this.#children.add(child);
     this.#updateWatchdog();
+    // A process that failed to start is reported when it closes.
+    subprocess.stdin.on('error', () => {}).end('\n');
     return child;
   }
 
