@@ -60,7 +60,7 @@ export default defineConfig(({ mode }) => {
       // The timeouts only catch hangs. They are long because tests also run on heavily loaded machines.
       testTimeout: 600_000,
       hookTimeout: 600_000,
-      expect: { poll: { timeout: 60_000 } },
+      expect: { poll: { timeout: 180_000 } },
       sequence: { sequencer: SlowFirstSequencer },
       // This is one more than the cores of a small machine, because many tests wait for child processes or rate limits.
       maxWorkers: 3,

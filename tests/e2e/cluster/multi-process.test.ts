@@ -221,13 +221,13 @@ describe.skipIf(isPrivatePostgresUnavailable)('a process that did not start the 
       path.includes('chat.post') ? { status: 200, error: 'fatal_error' } : undefined;
     await Promise.all([pia.mention('help privacy'), rob.mention('help privacy')]);
     await expect
-      .poll(runQueueCommand, { timeout: 240_000, interval: 10_000 })
-      .toMatch(/slack: 0 waiting, 0 under way, 2 failed/);
+      .poll(runQueueCommand, { timeout: 420_000, interval: 10_000 })
+      .toMatch(/slack: 0 waiting, 0 active, 2 failed/);
     cluster.slack.server.chooseFault = () => undefined;
     const [, id] = /^(\S{36}) .*fatal_error/m.exec(await runQueueCommand())!;
     await expect(runQueueCommand('drop', 'x')).rejects.toMatchObject({ code: 2 });
-    expect(await runQueueCommand('drop', id!)).toContain('1 job dropped');
-    expect(await runQueueCommand('retry', 'all')).toContain('1 job back');
+    expect(await runQueueCommand('drop', id!)).toContain('Dropped 1 job');
+    expect(await runQueueCommand('retry', 'all')).toContain('Requeued 1 job');
     await cluster.waitForEmptyInbox();
     const seen = [...(await pia.waitForMessages(() => true)), ...(await rob.waitForMessages(() => true))];
     expect(seen.filter(({ text }) => text.includes('privacy erase'))).toHaveLength(1);

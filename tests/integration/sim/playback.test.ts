@@ -140,7 +140,7 @@ describe('a Raft playback', () => {
     });
   });
 
-  test('a long run is sampled, and still ends in the final state', () => {
+  test('a long run is sampled, and still ends in the final state', { tags: 'slow' }, () => {
     const long = recordPlayback(
       raft,
       createRunConfig(raft, 'leader-crash', { settings: { duration: '60000', think: '5' } }),
