@@ -19,6 +19,10 @@ export interface Recording {
 export const readRecording = (file: string): Recording => JSON.parse(readFileSync(file, 'utf8'));
 export const formatRecording = (recording: Recording): string => `${JSON.stringify(recording)}\n`;
 
+/** JSON would turn an infinite number, such as the length of a permanent fault, into null. */
+const hasInfinity = (value: unknown): boolean =>
+  value instanceof Object ? Object.values(value).some(hasInfinity) : value === Number.POSITIVE_INFINITY;
+
 const outputs = new Map<string, unknown>();
 
 /** Returns a copy of a job's output, which must depend only on its input. With `RECORD_OUTPUTS=1`, it saves new ones. */
@@ -33,7 +37,8 @@ export async function replayOrCompute<Output>(
     const usageBefore = process.cpuUsage();
     const output = await compute();
     outputs.set(file, output);
-    if (process.env.RECORD_OUTPUTS && process.cpuUsage(usageBefore).user >= MIN_RECORDED_CPU_US)
+    const isCostly = process.cpuUsage(usageBefore).user >= MIN_RECORDED_CPU_US;
+    if (process.env.RECORD_OUTPUTS && isCostly && !hasInfinity([input, output]))
       writeFileSync(file, formatRecording({ job, input, output }));
   }
   return structuredClone(outputs.get(file) as Output);
