@@ -21,6 +21,7 @@ export {
   preparePersonalSchedule,
   stopPersonalSchedule,
 } from './personal.ts';
+export { postTodaysQuestionNow } from './post-now.ts';
 export { describeReminder } from './reminder.ts';
 export { createDailyScheduler, type DailyScheduler } from './scheduler.ts';
 export type { DailyServices, ReminderPlanSource } from './services.ts';

@@ -3,8 +3,7 @@ import { PermissionError, UserError } from '../../../bot/command.ts';
 import { getLocalDate } from '../../../bot/learner-days.ts';
 import { privateReply, type Reply, text } from '../../../chat/index.ts';
 import { renderQuizItem } from '../../practice/index.ts';
-import { withManualPostLease } from '../leadership.ts';
-import { deliverDailyPost, prepareDailyPost } from '../post.ts';
+import { postTodaysQuestionNow } from '../post-now.ts';
 import type { DailyContext } from '../services.ts';
 import { buildOwnAnswerBlocks, playPostedPuzzle } from './answers.ts';
 import { resolveNamedOrCurrentChannel } from './resolve-schedule.ts';
@@ -40,16 +39,10 @@ export async function showOrPostTodaysQuestion(context: DailyContext): Promise<R
     throw new PermissionError(
       `Today’s ${getPostNoun(schedule)} hasn’t been posted yet (${describeNextPostTime(schedule)}). Use \`/quiz\` to practice now.`,
     );
-  const { post, nextDueAt } = await prepareDailyPost(schedule, context, true);
-  const outcome = await withManualPostLease(schedule.id, context.cluster, async () => {
-    const [claimed] = post ? await store.dailyPosts.claim([{ post, nextDueAt }]) : [];
-    if (claimed === undefined) throw new UserError('Today’s question is on its way.');
-    return deliverDailyPost(claimed, context);
-  });
-  if (outcome === 'posted')
+  if ((await postTodaysQuestionNow(schedule, context)) === 'posted')
     return privateReply(
       text(
-        `Today’s ${post?.puzzle ? 'puzzle' : 'question'} has been posted. The next one will follow the regular schedule.`,
+        `Today’s ${getPostNoun(schedule)} has been posted. The next one will follow the regular schedule.`,
       ),
     );
   const reason = (await store.schedules.get(schedule.id))?.lastError;

@@ -1,0 +1,32 @@
+import { getLocalDate } from '../../bot/learner-days.ts';
+import { withManualPostLease } from './leadership.ts';
+import { type DailyPostingServices, deliverDailyPost, prepareDailyPost } from './post.ts';
+import type { DailyServices } from './services.ts';
+import type { DailySchedule } from './store/schedules.ts';
+
+/**
+ * Posts a running schedule's question or puzzle for today at once, even on a day off. It takes the place of today's
+ * regular post, and calling it again on the same local date sends nothing. Don't call it inside a transaction.
+ *
+ * @returns `posted` if today's post is in the channel, whoever sent it. `pending` means that it is on its way or that
+ *   the scheduler will retry it, and `dropped` that there will be none today. Read the schedule again for its new
+ *   `nextDueAt`, and for the `lastError` that explains a failure.
+ */
+export async function postTodaysQuestionNow(
+  schedule: DailySchedule,
+  services: DailyPostingServices & Pick<DailyServices, 'cluster'>,
+): Promise<'posted' | 'pending' | 'dropped'> {
+  const { store, now, cluster } = services;
+  const { post, nextDueAt } = await prepareDailyPost(schedule, services, true);
+  if (post)
+    await withManualPostLease(schedule.id, cluster, async () => {
+      const [claimed] = await store.dailyPosts.claim([{ post, nextDueAt }]);
+      if (claimed) await deliverDailyPost(claimed, services);
+    });
+  const stored = await store.dailyPosts.findByDay(
+    schedule.id,
+    post?.day ?? getLocalDate(schedule.timezone, now()),
+  );
+  if (stored?.messageId !== undefined) return 'posted';
+  return stored?.dropReason === undefined ? 'pending' : 'dropped';
+}

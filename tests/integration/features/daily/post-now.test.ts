@@ -1,0 +1,50 @@
+import { createScenarioRegistry } from '@quorum/sim';
+import { HOUR_MS } from '@quorum/util';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
+import { parseQuestion } from '../../../../src/content/questions/parse.ts';
+import { postTodaysQuestionNow } from '../../../../src/features/daily/index.ts';
+import {
+  createDailySchedule,
+  createRecordingLog,
+  createTestScheduler,
+  FakePlatform,
+} from '../../../support/daily.ts';
+import { openStore } from '../../../support/engine.ts';
+import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
+
+it.each([
+  ['a scheduled day', [], 'posted'],
+  ['a day off', ['11-16'], 'posted'],
+  ['a day when the message’s id is lost', [], 'pending'],
+])('posts the first question once on %s', async (_name, holidays, outcome) => {
+  let time = Date.parse('2026-11-16T08:00Z');
+  const now = () => time;
+  const store = await openStore('file::memory:');
+  onTestFinished(() => store.close());
+  const platform = new FakePlatform(now);
+  const { clock, ...tools } = createTestScheduler({
+    store,
+    platform,
+    bank: createQuestionBank([parseQuestion(SAMPLE_QUESTION_SOURCES.choice, 'q.md')]),
+    scenarios: createScenarioRegistry([]),
+    log: createRecordingLog(),
+    now,
+  });
+  const settings = createDailySchedule('general', 9 * 60, 'UTC', time, { holidays });
+  const schedule = await store.schedules.save(settings, time + HOUR_MS);
+  const planAdvisor = { listOpenTasks: async () => undefined };
+  const post = () =>
+    postTodaysQuestionNow(schedule, { ...tools, store, now, planAdvisor, outbox: () => platform });
+  if (outcome === 'pending')
+    vi.spyOn(store.dailyPosts, 'markPosted').mockRejectedValueOnce(new Error('lost'));
+
+  await Promise.all([post(), post()]);
+  expect(await post()).toBe(outcome);
+  time += HOUR_MS;
+  await clock.wake();
+  expect(await post()).toBe('posted');
+  time += 24 * HOUR_MS;
+  await clock.tick();
+  expect(platform.posts.map(({ at }) => new Date(at).toISOString().slice(8, 13))).toEqual(['16T08', '17T09']);
+});
