@@ -28,6 +28,10 @@ export interface DiscordEventHandlers {
   resume(pending: UnansweredChatEvent): Promise<void>;
 }
 
+/** Without the Message Content intent, Discord shows the text of a message only if it mentions the bot's own account. */
+const ROLE_MENTION_NOTICE =
+  'You mentioned my role, so Discord hid your text from me. Reply to this message with it, and I’ll answer.';
+
 /** Creates the handlers that acknowledge each event, pass it to the bot and display the reply. */
 export function createDiscordEventHandlers(
   dependencies: Omit<DiscordServices, 'enqueue'>,
@@ -69,6 +73,13 @@ export function createDiscordEventHandlers(
   ): Promise<void> {
     const event = await decodeDiscordMessage(raw, guildContext);
     if (!event || bot.getAckMode(event).type === 'nothing') return;
+    if (!event.overheard && raw.content === '' && raw.mention_roles.length > 0)
+      return void (await dependencies.outbox.send(
+        raw.channel_id,
+        reply(text(ROLE_MENTION_NOTICE)),
+        raw.id,
+        raw.id,
+      ));
     // Mentions wait for this check too, or they would overtake earlier messages.
     const isListening = event.channelRef.thread !== undefined && (await bot.isListening(event.channelRef));
     if (event.overheard) {

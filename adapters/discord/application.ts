@@ -18,6 +18,7 @@ const MESSAGE_CONTENT_FLAGS =
 export interface DiscordApplication {
   readonly id: string;
   readonly botUserId: string;
+  readonly botName: string;
   /**
    * Reading ordinary messages requires the privileged Message Content intent. Requesting it without approval
    * closes the connection with code 4014, and it can be revoked while the bot runs. See
@@ -41,6 +42,7 @@ export async function fetchDiscordApplication(rest: REST): Promise<DiscordApplic
     return {
       id,
       botUserId: user.id,
+      botName: user.username,
       messageContentIntent: { canReadMessages: (flags & MESSAGE_CONTENT_FLAGS) !== 0 },
       gatewayInformation,
       fetchGatewayInfo,

@@ -125,6 +125,11 @@ export function decodeAutocomplete(
       subcommand,
       option: focused.name,
       partialValue: String(focused.value ?? ''),
+      enteredOptions: Object.fromEntries(
+        givenOptions.flatMap((option) =>
+          option !== focused && 'value' in option ? [[option.name, String(option.value)]] : [],
+        ),
+      ),
       user: decodeUser(raw),
       channelRef: decodeChannel(raw),
     },
@@ -203,6 +208,8 @@ export interface GuildInfoProvider {
   readonly botUserId: string;
   /** Resolves to a thread's parent channel, or to undefined if the channel is not a thread. */
   getParentChannel(channel: string, type?: ChannelType): Promise<string | undefined>;
+  /** Lists the roles whose mention counts as a mention of the bot. */
+  listAliasRoles(guild: string): Promise<readonly string[]>;
   getPermissions(guild: string, userId: string, roles: readonly string[]): Promise<bigint>;
 }
 
@@ -218,8 +225,15 @@ export async function decodeDiscordMessage(
   if (raw.author.bot || raw.webhook_id) return undefined;
   if (raw.type !== MessageType.Default && raw.type !== MessageType.Reply) return undefined;
   const guild = raw.guild_id;
-  const overheard = guild !== undefined && !raw.mentions.some((u) => u.id === guildContext.botUserId);
-  const content = removeMention(raw.content, new RegExp(`<@!?${guildContext.botUserId}>`));
+  const roles = guild && raw.mention_roles.length > 0 ? await guildContext.listAliasRoles(guild) : [];
+  const isMentioned =
+    raw.mentions.some(({ id }) => id === guildContext.botUserId) ||
+    roles.some((id) => raw.mention_roles.includes(id));
+  const overheard = guild !== undefined && !isMentioned;
+  const content = removeMention(
+    raw.content,
+    new RegExp(`<@[!&]?(?:${[guildContext.botUserId, ...roles].join('|')})>`),
+  );
   const parent = guild ? await guildContext.getParentChannel(raw.channel_id, raw.channel_type) : undefined;
   if (overheard && !parent) return undefined;
   return {
@@ -252,7 +266,7 @@ export async function decodeDiscordEdit(
   raw: GatewayMessageCreateDispatchData,
   guildContext: GuildInfoProvider,
 ): Promise<ChatMessageEvent | undefined> {
-  const event = await decodeDiscordMessage({ ...raw, mentions: [] }, guildContext);
+  const event = await decodeDiscordMessage({ ...raw, mentions: [], mention_roles: [] }, guildContext);
   return (
     event && {
       ...event,

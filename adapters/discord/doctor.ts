@@ -25,14 +25,11 @@ import { createDiscordFollowUpTracker } from './follow-up-tracker.ts';
 import { createGuildCache } from './guilds.ts';
 import type { DiscordAdapterOptions } from './index.ts';
 import { DISCORD_ERROR_CODES } from './limits.ts';
-import { findReasonCannotPost, getRequiredPostingPermissions } from './permissions.ts';
+import { findReasonCannotPost, getInviteUrl, REQUIRED_PERMISSIONS } from './permissions.ts';
 import { createDiscordRestClients } from './rest-clients.ts';
 
 type DiscordDoctorOptions = Pick<DiscordAdapterOptions, 'token' | 'apiUrl' | 'guildId' | 'shards' | 'log'>;
 
-const REQUIRED_PERMISSIONS = [
-  ...new Map([...getRequiredPostingPermissions({}), ...getRequiredPostingPermissions({ thread: 'any' })]),
-];
 const MAX_LISTED_SERVERS = 10;
 
 /** @param places The channels where a daily question is scheduled. */
@@ -82,9 +79,6 @@ async function* checkSessionLimit(
         `${summary} Check for a restart loop. The limit resets in ${Math.ceil(limit.reset_after / 60_000)} minutes.`,
       );
 }
-
-const getInviteUrl = (application: string) =>
-  `https://discord.com/oauth2/authorize?client_id=${application}&scope=bot+applications.commands&permissions=${REQUIRED_PERMISSIONS.reduce((all, [bit]) => all | bit, 0n)}`;
 
 async function* checkCommands(rest: REST, application: string, guild: string | undefined): HealthCheck {
   try {

@@ -254,7 +254,10 @@ export function encodeAutocompleteChoices(
     )
     .slice(0, DISCORD_LIMITS.choices)
     .map((option) => ({
-      name: truncateAtSentence(option.label, DISCORD_LIMITS.choiceText),
+      name: truncateAtSentence(
+        [option.label, option.description].filter(Boolean).join(' · '),
+        DISCORD_LIMITS.choiceText,
+      ),
       value: numeric ? Number(option.value) : option.value,
     }));
 }

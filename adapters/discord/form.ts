@@ -1,7 +1,9 @@
 import {
   type APILabelComponent,
   type APIModalInteractionResponseCallbackData,
+  ChannelType,
   ComponentType,
+  SelectMenuDefaultValueType,
   TextInputStyle,
 } from 'discord.js';
 import type { FileConstraints } from '../../src/chat/attachments.ts';
@@ -83,6 +85,27 @@ function encodeInput(field: FormField, required: boolean): APILabelComponent['co
         required,
         min_values: required ? 1 : 0,
         max_values: Math.min(field.maxSelected, DISCORD_LIMITS.options),
+      };
+    case 'channel':
+      return {
+        type: ComponentType.ChannelSelect,
+        custom_id: field.name,
+        required,
+        min_values: required ? 1 : 0,
+        channel_types: [ChannelType.GuildText, ChannelType.GuildAnnouncement],
+        default_values: field.value
+          ? [{ id: field.value, type: SelectMenuDefaultValueType.Channel }]
+          : undefined,
+      };
+    case 'role':
+      return {
+        type: ComponentType.RoleSelect,
+        custom_id: field.name,
+        required,
+        min_values: required ? 1 : 0,
+        default_values: field.value
+          ? [{ id: field.value, type: SelectMenuDefaultValueType.Role }]
+          : undefined,
       };
     case 'file':
       return {

@@ -5,6 +5,7 @@
 import {
   type APIChannel,
   type APIGuild,
+  type APIGuildMember,
   type APIThreadChannel,
   type ChannelType,
   Constants,
@@ -23,6 +24,8 @@ interface CachedGuild {
   /** The bot's own roles. `botPermissions` combines their permissions with those of @everyone. */
   readonly roleIds: readonly string[];
   readonly botPermissions: bigint;
+  /** The roles that stand for the bot, which Discord offers beside it when someone types its name. */
+  readonly aliasRoleIds: readonly string[];
 }
 
 export interface GuildCache extends GuildInfoProvider {
@@ -49,7 +52,7 @@ export function createGuildCache(
   const guilds = new LRUCache<string, Promise<CachedGuild>>(CACHE_OPTIONS);
   const parents = new LRUCache<string, Promise<string | undefined>>(CACHE_OPTIONS);
   const fetchGuild = async (id: string) =>
-    summarizeGuild(await api.getGuild(id), (await api.getMember(id, botUserId)).roles);
+    summarizeGuild(await api.getGuild(id), await api.getMember(id, botUserId));
   const get = (id: string) => (receivesEventsFor(id) ? getOrLoad(guilds, id, fetchGuild) : fetchGuild(id));
   const getParentId = async (channel: APIChannel) =>
     (isThreadChannel(channel) && channel.parent_id) || undefined;
@@ -68,13 +71,18 @@ export function createGuildCache(
             : combinePermissions(managerRoles, [id, ...roles]),
         () => 0n,
       ),
+    listAliasRoles: (id) =>
+      get(id).then(
+        ({ aliasRoleIds }) => aliasRoleIds,
+        () => [],
+      ),
     prune() {
       for (const id of [...guilds.keys()]) if (!receivesEventsFor(id)) guilds.delete(id);
     },
     onEvent({ t, d }) {
       if (t === Event.GuildCreate && !d.unavailable) {
         const botMember = d.members.find(({ user }) => user.id === botUserId);
-        guilds.set(d.id, botMember && Promise.resolve(summarizeGuild(d, botMember.roles)));
+        guilds.set(d.id, botMember && Promise.resolve(summarizeGuild(d, botMember)));
         for (const thread of d.threads) parents.set(thread.id, getParentId(thread));
       } else if (t === Event.ThreadCreate) parents.set(d.id, getParentId(d));
       else if (t === Event.GuildUpdate || t === Event.GuildDelete) guilds.delete(d.id);
@@ -102,12 +110,21 @@ function getOrLoad<T>(cache: LRUCache<string, Promise<T>>, id: string, load: (id
 const combinePermissions = (roles: CachedGuild['managerRoles'], roleIds: readonly string[]) =>
   roles.reduce((all, [id, bits]) => (roleIds.includes(id) ? all | bits : all), 0n);
 
-function summarizeGuild({ id, owner_id, roles: all }: APIGuild, roleIds: readonly string[]): CachedGuild {
+export function summarizeGuild(
+  { id, owner_id, roles: all }: APIGuild,
+  { user, roles: roleIds }: APIGuildMember,
+): CachedGuild {
   const bits = all.map((role) => [role.id, BigInt(role.permissions)] as const);
   return {
     ownerId: owner_id,
     managerRoles: bits.filter(([, allows]) => getManagerFlagsFromPermissions(allows).isManager),
     roleIds,
+    aliasRoleIds: all
+      .filter((role) => roleIds.includes(role.id))
+      .filter(
+        ({ name, tags }) => tags?.bot_id === user.id || name.toLowerCase() === user.username.toLowerCase(),
+      )
+      .map((role) => role.id),
     botPermissions: combinePermissions(bits, [id, ...roleIds]),
   };
 }

@@ -26,6 +26,7 @@ import {
   isDiscordOutage,
   isDiscordTokenRejected,
 } from './application.ts';
+import { createCommandRewriter } from './command-syntax.ts';
 import { createDiscordAttachmentOpener } from './files.ts';
 import { createDiscordFollowUpTracker } from './follow-up-tracker.ts';
 import type { DiscordShardRange } from './gateway/assignment.ts';
@@ -35,6 +36,7 @@ import { DISCORD_ERROR_CODES, DISCORD_LIMITS } from './limits.ts';
 import { createBotInGuildCheck, createGuildJoinLeaveHandler } from './membership.ts';
 import { fetchMissedMessages } from './missed-messages.ts';
 import { createDiscordOutbox } from './outbox.ts';
+import { getInviteUrl } from './permissions.ts';
 import { registerDiscordCommands } from './register.ts';
 import {
   createDiscordRestClients,
@@ -91,7 +93,7 @@ export async function startDiscordAdapter(options: DiscordAdapterOptions): Promi
     clients.close();
     throw error;
   });
-  const { outbox, guilds, onEvent, resume, finish } = createEventPipeline(
+  const { outbox, guilds, commandIds, onEvent, resume, finish } = createEventPipeline(
     { ...options, cluster },
     clients,
     application,
@@ -102,7 +104,8 @@ export async function startDiscordAdapter(options: DiscordAdapterOptions): Promi
     ...{ ...application, cluster, log, token, onEvent },
     range: options.shards,
     intervalMs: options.identifyIntervalMs ?? DISCORD_LIMITS.identifyMs,
-    onJoined: () => registerCommandsWithRetry(clients.rest, application.id, options, closing.signal),
+    onJoined: () =>
+      registerCommandsWithRetry(clients.rest, application.id, commandIds, options, closing.signal),
     onShardReleased: guilds.prune,
   });
   const close = async () => {
@@ -121,6 +124,12 @@ export async function startDiscordAdapter(options: DiscordAdapterOptions): Promi
   });
   retryDelaysMs = options.retryDelaysMs ?? DISCORD_RETRY_DELAYS_MS;
   log.info({ guildId: options.guildId }, 'Discord is connected');
+  log.info({}, `To add Quorum to a Discord server, open ${getInviteUrl(application.id)}`);
+  if (!application.messageContentIntent.canReadMessages)
+    log.info(
+      {},
+      `To let Quorum read interview threads, turn on Message Content Intent at https://discord.com/developers/applications/${application.id}/bot and restart`,
+    );
   return {
     ...outbox,
     resume,
@@ -156,10 +165,12 @@ async function retryWithJitter<T>(
 function createEventPipeline(
   options: DiscordAdapterOptions & { cluster: ClusterCoordination },
   clients: DiscordRestClients,
-  { id, botUserId, messageContentIntent }: DiscordApplication,
+  { id, botUserId, botName, messageContentIntent }: DiscordApplication,
   receivesEventsFor: (guild: string) => boolean,
 ) {
-  const { bot, log, inbox = createNonDurableInbox(log), now = Date.now } = options;
+  const { log, inbox = createNonDurableInbox(log), now = Date.now } = options;
+  const commandIds = new Map<string, string>();
+  const { bot, wrapOutbox } = createCommandRewriter(options.bot, botName, commandIds);
   const followUpTracker = createDiscordFollowUpTracker(options.cluster);
   const api = createDiscordApi(clients, id, followUpTracker);
   const guilds = createGuildCache(api, botUserId, receivesEventsFor);
@@ -170,7 +181,8 @@ function createEventPipeline(
     { bot, api, outbox, log, now, openAttachments: files, inbox: inFlight.inbox },
     messageContentIntent,
   );
-  const onMembershipEvent = createGuildJoinLeaveHandler(bot.workspaces);
+  const featureOutbox = wrapOutbox(outbox);
+  const onMembershipEvent = createGuildJoinLeaveHandler(bot.workspaces, featureOutbox, botUserId, now);
 
   /**
    * Sessions wait here until recovery has run, so that events pending at the last shutdown are answered
@@ -207,7 +219,14 @@ function createEventPipeline(
     earlySessions = undefined;
     for (const session of sessions) await catchUp(session);
   };
-  return { outbox, guilds, onEvent, resume, finish: () => inFlight.end().then(followUpTracker.close) };
+  return {
+    outbox: featureOutbox,
+    guilds,
+    commandIds,
+    onEvent,
+    resume,
+    finish: () => inFlight.end().then(followUpTracker.close),
+  };
 }
 
 /** Tracks the replies that shutdown must wait for. */
@@ -239,11 +258,15 @@ function trackInFlightReplies(inbox: Inbox) {
 async function registerCommandsWithRetry(
   rest: REST,
   application: string,
+  commandIds: Map<string, string>,
   options: DiscordAdapterOptions,
   signal: AbortSignal,
 ): Promise<void> {
   const { bot, guildId, log } = options;
-  const attempt = () => registerDiscordCommands(rest, application, guildId, bot.commands, log);
+  const attempt = async () => {
+    for (const { name, id } of await registerDiscordCommands(rest, application, guildId, bot.commands, log))
+      commandIds.set(name, id);
+  };
   const logFailure = (error: unknown) => {
     if (!signal.aborted) log.error(toRedactedErrorLogFields(error), 'failed to register Discord commands');
   };
@@ -256,7 +279,7 @@ async function registerCommandsWithRetry(
       (hasDiscordErrorCode(error, DISCORD_ERROR_CODES.missingAccess) || error.status === 404)
     )
       throw new Error(
-        `DISCORD_GUILD_ID ${guildId}: the bot is not in that server, or was invited without the applications.commands scope.`,
+        `DISCORD_GUILD_ID ${guildId}: the bot is not in that server, or was invited without the applications.commands scope. Invite it: ${getInviteUrl(application)}`,
       );
     // Previously registered commands still work, so this failure should not prevent startup.
     logFailure(error);

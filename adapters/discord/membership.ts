@@ -2,13 +2,21 @@
  * Notifies the bot when a server adds or removes it. See
  * https://docs.discord.com/developers/events/gateway-events#guild-delete.
  */
+import { HOUR_MS } from '@quorum/util';
 import {
+  type APITextChannel,
+  ChannelType,
   GatewayDispatchEvents as Event,
   type GatewayDispatchPayload,
+  type GatewayGuildCreateDispatchData,
   type GatewayReadyDispatchData,
+  PermissionFlagsBits,
 } from 'discord.js';
-import type { WorkspaceLifecycle, WorkspaceRef } from '../../src/chat/adapter.ts';
+import { sortBy } from 'es-toolkit/array';
+import type { Outbox, WorkspaceLifecycle, WorkspaceRef } from '../../src/chat/adapter.ts';
 import { getShardForGuild } from './gateway/assignment.ts';
+import { summarizeGuild } from './guilds.ts';
+import { applyPermissionOverwrites } from './permissions.ts';
 
 /**
  * Builds a membership check from a READY event, which also lists unavailable servers. The check returns
@@ -22,9 +30,45 @@ export function createBotInGuildCheck({ guilds, shard: [id, total] = [0, 1] }: G
       : isDirect || joined.has(workspaceId);
 }
 
-export function createGuildJoinLeaveHandler(workspaces: WorkspaceLifecycle | undefined) {
+/** Returns the server's channel for welcomes if the bot may write there, and otherwise the first one where it may. */
+function findGreetingChannel(guild: GatewayGuildCreateDispatchData, botUserId: string): string | undefined {
+  const member = guild.members.find(({ user }) => user.id === botUserId);
+  if (!member) return undefined;
+  const { botPermissions } = summarizeGuild(guild, member);
+  const { Administrator, ViewChannel, SendMessages } = PermissionFlagsBits;
+  const canWrite = ({ permission_overwrites: overwrites = [] }: APITextChannel) => {
+    const granted = applyPermissionOverwrites(botPermissions, overwrites, [
+      [guild.id],
+      member.roles,
+      [botUserId],
+    ]);
+    return botPermissions & Administrator || (granted & ViewChannel && granted & SendMessages);
+  };
+  const channels = guild.channels.filter(
+    ({ id, type }) => type === ChannelType.GuildText && id !== guild.rules_channel_id,
+  ) as APITextChannel[];
+  return sortBy(channels, [({ id }) => id !== guild.system_channel_id, 'position']).find(canWrite)?.id;
+}
+
+export function createGuildJoinLeaveHandler(
+  workspaces: WorkspaceLifecycle | undefined,
+  outbox: Outbox,
+  botUserId: string,
+  now: () => number,
+) {
   /** READY already listed these servers, so their GUILD_CREATE does not mean that the bot was added. */
   const expectedGuilds = new Set<string>();
+
+  async function handleGuildCreate(guild: GatewayGuildCreateDispatchData): Promise<void> {
+    const workspace = { platform: 'discord', workspaceId: guild.id } as const;
+    const [isNew] = expectedGuilds.delete(guild.id)
+      ? // An operator may add the bot to a server first, and start it afterward.
+        [now() - Date.parse(guild.joined_at) < HOUR_MS]
+      : await Promise.all([workspaces?.isNew(workspace), workspaces?.onAdded(workspace)]);
+    const channel = isNew && !guild.unavailable && findGreetingChannel(guild, botUserId);
+    if (channel) await workspaces?.greet({ ...workspace, channel }, outbox);
+  }
+
   return ({ t, d }: GatewayDispatchPayload): Promise<void> | undefined => {
     if (t === Event.Ready) {
       for (const { id } of d.guilds) expectedGuilds.add(id);
@@ -34,8 +78,7 @@ export function createGuildJoinLeaveHandler(workspaces: WorkspaceLifecycle | und
         d.guilds.map(({ id }) => id),
       );
     }
-    if (t === Event.GuildCreate && !expectedGuilds.delete(d.id))
-      return workspaces?.onAdded({ platform: 'discord', workspaceId: d.id });
+    if (t === Event.GuildCreate) return handleGuildCreate(d);
     if (t !== Event.GuildDelete || d.unavailable) return undefined;
     expectedGuilds.delete(d.id);
     return workspaces?.onRemoved({ platform: 'discord', workspaceId: d.id });

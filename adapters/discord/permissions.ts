@@ -173,3 +173,11 @@ export function getRequiredPostingPermissions(
     ...(place.thread ? [] : [CREATE_THREADS_PERMISSION]),
   ];
 }
+
+export const REQUIRED_PERMISSIONS = [
+  ...new Map([...getRequiredPostingPermissions({}), ...getRequiredPostingPermissions({ thread: 'any' })]),
+];
+
+/** Returns the link that adds the bot to a server, with the permissions that it needs. */
+export const getInviteUrl = (application: string): string =>
+  `https://discord.com/oauth2/authorize?client_id=${application}&scope=bot+applications.commands&permissions=${REQUIRED_PERMISSIONS.reduce((all, [bit]) => all | bit, 0n)}`;

@@ -1,11 +1,13 @@
 import {
   type APIApplication,
+  type APIApplicationCommand,
   type APIApplicationCommandBasicOption,
   ApplicationCommandOptionType,
   ApplicationCommandType,
   ApplicationIntegrationType,
   ChannelType,
   InteractionContextType,
+  PermissionFlagsBits,
   type REST,
   type RESTPostAPIChatInputApplicationCommandsJSONBody,
   Routes,
@@ -35,18 +37,22 @@ function encodeCommand(
   spec: CommandSpec,
   installs: readonly ApplicationIntegrationType[] | undefined,
 ): CommandBody {
+  const entries = spec.subcommands?.filter(({ isInPicker }) => isInPicker) ?? [];
   return {
     type: ApplicationCommandType.ChatInput,
     name: spec.name,
     description: truncateAtSentence(spec.summary, DISCORD_LIMITS.commandSummary),
-    options: spec.subcommands?.length
-      ? spec.subcommands.map((v) => ({
-          type: ApplicationCommandOptionType.Subcommand as const,
-          name: v.name,
-          description: truncateAtSentence(v.summary, DISCORD_LIMITS.commandSummary),
-          options: encodeOptions(v.options),
-        }))
-      : encodeOptions(spec.options),
+    // Discord would require all of several permissions, so this names the one that adding a bot takes.
+    ...(spec.isForManagers && { default_member_permissions: String(PermissionFlagsBits.ManageGuild) }),
+    options:
+      entries.length > 1
+        ? entries.map((v) => ({
+            type: ApplicationCommandOptionType.Subcommand as const,
+            name: v.name,
+            description: truncateAtSentence(v.summary, DISCORD_LIMITS.commandSummary),
+            options: encodeOptions(v.options),
+          }))
+        : encodeOptions((entries[0] ?? spec).options),
     ...(installs && {
       contexts: [
         InteractionContextType.Guild,
@@ -107,7 +113,7 @@ function encodeOption(option: CommandOptionSpec): APIApplicationCommandBasicOpti
  * Registers the commands if they differ from those that Discord has. A bulk overwrite preserves the ids of
  * commands whose names are unchanged, along with the settings that server owners made for them.
  *
- * @returns True if anything was written.
+ * @returns The commands as Discord has them, with their ids.
  * @throws DiscordAPIError or HTTPError if Discord rejects a request.
  * @see
  *   https://docs.discord.com/developers/interactions/application-commands#bulk-overwrite-global-application-commands
@@ -118,7 +124,7 @@ export async function registerDiscordCommands(
   guild: string | undefined,
   specs: readonly CommandSpec[],
   log: AppLogger,
-): Promise<boolean> {
+): Promise<readonly APIApplicationCommand[]> {
   const route = guild
     ? Routes.applicationGuildCommands(application, guild)
     : Routes.applicationCommands(application);
@@ -129,15 +135,15 @@ export async function registerDiscordCommands(
       'the bot can only be installed in servers because “User Install” is off in the Discord developer portal',
     );
   const wanted = specs.map((s) => encodeCommand(s, installs));
-  const registered = (await rest.get(route)) as readonly Record<string, unknown>[];
+  const registered = (await rest.get(route)) as APIApplicationCommand[];
   const scope = guild ? `server ${guild}` : 'all servers';
   if (toCanonicalJson(registered, guild) === toCanonicalJson(wanted, guild)) {
     log.info({ commands: wanted.length, scope }, 'Discord commands are up to date');
-    return false;
+    return registered;
   }
-  await rest.put(route, { body: wanted });
+  const saved = (await rest.put(route, { body: wanted })) as APIApplicationCommand[];
   log.info({ commands: wanted.length, scope }, 'Discord commands registered');
-  return true;
+  return saved;
 }
 
 /**
@@ -169,5 +175,5 @@ const GLOBAL_ONLY = new Set(['contexts', 'integration_types']);
 const UNORDERED_KEYS = new Set([...GLOBAL_ONLY, 'channel_types', 'file_types']);
 const MANAGED_KEYS = new Set([
   ...['type', 'name', 'description', 'options', 'required', 'choices', 'value', 'autocomplete'],
-  ...['min_value', 'max_value', 'min_length', 'max_length', ...UNORDERED_KEYS],
+  ...['min_value', 'max_value', 'min_length', 'max_length', 'default_member_permissions', ...UNORDERED_KEYS],
 ]);

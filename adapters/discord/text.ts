@@ -1,12 +1,13 @@
 import { trimLoneSurrogate } from '@quorum/util';
-import { CHANNEL_TAG_PATTERN, type MessageBlock, TIME_TAG_PATTERN } from '../../src/chat/index.ts';
+import { type MessageBlock, TIME_TAG_PATTERN } from '../../src/chat/index.ts';
 import { DISCORD_LIMITS } from './limits.ts';
 
 const CODE_PATTERN = /(```[\s\S]*?```|`[^`\n]+`)/;
 const LINK_PATTERN =
   /(\[[^[\]\n]*\]\(https?:\/\/[^\s)]+\)|(?<![<(\w])https?:\/\/[^\s<>)\]]*[^\s<>)\].,;:!?'"*])/;
 const TIME_PATTERN = /(\{time:\d{1,15}\})/;
-const CHANNEL_PATTERN = /(\{channel:\d{1,20}\})/;
+/** Matches a channel tag, or a command tag from `command-syntax.ts`. */
+const MENTION_PATTERN = /(\{(?:channel|command:[a-z ]{1,65}):\d{1,20}\})/;
 const ZERO_WIDTH = '\u200b';
 
 /**
@@ -15,9 +16,8 @@ const ZERO_WIDTH = '\u200b';
  * but lose their previews.
  */
 export function toDiscordMarkdown(markdown: string): string {
-  const convertChannels = (text: string) =>
-    mapSegments(text, CHANNEL_PATTERN, formatChannelLink, escapeMarkup);
-  const convertTimes = (text: string) => mapSegments(text, TIME_PATTERN, formatTimestamp, convertChannels);
+  const convertMentions = (text: string) => mapSegments(text, MENTION_PATTERN, formatMention, escapeMarkup);
+  const convertTimes = (text: string) => mapSegments(text, TIME_PATTERN, formatTimestamp, convertMentions);
   const convertLinks = (text: string) => mapSegments(text, LINK_PATTERN, suppressLinkPreview, convertTimes);
   return mapSegments(markdown, CODE_PATTERN, (source) => source, convertLinks);
 }
@@ -47,7 +47,11 @@ function formatTimestamp(text: string): string {
 }
 
 /** https://docs.discord.com/developers/reference#message-formatting-formats */
-const formatChannelLink = (text: string): string => `<#${CHANNEL_TAG_PATTERN.exec(text)?.[1]}>`;
+const formatMention = (tag: string): string =>
+  `<${tag
+    .slice(1, -1)
+    .replace(/^channel:/, '#')
+    .replace(/^command:/, '/')}>`;
 
 /** Discord shows no preview for a link in angle brackets. */
 function suppressLinkPreview(link: string): string {

@@ -115,7 +115,7 @@ function createFieldSchema(field: FormField): z.ZodType {
     return z
       .string()
       .min(minLength)
-      .max(field.maxLength ?? MCP_LIMITS.textLength);
+      .max(('maxLength' in field && field.maxLength) || MCP_LIMITS.textLength);
   const choice = z.enum(field.options.map(({ value }) => value));
   return field.kind === 'one' ? choice : z.array(choice).min(minLength);
 }

@@ -352,6 +352,8 @@ function getInputValue(value: Input): string | readonly string[] {
       return (value.selected_options ?? []).map((o) => o.value);
     case 'multi_users_select':
       return value.selected_users ?? [];
+    case 'conversations_select':
+      return value.selected_conversation ?? '';
     case 'static_select':
       return value.selected_option?.value ?? '';
     default:

@@ -94,6 +94,18 @@ function encodeField(field: FormField): types.InputBlock {
         ...input,
         element: { type: 'multi_users_select', action_id: field.name, max_selected_items: field.maxSelected },
       };
+    case 'channel':
+      return {
+        ...input,
+        element: {
+          type: 'conversations_select',
+          action_id: field.name,
+          filter: { include: ['public', 'private'] },
+          ...(field.value && { initial_conversation: field.value }),
+        },
+      };
+    case 'role':
+      throw new Error(`Slack has no picker for user groups: ${field.name}`);
     // `filetypes` is not set, because it supports only the types that Slack knows and not our custom
     // extensions.
     case 'file':

@@ -10,7 +10,7 @@ import {
   decodeViewSubmission,
 } from './decode.ts';
 import type { encodeSlackModal } from './form.ts';
-import type { SlackWorkspaceRegistry } from './workspace.ts';
+import { createMultiWorkspaceOutbox, type SlackWorkspaceRegistry } from './workspace.ts';
 
 export type ModalAckResponse =
   | { readonly response_action: 'update'; readonly view: ReturnType<typeof encodeSlackModal> }
@@ -88,6 +88,14 @@ export function registerSlackListeners(
       (response) => (response ? ack(response) : ack()),
     ),
   );
+  app.event('member_joined_channel', async ({ event: { user, channel }, context }) => {
+    const workspaceId = getWorkspaceId(context);
+    if (user === (await workspaces.get(workspaceId))?.botIdentity.userId)
+      await bot.workspaces?.greet(
+        { platform: 'slack', workspaceId, channel },
+        createMultiWorkspaceOutbox(workspaces),
+      );
+  });
   app.event('app_uninstalled', ({ body }) => workspaces.onRevoked(body.team_id, body.event_time * 1000));
   app.event('tokens_revoked', async ({ event, body }) => {
     if (event.tokens.bot?.length) await workspaces.onRevoked(body.team_id, body.event_time * 1000);

@@ -18,7 +18,7 @@ display_information:
   long_description: >-
     Quorum helps your team prepare for distributed systems and system design interviews. It simulates Raft, sagas,
     network partitions, AWS services, and more, then shows a diagram of each run and which checks passed. It also offers
-    daily questions, spaced repetition, mock interviews, and a leaderboard. Try /quorum design review.
+    daily questions, spaced repetition, mock interviews, and a leaderboard. Try /quorum simulate.
 features:
   app_home:
     home_tab_enabled: true
@@ -30,8 +30,8 @@ features:
   slash_commands:
     - command: /quorum
       # HTTP: url: https://quorum.example.org/slack/events
-      description: Plan your study, run simulations, and take quizzes
-      usage_hint: design review | design submit | mock start | plan | help
+      description: Practice for system design interviews
+      usage_hint: simulate | daily | mock start | leaderboard | help
       # Escaping makes #channel and @member references arrive with their IDs.
       should_escape: true
 oauth_config:
@@ -57,6 +57,8 @@ settings:
     bot_events:
       - app_home_opened
       - app_mention
+      # The bot introduces itself when it is invited to a channel.
+      - member_joined_channel
       # These events let the bot follow its own threads without being mentioned. It ignores other messages.
       - message.channels
       - message.groups

@@ -27,6 +27,7 @@ export const findMissingScopes = (granted: readonly string[]) =>
 export const SUBSCRIBED_SLACK_EVENTS: readonly string[] = [
   'app_home_opened',
   'app_mention',
+  'member_joined_channel',
   'message.channels',
   'message.groups',
   'message.im',

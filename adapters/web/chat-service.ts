@@ -26,7 +26,7 @@ import { OVERLOAD_RETRY_SECONDS } from './limits.ts';
 import { createWebChannelRef, WebMessageWriter } from './message-writer.ts';
 import type { WebServices } from './options.ts';
 import { createWebOutbox } from './outbox.ts';
-import { hasChannel } from './register.ts';
+import { hasChannel, listSharedChannels } from './register.ts';
 import { parseMarkdownToRichText } from './rich-text.ts';
 import type {
   ClientEvent,
@@ -218,7 +218,10 @@ async function prepareForm(
     form: {
       ...form,
       fields: form.fields.flatMap(
-        createUserPickerConverter(await listOtherRecentPosters(store, context.channelRef.channel, id)),
+        createPickerConverter(
+          await listOtherRecentPosters(store, context.channelRef.channel, id),
+          await listSharedChannels(store, id),
+        ),
       ),
     },
     ...(form.about !== undefined && { about: parseMarkdownToRichText(form.about) }),
@@ -243,13 +246,24 @@ async function listOtherRecentPosters(
 }
 
 /**
- * Returns a function that converts user pickers to multi-selects, because the browser has no user directory.
+ * Returns a function that converts pickers to selects, because the browser has no directory of users or channels.
  */
-const createUserPickerConverter =
-  (people: readonly NamedUser[]) =>
+const createPickerConverter =
+  (people: readonly NamedUser[], channels: readonly string[]) =>
   (field: FormField): WebFormField[] => {
-    if (field.kind !== 'people') return [field];
-    const { maxSelected: _, value: __, ...rest } = field;
-    const options = people.map(({ id, name }) => ({ value: id, label: name }));
-    return options.length === 0 ? [] : [{ ...rest, kind: 'several', options }];
+    const { name, label, hint, required } = field;
+    switch (field.kind) {
+      case 'people': {
+        const options = people.map((person) => ({ value: person.id, label: person.name }));
+        return options.length === 0 ? [] : [{ kind: 'several', name, label, hint, required, options }];
+      }
+      case 'channel': {
+        const options = channels.map((value) => ({ value, label: `#${value}` }));
+        return [{ ...field, kind: 'one', options, value: field.value ? [field.value] : [] }];
+      }
+      case 'role':
+        return [];
+      default:
+        return [field];
+    }
   };

@@ -161,7 +161,7 @@ export interface ClientEventAck {
 }
 
 /** A form field in the web app. The server converts user pickers to ordinary lists. */
-export type WebFormField = Exclude<FormField, { readonly kind: 'people' }>;
+export type WebFormField = Exclude<FormField, { readonly kind: 'people' | 'channel' | 'role' }>;
 
 /** A form to display. On submission, `seal` proves that it was issued to this user for that message. */
 export interface SignedForm {

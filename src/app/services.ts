@@ -15,6 +15,7 @@ import type { InterviewServices } from '../features/interview/index.ts';
 import type { PlanServices } from '../features/plan/index.ts';
 import type { LearningService, PracticeServices, ReadinessSource } from '../features/practice/index.ts';
 import type { RoundServices } from '../features/rounds/index.ts';
+import type { SetupServices } from '../features/setup/index.ts';
 import type { SimulateCommandServices } from '../features/simulate/index.ts';
 import type { WeekServices } from '../features/week/index.ts';
 import type { GradingService } from '../grader/index.ts';
@@ -37,6 +38,7 @@ export type FeatureServices = AccountServices &
   PlanServices &
   PracticeServices &
   RoundServices &
+  SetupServices &
   SimulateCommandServices &
   WeekServices;
 

@@ -8,6 +8,7 @@ import { type Command, type CommandInputSchema, UserError } from './command.ts';
  * Derives command specs, text parsing and error messages from a command's zod schema. An option's `.meta()`
  * may contain:
  * - `chat: 'file' | 'channel' | 'member'` for a platform type, and `accepts` for the allowed files.
+ * - `title` for its label in a form.
  * - `hasAutocomplete: true` to ask the command for suggestions while the user types.
  * - `takesRemainingTokens: true` to collect all remaining tokens, such as `nodes=5 loss=0.1`.
  * - `takesFollowingWords: true` to also take the bare words after a named option, as in `days=mon wed fri`.
@@ -93,16 +94,20 @@ export function toCommandSpec(command: Command<never>): CommandSpec {
           }) => option,
         )
       : [];
+  const { defaultSubcommand, pickerSubcommands = defaultSubcommand ? [defaultSubcommand] : undefined } =
+    command;
   return {
     name: command.name,
     summary: command.summary,
     ...(command.readOnly && { readOnly: true }),
+    ...(command.isForManagers && { isForManagers: true }),
     options: command.subcommands ? [] : toPublicOptions(command.input),
     assistantTool: command.assistantTool,
     ...(command.subcommands && {
       subcommands: Object.entries(command.subcommands).map(([name, subcommand]) => ({
         name,
         summary: subcommand.summary,
+        isInPicker: pickerSubcommands?.includes(name) ?? true,
         options: toPublicOptions(subcommand.input),
         assistantTool: subcommand.assistantTool,
       })),
@@ -269,7 +274,7 @@ export function validateCommandOptions(
   );
 }
 
-function coerceOptionValue(typed: string, option: CommandOptionSpec): unknown {
+export function coerceOptionValue(typed: string, option: CommandOptionSpec): unknown {
   // A whole input, or a field of a Discord command, still has its quotes.
   const value = typed.replace(QUOTED_VALUE, stripQuotes);
   if (option.type === 'boolean') {

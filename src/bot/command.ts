@@ -43,7 +43,11 @@ export interface Command<in Services = unknown> {
   readonly readOnly?: true;
   /** Declares that others take part through its public replies, which therefore stay public outside the home channel. */
   readonly isGroupActivity?: true;
+  /** Hides the command from ordinary members in Discord's picker. Only policies decide who may use it. */
+  readonly isForManagers?: true;
   readonly assistantTool?: AssistantToolSpec;
+  /** Builds a form that opens if the command has no options. `run` is called instead if there is none or it can't open. */
+  form?(event: ChatEvent): Form | undefined;
   readonly input?: CommandInputSchema;
   /** Required whenever `input` and `run` are set. */
   readonly policy?: AuthorizationPolicy<Services, never>;
@@ -53,6 +57,11 @@ export interface Command<in Services = unknown> {
    */
   readonly subcommands?: Readonly<Record<string, Subcommand<Services>>>;
   readonly defaultSubcommand?: string;
+  /**
+   * The subcommands that Discord's picker lists, which by default is only the default one. The others can still be typed
+   * as text, and each needs a button (see `command-buttons.ts`).
+   */
+  readonly pickerSubcommands?: readonly string[];
   /**
    * The subcommands and actions that no longer exist, each with the one line that points to its replacement. They are
    * never listed, but old messages and cached registrations still send them.
@@ -83,6 +92,8 @@ export interface Command<in Services = unknown> {
    * that it does not return.
    */
   onTick?(services: Services): Promise<void>;
+  /** Builds the bot's first message in a channel that it has joined, or returns `undefined` if the channel needs none. */
+  buildGreeting?(channelRef: ChannelRef, services: Services): Promise<Reply | undefined>;
   /**
    * Ends the command's ongoing activity in channels from which the bot was removed. It must be idempotent.
    */
@@ -99,7 +110,7 @@ export interface Command<in Services = unknown> {
   complete?(
     option: string,
     partialValue: string,
-    content: Omit<Services, 'store'>,
+    content: Omit<Services, 'store'> & Pick<RequestContext, 'commands'>,
     /** The other options as typed so far. */
     otherOptions: Readonly<Record<string, string | number | boolean>>,
     subcommand?: string,
@@ -190,6 +201,7 @@ export interface ActionHandler<in Services, in Args> {
     interaction: ActionInteraction<Args>,
     services: Services,
     user: ChatUser,
+    event: ChatEvent,
   ) => Form | undefined;
   readonly run: (
     interaction: ActionInteraction<Args>,
@@ -303,6 +315,9 @@ export function defineCommand<Services, Schema extends CommandInputSchema>(defin
   summary: string;
   private?: boolean;
   readOnly?: true;
+  isForManagers?: true;
+  form?: Command['form'];
+  buildGreeting?: Command<NoInfer<Services>>['buildGreeting'];
   assistantTool?: AssistantToolSpec;
   input: Schema;
   policy: AuthorizationPolicy<NoInfer<Services>, z.infer<Schema>>;
@@ -337,6 +352,7 @@ export function defineCommandGroup<Services>(definition: {
   isGroupActivity?: true;
   subcommands: Readonly<Record<string, Subcommand<NoInfer<Services>>>>;
   defaultSubcommand?: string;
+  pickerSubcommands?: readonly string[];
   removed?: Command['removed'];
   actions?: Record<string, BoundAction<NoInfer<Services>>>;
   endpoints?: Command<NoInfer<Services>>['endpoints'];

@@ -4,6 +4,7 @@
  *
  * Start with `command.ts`, which defines a command. Then:
  * - `route.ts` finds the handler and authorizes it, and `argument-parser.ts` parses its arguments.
+ * - `command-buttons.ts` offers a command as a button, with a form for its options.
  * - `access.ts` has the building blocks of policies, and `confirmation.ts` guards destructive actions.
  * - `endpoints.ts` runs the JSON endpoints of the web app's views, under the same policies.
  * - `threads.ts` passes thread messages to the command that opened the thread.
@@ -14,7 +15,7 @@
  *   abandoned ones.
  * - `reminder-status.ts` notes that a learner has answered their reminders, and tells them if one was refused.
  * - `visibility.ts` decides who sees a reply, and `saved-replies.ts` handles its Details and Share buttons.
- * - `welcome.ts` greets new users, and `workspaces.ts` cleans up when the bot is removed.
+ * - `welcome.ts` greets new users, and `workspaces.ts` handles the bot being added or removed.
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
@@ -39,6 +40,7 @@ import type {
   InterimReplyListener,
   RequestContext,
 } from './command.ts';
+import { appendCommandButtons } from './command-buttons.ts';
 import { withExactlyOnceReply } from './delivery.ts';
 import { createEndpointCaller } from './endpoints.ts';
 import { createErasureTracker } from './erasure.ts';
@@ -48,8 +50,8 @@ import { createRejectedFormRecovery } from './forms.ts';
 import { createLongRequestTracker } from './long-requests.ts';
 import { appendUndeliveredReminderNotice, markRemindersAnswered } from './reminder-status.ts';
 import {
-  appendCommandButtons,
   isBuiltInButtonPress,
+  parseCommandLine,
   type RouteMatch,
   routeEvent,
   runWithPermissionLookupRetry,
@@ -196,6 +198,7 @@ export function createBot<Services extends BotServices>(
   return {
     commands: commands.map(toCommandSpec),
     getAckMode: chooseAckMode,
+    parseCommandLine: (line) => parseCommandLine(line, commandsByName),
     recoverFormInput: forms.buildRecoveryBlocks,
     workspaces: createWorkspaceHooks(commands, services, log),
     isListening: (thread) =>
@@ -233,13 +236,14 @@ function getAckModeForRoute(match: RouteMatch, event: ChatEvent, services: BotSe
   if ('action' in match) {
     const { action, interaction, isSubmission } = match;
     if (action.ackMode === 'form' && !isSubmission) {
-      const form = action.form?.(interaction, services, event.user);
+      const form = action.form?.(interaction, services, event.user, event);
       return form
         ? { type: 'form', form: fitFormToPlatform(form, event.channelRef.platform) }
         : { type: 'reply', private: true, replacesForm: true };
     }
     if (action.ackMode === 'update') return { type: 'update' };
-  }
+  } else if (match.form)
+    return { type: 'form', form: fitFormToPlatform(match.form, event.channelRef.platform) };
   return { type: 'reply', private: isReplyPrivate(match, event, services) };
 }
 
@@ -254,7 +258,8 @@ async function getCompletions(
   const command = commands.get(request.name);
   if (command === undefined) return [];
   const spec = toCommandSpec(command);
-  const options = spec.subcommands?.find((v) => v.name === request.subcommand)?.options ?? spec.options;
+  const subcommand = request.subcommand ?? command.defaultSubcommand;
+  const options = spec.subcommands?.find((v) => v.name === subcommand)?.options ?? spec.options;
   const choices = options.find((o) => o.name === request.option)?.choices;
   const suggestions = choices
     ? choices
@@ -263,9 +268,9 @@ async function getCompletions(
     : await command.complete?.(
         request.option,
         request.partialValue,
-        services,
+        { ...services, commands: [...commands.values()] },
         request.enteredOptions ?? {},
-        request.subcommand,
+        subcommand,
       );
   return (suggestions ?? []).slice(0, MAX_SUGGESTIONS);
 }

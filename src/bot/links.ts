@@ -100,7 +100,7 @@ export const createStartInterviewButton = (
   { isDirect }: Pick<ChannelRef, 'isDirect'>,
 ): Button => ({ action, label: isDirect ? label : `${label} in a public thread`, style: 'primary' });
 
-/** Builds the three ways to meet the judge, with which `/help` and the welcome both lead. */
+/** Builds the three ways to meet the judge, with which the welcome leads. */
 export const createFirstStepButtons = (channelRef: ChannelRef): Button[] => [
   { action: crossFeatureActions.puzzle.review.id(), label: 'Play a puzzle', style: 'primary' },
   { action: crossFeatureActions.judge.brief.id(), label: 'Solve a problem', style: 'primary' },

@@ -1,20 +1,24 @@
 /** Routes typed commands, free text and interactions to a command, subcommand or action. */
 
 import { findClosestMatch } from '@quorum/util';
+import type { ParsedCommandLine } from '../chat/adapter.ts';
 import { isClickableCommand } from '../chat/command-links.ts';
 import {
-  buttons,
   type ChatEvent,
   EMPTY_REPLY,
+  type Form,
   type MessageBlock,
-  type Platform,
   type Reply,
   text,
-  toPlainText,
 } from '../chat/index.ts';
-import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { splitActionId } from './action-id.ts';
-import { parseArgumentLine, readFirstToken, validateCommandOptions } from './argument-parser.ts';
+import {
+  coerceOptionValue,
+  getCommandOptionSpecs,
+  parseArgumentLine,
+  readFirstToken,
+  validateCommandOptions,
+} from './argument-parser.ts';
 import {
   type ActionInteraction,
   type AuthorizationPolicy,
@@ -27,6 +31,7 @@ import {
   type RequestContext,
   UserError,
 } from './command.ts';
+import { buildSubcommandForm, COMMAND_BUTTON_PREFIX, SUBCOMMAND_ACTION_PATTERN } from './command-buttons.ts';
 import { type ConfirmationServices, runIfConfirmed } from './confirmation.ts';
 import { formatUnknownCommandMessage, replyToSmallTalk, stripGreeting } from './fallback-reply.ts';
 import { savedReplyCommand } from './saved-replies.ts';
@@ -37,6 +42,8 @@ export type RouteMatch =
   | {
       readonly command: Command;
       readonly private: boolean;
+      /** A form to open instead of running the command. */
+      readonly form?: Form;
       run(context: RequestContext): Promise<Reply> | Reply;
     }
   | {
@@ -59,8 +66,11 @@ export type ButtonPressEvent = Extract<ChatEvent, { readonly kind: 'press' }> & 
 
 export function routeEvent(event: ChatEvent, commands: CommandRegistry): RouteMatch {
   switch (event.kind) {
-    case 'command':
-      return routeCommand(commands, event.name, event.subcommand, event.argumentText, event.options);
+    case 'command': {
+      const match = routeCommand(commands, event.name, event.subcommand, event.argumentText, event.options);
+      const hasOptions = event.argumentText?.trim() || Object.keys(event.options ?? {}).length > 0;
+      return 'run' in match && !hasOptions ? { ...match, form: match.command.form?.(event) } : match;
+    }
     case 'message':
       return routeMessage(event.text.trim(), commands);
     case 'press': {
@@ -76,10 +86,10 @@ export function routeEvent(event: ChatEvent, commands: CommandRegistry): RouteMa
     case 'choose':
     case 'submit':
       return routeInteraction(event, commands);
-    // The bot's home tab shows the learner's course overview.
+    // Help builds the home tab too, because both lead with the same uses.
     case 'home':
-      return commands.has('learn')
-        ? routeCommand(commands, 'learn', undefined, '', undefined)
+      return commands.has('help')
+        ? routeCommand(commands, 'help', undefined, '', undefined)
         : { isIgnored: true };
   }
 }
@@ -173,10 +183,25 @@ export function isCommandInThread(message: string, commands: CommandRegistry): b
 /** Keeps the lesson buttons in old messages working. */
 const upgradeLegacyActionId = (action: string) => action.replace(/^simulate:(?:lesson|page):/, 'learn:open:');
 
-function routeInteraction(
-  event: Extract<ChatEvent, { readonly kind: 'press' | 'choose' | 'submit' }>,
-  commands: CommandRegistry,
-): RouteMatch {
+type InteractionEvent = Extract<ChatEvent, { readonly kind: 'press' | 'choose' | 'submit' }>;
+
+/** Routes the button of a subcommand, or the form that it opened. It returns `undefined` for any other action. */
+function routeSubcommandAction(event: InteractionEvent, commands: CommandRegistry): RouteMatch | undefined {
+  const [, name = '', subcommandName = ''] = SUBCOMMAND_ACTION_PATTERN.exec(event.action) ?? [];
+  const subcommand = commands.get(name)?.subcommands?.[subcommandName];
+  if (!subcommand?.input) return undefined;
+  const entered = Object.entries(event.kind === 'submit' ? event.fields : {})
+    .map(([field, value]) => [field, [value].flat().join(' ').trim()])
+    .filter(([, value]) => value !== '');
+  const match = routeCommand(commands, name, subcommandName, undefined, Object.fromEntries(entered));
+  return 'run' in match && event.kind !== 'submit'
+    ? { ...match, form: buildSubcommandForm(event.action, subcommand, event.channelRef.platform) }
+    : match;
+}
+
+function routeInteraction(event: InteractionEvent, commands: CommandRegistry): RouteMatch {
+  const subcommandMatch = routeSubcommandAction(event, commands);
+  if (subcommandMatch) return subcommandMatch;
   const id = splitActionId(upgradeLegacyActionId(event.action));
   const command =
     id.command === savedReplyCommand.name ? (savedReplyCommand as Command) : commands.get(id.command);
@@ -219,9 +244,7 @@ function routeCommand(
   if (!command && commands.has('ask') && line?.trim().includes(' ') && !line.includes('='))
     return routeCommand(commands, 'ask', undefined, `${typedName} ${line}`, undefined);
   if (!command) return rejectWith(formatUnknownCommandMessage(typedName, [...commands.values()]));
-  const selection = command.subcommands
-    ? selectSubcommand(command, command.subcommands, subcommandName, line ?? '')
-    : { remainingText: line ?? '' };
+  const selection = selectSubcommand(command, subcommandName, line ?? '');
   if ('errorBlocks' in selection) return selection;
   const { remainingText, subcommand: selectedName } = selection;
   const subcommand = selectedName === undefined ? undefined : command.subcommands?.[selectedName];
@@ -257,11 +280,11 @@ interface SubcommandSelection {
  * rejected.
  */
 function selectSubcommand(
-  { name, defaultSubcommand: fallback, removed }: Command,
-  subcommands: NonNullable<Command['subcommands']>,
+  { name, defaultSubcommand: fallback, removed, subcommands }: Command,
   subcommandName: string | undefined,
   line: string,
 ): SubcommandSelection | { readonly errorBlocks: readonly MessageBlock[] } {
+  if (!subcommands) return { remainingText: line };
   const firstToken = readFirstToken(line);
   const replacement = removed?.subcommands.get(subcommandName ?? firstToken);
   if (replacement !== undefined) return rejectWith(replacement);
@@ -284,40 +307,24 @@ function selectSubcommand(
 
 const rejectWith = (message: string) => ({ errorBlocks: [text(message)] });
 
-/** The action id prefix of a button that runs a command line, such as `type:/quiz consensus`. */
-export const COMMAND_BUTTON_PREFIX = 'type:';
-/** Slack's limit for a button label, minus the `/quorum` prefix. */
-const MAX_COMMAND_LABEL_LENGTH = 67;
-
-/**
- * Builds at most one row of buttons for the commands that a text mentions, on platforms where inline commands
- * are not clickable.
- */
-export function buildCommandButtons(
-  markdown: string,
-  commands: readonly Command<never>[],
-  platform: Platform,
-): MessageBlock[] {
-  const { formatCommand, hasClickableCommands } = PLATFORM_TRAITS[platform];
-  const mentioned = new Set([...markdown.matchAll(/`([^`\n]+)`/g)].map(([, line = '']) => line));
-  const lines = [...mentioned]
-    .filter((line) => line.length <= MAX_COMMAND_LABEL_LENGTH && isClickableCommand(line, commands))
-    .slice(0, 5);
-  if (hasClickableCommands || lines.length === 0) return [];
-  return [
-    buttons(...lines.map((line) => ({ action: COMMAND_BUTTON_PREFIX + line, label: formatCommand(line) }))),
-  ];
-}
-
-/** Adds buttons for the commands that a reply mentions, unless the reply already has controls of its own. */
-export function appendCommandButtons(
-  reply: Reply,
-  commands: readonly Command<never>[],
-  platform: Platform,
-): Reply {
-  const { blocks } = reply;
-  if (blocks.some(({ kind }) => kind === 'buttons' || kind === 'select')) return reply;
-  const replyText = toPlainText(blocks.filter(({ kind }) => kind === 'text' || kind === 'footnote'));
-  const row = buildCommandButtons(replyText, commands, platform);
-  return row.length === 0 ? reply : { ...reply, blocks: [...blocks, ...row] };
+/** Implements `Bot.parseCommandLine`. */
+export function parseCommandLine(line: string, commands: CommandRegistry): ParsedCommandLine | undefined {
+  const [, name = '', rest = ''] = /^\/(\S+)(.*)$/.exec(line) ?? [];
+  const command = commands.get(name);
+  const selection = command && selectSubcommand(command, undefined, rest);
+  if (!command || !selection || 'errorBlocks' in selection) return undefined;
+  const { subcommand, remainingText } = selection;
+  const { input } = command.subcommands?.[subcommand ?? ''] ?? command;
+  if (!input) return undefined;
+  try {
+    const values = parseArgumentLine(remainingText, name, input);
+    const options = getCommandOptionSpecs(input).flatMap((option) => {
+      const value = values[option.name];
+      return value === undefined ? [] : [[option.name, coerceOptionValue(value, option)]];
+    });
+    return { name, subcommand, options: Object.fromEntries(options) };
+  } catch (error) {
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
 }

@@ -1,4 +1,4 @@
-/** The controls of every game that is played one move at a time: `/design review`, an attack on a submission and `/exercise break`. */
+/** The controls of every game that is played one move at a time: `/puzzle`, an attack on a submission and `/exercise break`. */
 import { truncateAtWord } from '@quorum/util';
 import { chunk } from 'es-toolkit';
 import { type Button, buttons, type MessageBlock } from '../chat/index.ts';

@@ -83,7 +83,7 @@ export function createReplyPresenter(services: BotServices, log: AppLogger) {
     return footnote(
       isUsable
         ? `I reply publicly only in ${formatChannelTag(home)}.`
-        : 'I can’t reach my home channel, so replies are private. An administrator can fix this with `/settings home`.',
+        : 'I can’t reach my home channel, so replies are private. An administrator can fix this with **Home channel** under `/setup schedules`.',
     );
   }
 

@@ -6,8 +6,8 @@ import { LRUCache } from 'lru-cache';
 import type { Bot } from '../chat/adapter.ts';
 import { buttons, type ChannelRef, type MessageBlock, type Reply, text, toPlainText } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
+import { COMMAND_BUTTON_PREFIX } from './command-buttons.ts';
 import { createFirstStepButtons, crossFeatureActions, SET_UP_PLAN_BUTTON } from './links.ts';
-import { COMMAND_BUTTON_PREFIX } from './route.ts';
 import type { BotStore } from './services.ts';
 
 /**
@@ -31,6 +31,10 @@ export function withWelcomeMessage(bot: Bot, { learners }: BotStore): Bot {
       if (!reply || !needsWelcome.get(key) || kind === 'home' || channelRef.thread) return reply;
       const ackMode = bot.getAckMode(event);
       if (reply.blocks.length === 0 || ackMode.type !== 'reply') return reply;
+      if (isIntroduction(reply)) {
+        needsWelcome.set(key, false);
+        return reply;
+      }
       const isPrivate = reply.private || ackMode.private || channelRef.isDirect;
       const canAppend = isPrivate && hasRoomForWelcome(reply);
       // Discord cannot answer a message privately in a channel, so the welcome waits for the user's next request.
@@ -43,6 +47,14 @@ export function withWelcomeMessage(bot: Bot, { learners }: BotStore): Bot {
     },
   };
 }
+
+/** Help and a schedule's settings already say what to do next, so a welcome would only compete with them. */
+const isIntroduction = ({ blocks }: Reply): boolean =>
+  blocks.some(
+    (block) =>
+      block.kind === 'buttons' &&
+      block.buttons.some(({ action }) => /^(help:|daily:(start|setup|manage))/.test(action)),
+  );
 
 function hasRoomForWelcome({ blocks }: Reply): boolean {
   const rows = blocks.filter(({ kind }) => kind === 'buttons' || kind === 'select');

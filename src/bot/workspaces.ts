@@ -5,6 +5,8 @@
 
 import type { AppLogger, WorkspaceLifecycle } from '../chat/adapter.ts';
 import { getDatabaseUnwritableReason } from '../chat/index.ts';
+import { createKeyedQueue } from '../chat/ordering.ts';
+import { postOnce } from '../chat/post-once.ts';
 import { retry } from '../lib/retry.ts';
 import type { Command, RemovedChannelPredicate } from './command.ts';
 import type { BotServices } from './services.ts';
@@ -36,6 +38,7 @@ export function createWorkspaceHooks(
     for (const command of commands) await command.onBotRemoved?.(isRemoved, services);
   };
   const hooks = commands.flatMap((command) => command.schedules ?? []);
+  const greetingQueue = createKeyedQueue();
   const { store, now } = services;
   return {
     onAdded: (workspace) =>
@@ -43,6 +46,21 @@ export function createWorkspaceHooks(
         await store.workspaces.markAdded([workspace]);
         for (const hook of hooks) await hook.resume(workspace, services);
       }),
+    async isNew(workspace) {
+      let isJoined = true;
+      await enqueue(async () => {
+        isJoined = await store.workspaces.isJoined(workspace);
+      });
+      return !isJoined;
+    },
+    greet: (channelRef, outbox) =>
+      // A platform can deliver the event twice, and the second delivery must find the first one's message.
+      greetingQueue(channelRef.channel, '', async () => {
+        for (const command of commands) {
+          const greeting = await command.buildGreeting?.(channelRef, services);
+          if (greeting) await postOnce(outbox, channelRef, { ...greeting, dedupeKey: 'greeting' }, true);
+        }
+      }).catch((error: Error) => log.warn({ reason: error.message }, 'failed to post the greeting')),
     onRemoved: ({ platform, workspaceId }) =>
       enqueue(async () => {
         await store.workspaces.markRemoved({ platform, workspaceId }, now());

@@ -24,12 +24,16 @@ export interface CommandSpec {
    * one click.
    */
   readonly readOnly?: true;
+  /** True if a picker should hide the command from ordinary members. The bot still checks permissions itself. */
+  readonly isForManagers?: true;
   readonly options: readonly CommandOptionSpec[];
   readonly assistantTool?: AssistantToolSpec | undefined;
   /** The subcommands. If there are any, `options` is empty. */
   readonly subcommands?: readonly {
     readonly name: string;
     readonly summary: string;
+    /** True if Discord's picker lists it. If only one subcommand is listed, it appears under the command's own name. */
+    readonly isInPicker?: boolean;
     readonly options: readonly CommandOptionSpec[];
     readonly assistantTool?: AssistantToolSpec | undefined;
   }[];
@@ -122,12 +126,20 @@ export interface Bot {
   callEndpoint(request: EndpointRequest): Promise<EndpointResult>;
   /** Returns autocomplete suggestions for a partly typed option. It never rejects. */
   complete(request: AutocompleteRequest): Promise<readonly SelectOption[]>;
+  /** Parses a line such as `/quiz raft count=3` without validating its values, or returns undefined if it is no command. */
+  parseCommandLine?(line: string): ParsedCommandLine | undefined;
   /**
    * For a form submission that was rejected unhandled, returns the user's input and a way to reopen the form.
    * For any other event, returns no blocks.
    */
   recoverFormInput?(event: ChatEvent): readonly MessageBlock[];
   readonly workspaces?: WorkspaceLifecycle;
+}
+
+export interface ParsedCommandLine {
+  readonly name: string;
+  readonly subcommand?: string;
+  readonly options: Readonly<Record<string, unknown>>;
 }
 
 /** Identifies a Discord server or Slack workspace. Any channel reference within it also fits this type. */
@@ -144,6 +156,10 @@ export interface WorkspaceLifecycle {
   onRemoved(workspace: WorkspaceRef): Promise<void>;
   /** Resumes the schedules that a removal paused. */
   onAdded(workspace: WorkspaceRef): Promise<void>;
+  /** Checks whether the workspace was without the bot until now. Ask before calling `onAdded`. */
+  isNew(workspace: WorkspaceRef): Promise<boolean>;
+  /** Introduces the bot in a channel that it has just joined, unless the channel's recent history has the greeting. */
+  greet(channelRef: ChannelRef, outbox: Outbox): Promise<void>;
   /**
    * Catches up on removals and additions that were missed while disconnected. `isMember` returns undefined if
    * it cannot tell.

@@ -310,6 +310,8 @@ export type FormField = {
    * event's `people`.
    */
   | { readonly kind: 'people'; readonly maxSelected: number; readonly value?: undefined }
+  /** A picker for one channel or, on Discord only, one role. Its value is the id. */
+  | { readonly kind: 'channel' | 'role'; readonly value?: string }
 );
 
 export const text = (markdown: string): MessageBlock => ({ kind: 'text', markdown });

@@ -24,6 +24,8 @@ interface PlatformTraits {
   readonly isSingleUser?: true;
   /** True if messages arrive only while the user's client is open, so that one may wait for a long time. */
   readonly deliversOnlyWhileOpen?: true;
+  /** True if the platform doesn't tell the bot a user's time zone. */
+  readonly hidesTimezone?: true;
   /** The most characters that a form's text field can hold. */
   readonly maxFieldLength: number;
   /** The most characters in one message, where that is few enough to affect a layout. */
@@ -59,6 +61,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
     managerDescription: 'a member with the Manage Channels or Manage Server permission',
     isBotGuest: true,
     hasMembersOnlyThreads: true,
+    hidesTimezone: true,
     mentionableGroup: { name: 'role', mentionPattern: /^<@&(\d{1,20})>$/ },
     isManagerWorkspaceWide: true,
   },

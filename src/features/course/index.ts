@@ -23,4 +23,5 @@ export {
   getUnreadPages,
   recommendPlacement,
 } from './progress.ts';
+export { matchRequest } from './requests.ts';
 export type { CourseServices, StudyPlanAdvisor } from './services.ts';

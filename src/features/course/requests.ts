@@ -12,11 +12,14 @@ export type LearnerRequest =
     }
   | { readonly kind: 'behavioral' | 'web-app' }
   | { readonly kind: 'design'; readonly problem: Problem }
-  | { readonly kind: 'mock' | 'quiz' | 'simulation' | 'exercise'; readonly subject: string };
+  | {
+      readonly kind: 'mock' | 'quiz' | 'simulation' | 'exercise' | 'puzzle' | 'daily' | 'leaderboard';
+      readonly subject: string;
+    };
 
 /** The words that can come before the name of an activity, as in "could you give me another short quiz". */
 const LEAD_IN =
-  /^(?:(?:please|ok|okay|so|now|can|could|would|will|may|you|i|we|id|im|like|love|want|wanna|need|ready|for|to|lets|let|us|me|help|give|show|get|have|do|run|start|take|try|book|schedule|practice|got|is|are|there|a|an|the|my|some|any|another|new|quick|short|few|amazon|with) )*/;
+  /^(?:(?:please|ok|okay|so|now|can|could|would|will|may|you|i|we|id|im|like|love|want|wanna|need|ready|for|to|lets|let|us|me|help|give|show|get|have|do|run|start|take|try|play|see|book|schedule|practice|got|is|are|there|a|an|the|my|some|any|another|new|quick|short|few|amazon|with) )*/;
 const SUBJECT_FILLER =
   /^(?:(?:me|with|on|about|of|for|in|to|design|designing|a|an|the|some) )*|\b(?:(?:please|now|today) )+$/g;
 
@@ -26,10 +29,13 @@ const ACTIVITY_PATTERNS = [
   ['quiz', /^(?:quiz|quizzes|test me|test my knowledge|ask me(?: \w+){0,2} questions?|flashcards) /],
   ['simulation', /^(?:simulate|simulations?) /],
   ['exercise', /^(?:(?:coding |programming )?exercises?|coding (?:problem|challenge)s?) /],
+  ['puzzle', /^(?:design review )?puzzles? /],
+  ['daily', /^(?:whats |what is )?(?:the )?(?:(?:todays|daily) question|question of the day) (?:please )?$/],
+  ['leaderboard', /^(?:our )?(?:leaderboard|standings|rank) (?:please )?$/],
 ] as const;
 /** The same activities with the subject first, as in "a Raft quiz". */
 const TRAILING_ACTIVITY =
-  /^(?!(?:what|why|how|when|which|does) )((?:\w+ ){1,3}?)((?:mock interview|quiz|simulation|(?:coding )?exercise) )$/;
+  /^(?!(?:what|why|how|when|which|does) )((?:\w+ ){1,3}?)((?:mock interview|quiz|puzzle|simulation|(?:coding )?exercise) )$/;
 
 const BEHAVIORAL_PATTERN =
   /^(?:(?:mock|interview|ask|me|on|some|a) )*(?:behaviou?ral |(?:leadership principles?|lp) (?:mock|interview|round|question))/;
@@ -62,7 +68,8 @@ export async function recognizeRequest(
   return isQuestion ? undefined : request;
 }
 
-function matchRequest(message: string): LearnerRequest | undefined {
+/** Recognizes a request by its wording alone. */
+export function matchRequest(message: string): LearnerRequest | undefined {
   const words = (
     message
       .toLowerCase()

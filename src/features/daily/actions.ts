@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { type ActionArgs, defineAction, defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
+import type { Button } from '../../chat/index.ts';
 
 /** `slotRef` is the post's id. In older messages, a hyphen and a token follow it, and they are ignored. */
 const dailyPostArgs = z.object({ slotRef: z.coerce.string<number | string>().regex(/^\d+(?:-|$)/) });
@@ -18,6 +19,9 @@ export const dailyActions = {
     show: dailyPostArgs,
     mine: dailyPostArgs,
     play: dailyPostArgs,
+    start: noArgs,
+    /** Shows a schedule with its controls. A select supplies the schedule as its value instead. */
+    manage: z.object({ scheduleId: optionalScheduleId }),
     stop: z.object({ scheduleId: integerArg }),
     stopped: z.object({ scheduleId: integerArg }),
     later: noArgs,
@@ -42,6 +46,11 @@ export const dailyActions = {
       }),
     ),
   },
+  content: defineAction(
+    'daily',
+    'content',
+    z.object({ scheduleId: integerArg, content: z.string().optional(), roleId: z.string().optional() }),
+  ),
   more: {
     ...defineAction(
       'daily',
@@ -63,5 +72,7 @@ export const dailyActions = {
     ),
   },
 };
+
+export const SET_UP_BUTTON: Button = { action: dailyActions.start.id(), label: 'Set up', style: 'primary' };
 
 export type ScheduleActionArgs = ActionArgs<typeof dailyActions.setup>;

@@ -12,7 +12,10 @@
  * 7. `commands/` sets schedules up and takes answers, and `store/` holds them.
  */
 
+export { SET_UP_BUTTON } from './actions.ts';
 export { runAllDespiteErrors } from './announce.ts';
+export { buildScheduleListReply } from './commands/list.ts';
+export { buildSetupForm } from './commands/start.ts';
 export { createRateLimitedOutbox } from './pacing.ts';
 export {
   getPersonalScheduleOptions,
@@ -21,7 +24,6 @@ export {
   preparePersonalSchedule,
   stopPersonalSchedule,
 } from './personal.ts';
-export { postTodaysQuestionNow } from './post-now.ts';
 export { describeReminder } from './reminder.ts';
 export { createDailyScheduler, type DailyScheduler } from './scheduler.ts';
 export type { DailyServices, ReminderPlanSource } from './services.ts';

@@ -288,7 +288,7 @@ export async function deliverDailyPost(
 }
 
 /**
- * Tells the schedule's creator once that posting fails. If they cannot be reached, `/daily list` still shows
+ * Tells the schedule's creator once that posting fails. If they cannot be reached, `/setup schedules` still shows
  * the problem.
  */
 async function notifyScheduleCreator(

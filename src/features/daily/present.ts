@@ -311,5 +311,5 @@ export function formatTallyWithNames(
 
 export const buildWithdrawnPuzzleBlocks = (): MessageBlock[] => [
   footnote('Puzzle of the day · closed'),
-  text('This puzzle was withdrawn. Use `/design review` to play another.'),
+  text('This puzzle was withdrawn. Use `/puzzle` to play another.'),
 ];

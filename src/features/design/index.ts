@@ -11,7 +11,7 @@
  * 4. `design-cache.ts` keeps the designs that buttons and forms refer to by a short id, through `store/designs.ts`.
  * 5. `api.ts` describes the web app's views, which `commands/judge-endpoints.ts` serves.
  * 6. `own-problems/library.ts` keeps the problems that users write, and `judge/targets.ts` lets all of the above use them.
- * 7. `judge/attack.ts` lets a learner break their own rejected design. `/design review` is in the `puzzles` feature.
+ * 7. `judge/attack.ts` lets a learner break their own rejected design. `/puzzle` is in the `puzzles` feature.
  * 8. `translation/` takes a design that was described in words. Start with `rules.ts` and `review.ts`.
  */
 

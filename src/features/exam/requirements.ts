@@ -39,7 +39,7 @@ export async function evaluateCertificateRequirements(
     { title: 'Pass the knowledge exam', isMet: hasPassedKnowledge, evidence: [], command: '/assess start' },
     toExerciseRequirement('Solve a consensus exercise', consensus, '/exercise show leader-election'),
     toExerciseRequirement('Solve a pattern exercise', pattern, '/exercise show circuit-breaker'),
-    toExerciseRequirement('Solve a third exercise of your choice', third, '/exercise list'),
+    toExerciseRequirement('Solve a third exercise of your choice', third, '/exercise show'),
     {
       title: 'Find two hidden bugs',
       isMet: exposedFlaws.length === 2,

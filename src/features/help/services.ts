@@ -1,6 +1,5 @@
-import type { ScenarioRegistry } from '@quorum/sim';
+import type { DailyServices } from '../daily/index.ts';
+import type { PracticeServices } from '../practice/index.ts';
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface HelpServices {
-  readonly scenarios: ScenarioRegistry;
-}
+export type HelpServices = DailyServices & PracticeServices;

@@ -32,6 +32,16 @@ export const quizOptionsSchema = z.object({
     .describe('Use the question bank, questions generated from simulation runs, or both'),
 });
 
+/** Lists the questions and generators of a topic, from the source that the `from` option names. */
+export const listQuizCandidates = (
+  topic: string | undefined,
+  from: unknown,
+  learning: PracticeContext['learning'],
+) => [
+  ...(from === 'runs' ? [] : learning.bank.filter({ topic })),
+  ...(from === 'bank' ? [] : learning.generators.filter({ topic })),
+];
+
 /** @throws UserError if the topic is unknown or no question matches. */
 export async function startQuizOrThrow(
   { topic: input, level, count, from }: z.output<typeof quizOptionsSchema>,
@@ -42,10 +52,7 @@ export async function startQuizOrThrow(
   const filter = { topic, level, count, ...(from !== 'all' && { source: from }) };
   const item = await learning.startQuiz(learner, filter, now(), random);
   if (item) return item;
-  const candidates = [
-    ...(from === 'runs' ? [] : learning.bank.filter({ topic })),
-    ...(from === 'bank' ? [] : learning.generators.filter({ topic })),
-  ];
+  const candidates = listQuizCandidates(topic, from, learning);
   const levels = [...new Set(candidates.map((q) => q.level))].sort();
   const suspendedIds = await store.questionReports.listSetAside(learner.id);
   if (candidates.some((q) => suspendedIds.has(q.id) && q.level === (level ?? q.level)))

@@ -1,6 +1,6 @@
 /**
  * Design review puzzles: the player calls a design's bug, breaks the design one move at a time, and fixes it. The rules
- * are in `packages/judge/src/puzzle`. This feature has no command of its own: `/design` includes it as `review`.
+ * are in `packages/judge/src/puzzle`. `/design` includes the command as `review`, and owns its buttons.
  *
  * Reading order:
  * 1. `plays.ts` opens a puzzle and saves each action in `store/plays.ts`. `next-puzzle.ts` chooses what to play,

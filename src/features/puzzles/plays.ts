@@ -29,7 +29,7 @@ export function requirePuzzle(id: string): Puzzle {
   const puzzle = findPuzzle(id.toLowerCase());
   if (!puzzle)
     throw new UserError(
-      'There is no puzzle with that ID. Run `/design review` without one to get your next puzzle.',
+      'There is no puzzle with that ID. Run `/puzzle` without one to get your next puzzle.',
     );
   return puzzle;
 }

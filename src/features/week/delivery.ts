@@ -105,7 +105,7 @@ async function reportBlockedChannel(week: Week, reason: string, outbox: Outbox, 
           `I couldn’t post the problem of the week or its results in ${formatChannelTag(week.channelRef.channel)}. ${reason}`,
         ),
         footnote(
-          'I’ll retry every hour. To move the week, with its submissions, run `/week start` in another channel.',
+          'I’ll retry every hour. To move the week, with its submissions, run `/setup week` in another channel.',
         ),
       ],
     },

@@ -9,5 +9,6 @@
  * 4. `commands/` has the organizer's setup and the members' private replies, and `store/` holds it all.
  */
 
+export { buildWeekSettingsReply } from './commands/setup.ts';
 export { createWeekSubmissionListener } from './entries.ts';
 export type { WeekServices } from './services.ts';

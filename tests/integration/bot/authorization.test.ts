@@ -211,7 +211,9 @@ it('denies a command to users without permission however it is invoked, and says
       one.policy === allowAll ? [] : `/${name} ${verb}`,
     ),
   );
-  expect([...lines.map((line) => line.split(' ', 2).join(' ')), '/week show'].sort()).toEqual(guarded.sort());
+  expect([...lines.map((line) => line.split(' ', 2).join(' ')), '/setup ', '/week show'].sort()).toEqual(
+    guarded.sort(),
+  );
   group.nonMembers.add(directMessageUser.user.id);
   expect(await group.attempt(directMessageUser, '/week show')).toMatchObject({ isRejection: true });
   for (const line of lines) {
@@ -495,7 +497,8 @@ it('autocompletes without access to any user data [AUTH-11]', async () => {
   const { services } = (await TestStudyGroup.open()).site;
   const errors: string[] = [];
   const log = createErrorCollectingLog(errors);
-  const content = { ...services, store: {}, learning: { bank: services.learning.bank } } as typeof services;
+  const { bank, generators } = services.learning;
+  const content = { ...services, store: {}, learning: { bank, generators } } as typeof services;
   const bot = createBot(allCommands, content, { ...log, warn: log.error });
   for (const { name, subcommands, options } of bot.commands)
     for (const verb of subcommands ?? [{ name: undefined, options }])
@@ -520,11 +523,13 @@ it("does not treat Discord's Manage Channels permission as server-wide administr
     content: '/assess flags',
     author: { id: 'U', username: 'Mia' },
     mentions: [{ id: 'me' }],
+    mention_roles: [],
   };
   const refused = [PermissionFlagsBits.ManageChannels, PermissionFlagsBits.ManageGuild].map(async (bits) => {
     const event = await decodeDiscordMessage(raw as never, {
       botUserId: 'me',
       getParentChannel: async () => undefined,
+      listAliasRoles: async () => [],
       getPermissions: async () => bits,
     });
     return (await group.attempt(event!, { id: `${bits}`, text: raw.content, kind: 'message' }))?.isRejection;

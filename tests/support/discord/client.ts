@@ -85,6 +85,11 @@ export function buildModalSubmission(
       for (const user of people) users[user.id] = user;
       return { type, custom_id, id, values: people.map((user) => user.id) };
     }
+    if (c.type === ComponentType.ChannelSelect || c.type === ComponentType.RoleSelect) {
+      const chosen = input ?? (c.default_values as { id: string }[] | undefined)?.[0]?.id;
+      if (c.required !== false && !chosen) throw new Error(`the field ${custom_id} must be filled in`);
+      return { type, custom_id, id, values: chosen ? [chosen] : [] };
+    }
     const preset = c.options?.filter((o) => o.default).map((o) => o.value) ?? [];
     const values = input === undefined ? preset : input.split(',').filter((v) => v !== '');
     const invalidValues = values.filter((v) => !c.options?.some((o) => o.value === v));

@@ -23,7 +23,22 @@ function listAvailableCommands(world: FakeDiscordState, channel: FakeDiscordChan
   return [...(world.commands.get(channel.guild ?? '') ?? []), ...global];
 }
 
-/** Parses `/name [subcommand] value name=value "two words"` into interaction data. */
+const DEFAULT_SUBCOMMAND =
+  /^(\/(?:design(?= submit)|daily(?= now)|exercise(?= list| show)|assess(?= status)|settings(?= set)|plan(?= today)|week(?= show)|round(?= start)|progress(?= me))) \w+/;
+const UNLISTED_SUBCOMMAND =
+  /^\/(?:design (?:stress|problem|help|saved)|exercise (?:submit|status|break)|settings (?:link|browser|assistant|home)|mock (?:status|end)|round stop|progress (?:bugs|group)|(?:daily|assess|plan|week) \w+)\b/;
+
+/**
+ * Lets a test use one spelling on every platform. It returns what a user would choose in Discord's picker, or undefined
+ * if they would have to mention the bot. Versions without `/setup` registered every subcommand.
+ */
+export function toPickerCommand(world: FakeDiscordState, line: string): string | undefined {
+  if (![...world.commands.values()].flat().some(({ name }) => name === 'setup')) return line;
+  const command = line.replace(/^\/design review\b/, '/puzzle').replace(DEFAULT_SUBCOMMAND, '$1');
+  return command === line && UNLISTED_SUBCOMMAND.test(line.replace(/ \w+[=:].*/s, '')) ? undefined : command;
+}
+
+/** Parses `/name [subcommand] value name=value "two words"`, or Discord's own `name:value`, into interaction data. */
 export function parseSlashCommand(
   world: FakeDiscordState,
   channel: FakeDiscordChannel,
@@ -31,7 +46,11 @@ export function parseSlashCommand(
   files: Readonly<Record<string, TestUpload>> = {},
   isAutocomplete = false,
 ): DiscordJson {
-  const tokens = [...line.replace(/^\//, '').matchAll(/(?:[^\s"]|"[^"]*")+/g)].map((m) =>
+  // In Discord's syntax, a value extends to the next option's name.
+  const quoted = /^[^"=]* [a-z]+:\S/.test(line)
+    ? line.replace(/ ([a-z]+):(.*?)(?= [a-z]+:|$)/g, ' $1="$2"')
+    : line;
+  const tokens = [...quoted.replace(/^\//, '').matchAll(/(?:[^\s"]|"[^"]*")+/g)].map((m) =>
     m[0].replaceAll('"', ''),
   );
   if (isAutocomplete && /\s$/.test(line)) tokens.push('');

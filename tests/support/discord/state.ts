@@ -203,7 +203,9 @@ export class FakeDiscordState {
       mentions: [...content.matchAll(/<@!?(\d+)>/g)]
         .filter(([, id]) => canMention(body, 'users', id))
         .flatMap(([, id]) => this.users.get(id!) ?? []),
-      mention_roles: [],
+      mention_roles: [...content.matchAll(/<@&(\d+)>/g)]
+        .map(([, role]) => role)
+        .filter((role) => canMention(body, 'roles', role)),
       attachments: [],
       embeds: [],
       components: assignComponentIds(body.components),

@@ -17,7 +17,7 @@ import {
   toFieldName,
   toVisibleDiscordMessage,
 } from './client.ts';
-import { getInteractionContext, parseSlashCommand } from './command-parser.ts';
+import { getInteractionContext, parseSlashCommand, toPickerCommand } from './command-parser.ts';
 import type {
   DiscordJson,
   FakeDiscordChannel,
@@ -198,10 +198,12 @@ export function createDiscordTestUser(
     id: user.id,
     async command(line, options = {}) {
       const channel = options.at ?? (options.direct ? world.direct(user.id) : world.main);
+      const command = toPickerCommand(world, line);
+      if (command === undefined) return write(channel, `<@${world.bot.id}> ${line}`);
       interact(
         InteractionType.ApplicationCommand,
         channel,
-        parseSlashCommand(world, channel, line, options.files),
+        parseSlashCommand(world, channel, command, options.files),
       );
     },
     async press(target, label) {

@@ -137,6 +137,7 @@ class BlockKitValidator {
           'static_select',
           'multi_static_select',
           'multi_users_select',
+          'conversations_select',
           ...(this.surface === 'modal' ? ['file_input'] : []),
         ]);
         break;
@@ -215,6 +216,10 @@ class BlockKitValidator {
         this.checkOptions(e, pointer);
         if (e.max_selected_items !== undefined && !(Number(e.max_selected_items) >= 1))
           this.addError('must be at least 1', `${pointer}/max_selected_items`);
+        break;
+      // https://docs.slack.dev/reference/block-kit/block-elements/select-menu-element#conversations_select
+      case 'conversations_select':
+        this.checkKeys(e, pointer, ['type', 'action_id', 'placeholder', 'initial_conversation', 'filter']);
         break;
       // https://docs.slack.dev/reference/block-kit/block-elements/multi-select-menu-element#users_multi_select
       case 'multi_users_select':

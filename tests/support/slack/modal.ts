@@ -39,9 +39,8 @@ export function buildModalState(
 const getInitialValue = (element: SlackJson): string | undefined => {
   const chosen = (element.initial_options ??
     (element.initial_option ? [element.initial_option] : undefined)) as SlackJson[] | undefined;
-  return typeof element.initial_value === 'string'
-    ? element.initial_value
-    : chosen?.map((o) => o.value).join();
+  const initial = element.initial_value ?? element.initial_conversation;
+  return typeof initial === 'string' ? initial : chosen?.map((o) => o.value).join();
 };
 
 function buildInputState(
@@ -58,6 +57,8 @@ function buildInputState(
       return { selected_option: options.find((o) => o.value === value) ?? null };
     case 'multi_users_select':
       return { selected_users: value ? value.split(',').map(getUserId) : [] };
+    case 'conversations_select':
+      return { selected_conversation: value ?? null };
     case 'file_input':
       return { files: file ? [file] : [] };
     default:

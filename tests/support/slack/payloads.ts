@@ -189,6 +189,16 @@ export function buildHomeOpenedEvent(
   });
 }
 
+export const buildMemberJoinedEvent = (user: string, channel: string): SlackJson =>
+  buildEventPayload('member_joined_channel', DEFAULT_SLACK_INSTALLATION, {
+    type: 'member_joined_channel',
+    user,
+    channel,
+    channel_type: 'C',
+    team: DEFAULT_SLACK_INSTALLATION.team.id,
+    event_ts: String(Date.now() / 1000),
+  });
+
 export const buildUninstallEvents = (origin: EventOrigin): SlackJson[] => [
   buildEventPayload('app_uninstalled', origin, { type: 'app_uninstalled' }),
   buildEventPayload('tokens_revoked', origin, {

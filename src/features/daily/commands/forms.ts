@@ -1,26 +1,27 @@
 /**
- * A schedule has two forms because Discord allows five fields per form. The button that opens a form carries
+ * A schedule has several forms because Discord allows five fields per form. The button that opens a form carries
  * the current settings, since a form must open before anything can be looked up.
  */
 
+import { mapValues } from 'es-toolkit/object';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import type { ActionInteraction } from '../../../bot/command.ts';
-import type { Form } from '../../../chat/index.ts';
-import { ALL_DAYS_OF_WEEK, formatDateRanges, formatTimeOfDay } from '../../../lib/time/parse-and-format.ts';
+import type { ChatUser, Form, FormField } from '../../../chat/index.ts';
+import { formatDateRanges, formatTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import { dailyActions } from '../actions.ts';
 import type { DailyServices } from '../services.ts';
-import type { DailySchedule } from '../store/schedules.ts';
+import { DAILY_CONTENTS, type DailySchedule } from '../store/schedules.ts';
 import { type DailySetupCommandInput, formatAnswerWindow } from './setup.ts';
 
 /** Returns the id of the button that opens the main schedule form. */
-export const buildScheduleFormActionId = (schedule: DailySchedule | undefined, timezone: string): string =>
+export const buildScheduleFormActionId = (schedule: DailySchedule): string =>
   dailyActions.setup.opener.id({
-    time: schedule ? formatTimeOfDay(schedule.minuteOfDay).replace(':', '') : '0900',
-    timezone: schedule?.timezone ?? timezone,
-    weekdays: (schedule?.weekdays ?? ALL_DAYS_OF_WEEK).join(''),
-    levelRange: schedule ? `${schedule.minLevel}-${schedule.maxLevel}` : '1-5',
-    topicId: schedule?.topic ?? '',
-    scheduleId: schedule?.id ?? '',
+    time: formatTimeOfDay(schedule.minuteOfDay).replace(':', ''),
+    timezone: schedule.timezone,
+    weekdays: schedule.weekdays.join(''),
+    levelRange: `${schedule.minLevel}-${schedule.maxLevel}`,
+    topicId: schedule.topic ?? '',
+    scheduleId: schedule.id,
   });
 
 export function buildScheduleForm(
@@ -174,25 +175,59 @@ export function buildAdvancedScheduleForm({
   };
 }
 
-/** Reads either of the two schedule forms. The submitted fields tell them apart. */
-export function parseScheduleForm({
-  fields,
-  args,
-}: ActionInteraction<ActionArgs<typeof dailyActions.more>>): DailySetupCommandInput {
-  const readField = (name: string) => [fields[name] ?? []].flat().join(' ').trim();
-  if (fields.at !== undefined)
-    return {
-      at: readField('at'),
-      timezone: readField('timezone'),
-      days: readField('days'),
-      topic: readField('topic'),
-      level: readField('level'),
-    };
+const CONTENT_LABELS = { questions: 'Questions', puzzles: 'Puzzles', alternate: 'Both, on alternate days' };
+
+export const buildContentField = (content: string): FormField => ({
+  kind: 'one',
+  name: 'content',
+  label: 'Content',
+  required: true,
+  options: DAILY_CONTENTS.map((value) => ({ value, label: CONTENT_LABELS[value] })),
+  value: [content],
+});
+
+export function buildContentForm(
+  {
+    args: { scheduleId, content = 'questions', roleId },
+  }: ActionInteraction<ActionArgs<typeof dailyActions.content>>,
+  _services: unknown,
+  { platform }: ChatUser,
+): Form {
+  const roleField: FormField = {
+    kind: 'role',
+    name: 'role',
+    label: 'Role to notify',
+    hint: 'The role must allow anyone to mention it.',
+    value: roleId,
+  };
   return {
-    ...((args.holidays !== 'keep' || readField('off') !== '') && { off: readField('off') }),
-    close: readField('close'),
-    rising: readField('order') === 'rising',
-    runs: Number(readField('runs')),
-    until: readField('until'),
+    action: dailyActions.content.id({ scheduleId }),
+    title: 'Daily content',
+    // Slack's forms have no picker for user groups.
+    ...(platform === 'slack' && {
+      about: 'To notify a user group of each post, use `/quorum daily post mention=@group`.',
+    }),
+    submit: 'Save',
+    fields: [buildContentField(content), ...(platform === 'discord' ? [roleField] : [])],
+  };
+}
+
+/** Reads any of a schedule's forms. The settings that a form doesn't ask for are left undefined. */
+export function parseScheduleForm(
+  { fields }: ActionInteraction,
+  keepsHolidays = false,
+): DailySetupCommandInput {
+  const { at, timezone, days, topic, level, off, close, order, runs, until, content, role } = mapValues(
+    fields,
+    (value) => [value].flat().join(' ').trim(),
+  );
+  return {
+    ...{ at, days, topic, level, close, until },
+    timezone: timezone || undefined,
+    off: keepsHolidays && off === '' ? undefined : off,
+    content: DAILY_CONTENTS.find((one) => one === content),
+    ...(order !== undefined && { rising: order === 'rising' }),
+    ...(runs !== undefined && { runs: Number(runs) }),
+    ...(role !== undefined && { mention: role ? `<@&${role}>` : 'none' }),
   };
 }

@@ -24,7 +24,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { listTimeZoneCompletions } from '../../../lib/time/index.ts';
-import { dailyActions } from '../actions.ts';
+import { dailyActions, SET_UP_BUTTON } from '../actions.ts';
 import {
   buildScheduleStoppedBlocks,
   buildSnoozedBlocks,
@@ -38,10 +38,16 @@ import type { DailyContext, DailyServices } from '../services.ts';
 import { DAILY_CONTENTS, type DailySchedule } from '../store/schedules.ts';
 import { resumeWorkspaceSchedules, syncSchedulesWithWorkspaces } from '../suspension.ts';
 import { dailyAnswerHandlers } from './answers.ts';
-import { buildAdvancedScheduleForm, buildScheduleForm, parseScheduleForm } from './forms.ts';
-import { buildScheduleControls, buildScheduleListReply } from './list.ts';
+import {
+  buildAdvancedScheduleForm,
+  buildContentForm,
+  buildScheduleForm,
+  parseScheduleForm,
+} from './forms.ts';
+import { buildScheduleControls, buildScheduleListReply, buildScheduleReply } from './list.ts';
 import {
   channelManagerPolicy,
+  getScheduleId,
   requireScheduleById,
   requireScheduleForChannel,
   resolveNamedOrCurrentChannel,
@@ -57,6 +63,7 @@ import {
   parseScheduleSettings,
   saveSchedule,
 } from './setup.ts';
+import { startScheduleHandler } from './start.ts';
 import { showOrPostTodaysQuestion } from './today.ts';
 
 const channelOption = z
@@ -69,8 +76,8 @@ const channelOption = z
 /** The `/daily` command, which manages a channel's question of the day. The scheduler does the posting. */
 const dailyCommand: Command<DailyServices> = defineCommandGroup({
   name: 'daily',
-  summary: 'Get the question or puzzle of the day, or manage when it is posted.',
-  defaultSubcommand: 'list',
+  summary: 'Answer today’s question or play today’s puzzle.',
+  defaultSubcommand: 'now',
   schedules: {
     resume: resumeWorkspaceSchedules,
     suspend: (workspace, { store, now }) => store.schedules.suspend(workspace, now()),
@@ -180,6 +187,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
     }),
   },
   examples: [
+    '/daily',
     '/daily post at=09:00 timezone=Europe/Lisbon',
     '/daily post at=17:30 days=mon-fri topic=consensus level=2-4',
     '/daily post at=09:00 content=alternate',
@@ -193,6 +201,22 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
   },
   actions: bindActionHandlers(dailyActions, {
     ...dailyAnswerHandlers,
+    start: startScheduleHandler,
+    manage: {
+      policy: scheduleManagerPolicy,
+      ackMode: 'private',
+      run: async (interaction, context) =>
+        buildScheduleReply(
+          await requireScheduleById(Number(getScheduleId(interaction)), context),
+          context.now(),
+        ),
+    },
+    content: {
+      policy: scheduleManagerPolicy,
+      ackMode: 'form',
+      form: buildContentForm,
+      run: handleScheduleForm,
+    },
     /** The form for the time, days, topic and levels. */
     setup: {
       policy: scheduleManagerPolicy,
@@ -280,7 +304,7 @@ async function handleScheduleForm(
 ): Promise<Reply> {
   assertBotIsMember(context);
   return saveChannelSchedule(
-    parseScheduleForm(interaction),
+    parseScheduleForm(interaction, interaction.args.holidays === 'keep'),
     await resolveScheduleChannel(interaction, context),
     context,
   );
@@ -307,6 +331,8 @@ async function saveChannelSchedule(
 
   if (channelRef.isDirect) return savePersonalSchedule(input, channelRef, context);
   const existing = await store.schedules.findByChannel(channelRef);
+  if (!existing && Object.values(input).every((value) => value === undefined))
+    return privateReply(text('Choose a time, and I’ll post the first question now.'), buttons(SET_UP_BUTTON));
   const settings = parseScheduleSettings(input, channelRef, existing, context);
   const schedule = await saveSchedule(settings, existing, context);
   const postingProblem = await outbox(channelRef.platform)
@@ -330,11 +356,11 @@ async function saveChannelSchedule(
     ...(isUsingDefaultZone
       ? [
           footnote(
-            'Times are in UTC because you haven’t set a time zone. To change it, use `/daily post timezone=Europe/Lisbon`.',
+            'Times are in UTC because you haven’t set a time zone. To change it, press **Time and topics**.',
           ),
         ]
       : []),
-    buildScheduleControls(schedule, context),
+    buildScheduleControls(schedule),
   );
 }
 
@@ -414,6 +440,6 @@ async function stopSchedule(schedule: DailySchedule, { store }: DailyContext): P
     text(
       'Daily questions are stopped in that channel. Answers to the current question will still be graded when it closes.',
     ),
-    footnote('Use `/daily post` to restart with the same settings.'),
+    footnote('Use `/setup` to start again. Your settings are kept.'),
   );
 }

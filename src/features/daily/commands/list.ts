@@ -12,17 +12,25 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { dailyActions } from '../actions.ts';
+import { dailyActions, SET_UP_BUTTON } from '../actions.ts';
 import type { DailyContext } from '../services.ts';
 import type { DailySchedule } from '../store/schedules.ts';
 import { buildAdvancedScheduleActionId, buildScheduleFormActionId } from './forms.ts';
 import { describeNextPostTime, describeSchedule } from './setup.ts';
 
 /** Builds the buttons shown under a schedule to those who may change it. */
-export const buildScheduleControls = (schedule: DailySchedule, { learner }: DailyContext): MessageBlock => {
+export const buildScheduleControls = (schedule: DailySchedule): MessageBlock => {
   const actionButtons: Button[] = [
-    { action: buildScheduleFormActionId(schedule, learner.timezone ?? 'UTC'), label: 'Edit' },
-    { action: buildAdvancedScheduleActionId(schedule), label: 'More options' },
+    { action: buildScheduleFormActionId(schedule), label: 'Time and topics' },
+    {
+      action: dailyActions.content.id({
+        scheduleId: schedule.id,
+        content: schedule.content,
+        roleId: schedule.mention,
+      }),
+      label: 'Content',
+    },
+    { action: buildAdvancedScheduleActionId(schedule), label: 'Days off and more' },
   ];
   if (schedule.nextDueAt !== undefined)
     actionButtons.push({
@@ -32,6 +40,14 @@ export const buildScheduleControls = (schedule: DailySchedule, { learner }: Dail
     });
   return buttons(...actionButtons);
 };
+
+export const buildScheduleReply = (schedule: DailySchedule, now: number): Reply =>
+  privateReply(
+    text(formatScheduleLine(formatChannelTag(schedule.channelRef.channel), schedule, now)),
+    buildScheduleControls(schedule),
+  );
+
+const MAX_LISTED_SCHEDULES = 15;
 
 /** Lists the schedules of the channels that the user is known to see, and the user's personal schedules. */
 export async function buildScheduleListReply(context: DailyContext): Promise<Reply> {
@@ -56,17 +72,17 @@ export async function buildScheduleListReply(context: DailyContext): Promise<Rep
   else if (!channelRef.isDirect) blocks.push(text('This channel doesn’t have a daily question.'));
   else if (personalSchedules.length === 0)
     blocks.push(
-      text('You don’t have a daily question yet. Use `/daily post at=09:00` to get one here every day.'),
+      text('You don’t have a daily question yet. Use `/settings daily=09:00` to get one here every day.'),
     );
+  const listed = others.slice(0, MAX_LISTED_SCHEDULES);
   if (others.length > 0)
     blocks.push(
       text(
-        others
-          .slice(0, 15)
-          .map((s) => `- ${formatScheduleLine(formatChannelTag(s.channelRef.channel), s, now())}`)
+        listed
+          .map((s, i) => `${i + 1}. ${formatScheduleLine(formatChannelTag(s.channelRef.channel), s, now())}`)
           .join('\n'),
       ),
-      ...(others.length > 15 ? [footnote(`and ${others.length - 15} more`)] : []),
+      ...(others.length > listed.length ? [footnote(`and ${others.length - listed.length} more`)] : []),
     );
   for (const schedule of personalSchedules)
     if (schedule)
@@ -79,15 +95,21 @@ export async function buildScheduleListReply(context: DailyContext): Promise<Rep
           ),
         ),
       );
+  if (canManage && others.length > 0)
+    blocks.push({
+      kind: 'select',
+      action: dailyActions.manage.id(),
+      placeholder: 'Edit another channel’s schedule',
+      options: listed.map(({ id }, i) => ({ value: String(id), label: `Schedule ${i + 1}` })),
+    });
   if (canManage)
     blocks.push(
-      currentSchedule
-        ? buildScheduleControls(currentSchedule, context)
-        : buttons({
-            action: buildScheduleFormActionId(undefined, learner.timezone ?? 'UTC'),
-            label: 'Set up',
-            style: 'primary',
-          }),
+      buttons(
+        ...(currentSchedule?.nextDueAt === undefined ? [SET_UP_BUTTON] : []),
+        ...(currentSchedule
+          ? [{ action: dailyActions.manage.id({ scheduleId: currentSchedule.id }), label: 'Edit' }]
+          : []),
+      ),
     );
   else if (!currentSchedule)
     blocks.push(buttons({ action: crossFeatureActions.quiz.start.id(), label: 'Start a quiz' }));

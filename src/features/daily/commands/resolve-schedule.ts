@@ -1,5 +1,7 @@
 /** Resolves which schedule a request refers to and checks who may change it. */
+
 import { canManageChannel } from '../../../bot/access.ts';
+import { integerArg } from '../../../bot/action-id.ts';
 import {
   type ActionInteraction,
   type AuthorizationPolicy,
@@ -46,15 +48,21 @@ export const scheduleManagerPolicy: AuthorizationPolicy<
     assertManagesChannel(await resolveScheduleChannel(interaction, context), context),
 };
 
-export const resolveScheduleChannel = async (
-  { args: { scheduleId } }: ActionInteraction<ScheduleActionArgs>,
+/** Returns the id of the schedule that a select, button or form names, or an empty string if it names none. */
+export const getScheduleId = ({ args, selectedValues: [selected] }: ActionInteraction<ScheduleActionArgs>) =>
+  args.scheduleId === '' && selected !== undefined ? integerArg.catch(0).parse(selected) : args.scheduleId;
+
+export async function resolveScheduleChannel(
+  interaction: ActionInteraction<ScheduleActionArgs>,
   context: DailyContext,
-): Promise<ChannelRef> =>
-  scheduleId === ''
+): Promise<ChannelRef> {
+  const scheduleId = getScheduleId(interaction);
+  return scheduleId === ''
     ? resolveNamedOrCurrentChannel(undefined, context)
     : (await requireScheduleById(scheduleId, context)).channelRef;
+}
 
-function assertManagesChannel(channelRef: ChannelRef, context: DailyContext): void {
+export function assertManagesChannel(channelRef: ChannelRef, context: DailyContext): void {
   if (canManageChannel(channelRef, context)) return;
   if (context.user.isManager) throw new PermissionError(USE_IN_CHANNEL_MESSAGE);
   throw new PermissionError(
@@ -74,9 +82,7 @@ export async function requireScheduleById(scheduleId: number, context: DailyCont
     schedule.channelRef.platform !== platform ||
     schedule.channelRef.workspaceId !== workspaceId
   )
-    throw new UserError(
-      'That daily question schedule no longer exists. Use `/daily post at=09:00` to create one.',
-    );
+    throw new UserError('That daily question schedule no longer exists. Use `/setup` to create one.');
 
   return schedule;
 }
@@ -95,6 +101,6 @@ export async function requireScheduleForChannel(
     ? await context.store.schedules.findByOwner(context.learner.id, 'personal')
     : await context.store.schedules.findByChannel(channelRef);
   if (schedule?.nextDueAt === undefined)
-    throw new UserError('No daily question is scheduled here. Use `/daily post at=09:00` to set one up.');
+    throw new UserError('No daily question is scheduled here. Use `/setup` to set one up.');
   return schedule;
 }

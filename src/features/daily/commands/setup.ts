@@ -108,9 +108,7 @@ export function parseScheduleSettings(
         : parsePauseEndDate(input.until, getLocalDate(timezone, now()));
   const content = input.content ?? existing?.content;
   if (channelRef.isDirect && content !== undefined && content !== 'questions')
-    throw new UserError(
-      'Daily puzzles are for channels. Use `/design review` to play your next puzzle here.',
-    );
+    throw new UserError('Daily puzzles are for channels. Use `/puzzle` to play your next puzzle here.');
   if (content === 'puzzles' && input.topic !== undefined && topic !== undefined && topic !== existing?.topic)
     throw new UserError(
       'Puzzles have no topics. Leave out `topic`, or use `content=alternate` to get questions too.',
@@ -238,6 +236,8 @@ export function parsePauseEndDate(input: string, today: string): string {
   if (day <= today)
     throw new UserError(`The resume date must be in the future. You entered ${day}, and today is ${today}.`);
   if (day > addDays(today, 366))
-    throw new UserError('You can pause for up to a year. To stop indefinitely, use `/daily stop`.');
+    throw new UserError(
+      'You can pause for up to a year. To stop indefinitely, press **Stop** under `/setup schedules`.',
+    );
   return day;
 }

@@ -47,15 +47,9 @@ const listHelpTitles = (query: string): string[] =>
 const designCommand: Command<DesignServices> = defineCommandGroup({
   name: 'design',
   readOnly: true,
-  summary: 'Have a system design judged, or find the bug in a three-minute design review puzzle.',
+  summary: 'Solve a system design problem. The judge accepts your design or shows how it fails.',
   defaultSubcommand: 'submit',
-  examples: [
-    '/design submit payments',
-    '/design review',
-    '/design stress payments 10x',
-    '/design problem',
-    '/design help',
-  ],
+  examples: ['/design submit payments', '/design stress payments 10x', '/design problem', '/design help'],
   subcommands: {
     submit: submitSubcommand,
     review: reviewSubcommand,
@@ -95,11 +89,11 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     ...translationEndpoints,
   },
   onFreeText: offerToUsePastedDesign,
-  complete: (option, query) =>
+  complete: (option, query, _services, { level }) =>
     option === 'topic'
       ? listHelpTitles(query).map((title) => ({ value: title, label: title }))
       : option === 'puzzle'
-        ? completePuzzle(query)
+        ? completePuzzle(query, level)
         : completeJudgedProblem(query),
   actions: bindActionHandlers(
     {

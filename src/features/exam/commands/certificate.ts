@@ -37,7 +37,7 @@ import { loadCertificateByCode, requireCertificateKeyStore } from './verify.ts';
 
 /** The limit leaves room to correct a misspelled name. */
 const MAX_CERTIFICATES_PER_EXAM = 3;
-const RETAKE_ADVICE = 'To get a new one, pass the knowledge exam again with `/assess start`.';
+const RETAKE_ADVICE = 'To get a new one, pass the knowledge exam again with `/assess`.';
 
 /** Shows the learner's certificate. If they have earned one and have none yet, it asks for the name. */
 export async function showCertificate(context: ExamContext): Promise<Reply> {
@@ -155,7 +155,7 @@ function buildCertificateReply({ image, credential, verification }: IssuedCertif
     },
     text(verification),
     footnote(
-      'Save the .json file. The image also contains the signature, but previews remove it. To change the name, revoke the certificate with `/assess revoke` and request a new one.',
+      'Save the .json file. The image also contains the signature, but previews remove it. To change the name, revoke the certificate in `/assess` and request a new one.',
     ),
   );
 }

@@ -216,8 +216,8 @@ async function loadCertificateProgress(context: ExamContext): Promise<Certificat
 const COMMAND_VIEWS: readonly (readonly [commandPrefix: string, pathPrefix: string])[] = [
   ['/assess start', '/exam'],
   ['/assess design', '/exam/design'],
-  ['/exercise list', '/exercises'],
   ['/exercise show ', '/exercises/'],
+  ['/exercise show', '/exercises'],
   ['/learn ', '/learn/'],
   ['/quiz ', '/quiz?topic='],
 ];

@@ -89,7 +89,7 @@ const assessCommand: Command<ExamServices> = defineCommandGroup({
       summary: 'Revoke your certificate (administrators can revoke any certificate issued here)',
       private: true,
       policy: revokeCertificatePolicy,
-      input: z.object({ code: codeOption }),
+      input: z.object({ code: codeOption }).meta({ title: 'Revoke a certificate' }),
       run: (input, context) => askToConfirmRevocation(input.code, context),
     }),
     satisfaction: defineSimpleSubcommand(
@@ -106,22 +106,24 @@ const assessCommand: Command<ExamServices> = defineCommandGroup({
       summary: 'Let a candidate retake the knowledge exam now (administrators only)',
       private: true,
       policy: adminsOnlyPolicy,
-      input: z.object({ member: memberOption }),
+      input: z.object({ member: memberOption }).meta({ title: 'Allow a retake' }),
       run: ({ member }, context) => askToConfirmReset(member, context),
     }),
     extend: defineSubcommand({
       summary: 'Give a candidate extra time for the knowledge exam (administrators only)',
       private: true,
       policy: adminsOnlyPolicy,
-      input: z.object({
-        member: memberOption,
-        minutes: z
-          .number()
-          .int()
-          .min(0)
-          .max(MAX_EXTRA_MINUTES)
-          .describe('The total extra time, or 0 for none'),
-      }),
+      input: z
+        .object({
+          member: memberOption,
+          minutes: z
+            .number()
+            .int()
+            .min(0)
+            .max(MAX_EXTRA_MINUTES)
+            .describe('The total extra time, or 0 for none'),
+        })
+        .meta({ title: 'Give extra time' }),
       run: ({ member, minutes }, context) => setExtraTime(member, minutes, context),
     }),
   },

@@ -91,7 +91,7 @@ export async function showExamIntroOrProgress(context: ExamContext): Promise<Rep
   return reply(
     heading('Knowledge exam'),
     text(EXAM_RULES_TEXT),
-    footnote(`If you leave, use \`/assess start\` to return. ${EXAM_FLAGS_NOTICE}`),
+    footnote(`If you leave, use \`/assess\` to return. ${EXAM_FLAGS_NOTICE}`),
     buttons({ action: examActions.begin.id(), label: 'Start exam', style: 'primary' }, examStatusButton),
   );
 }
@@ -213,8 +213,7 @@ export async function loadOwnAttempt(
   const attempt = (await context.store.exams.listByLearner(context.learner.id)).find(
     (one) => one.id === attemptId,
   );
-  if (!attempt)
-    throw new UserError('This exam belongs to someone else. Use `/assess start` to start your own.');
+  if (!attempt) throw new UserError('This exam belongs to someone else. Use `/assess` to start your own.');
   return attempt;
 }
 

@@ -1,6 +1,7 @@
 /** Shows progress toward the certificate and the competency report. */
 
 import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
+import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import {
   buttons,
   footnote,
@@ -32,6 +33,7 @@ export async function showCertificationProgress(context: ExamContext): Promise<R
   const requirements = await evaluateCertificateRequirements(learner.id, store);
   const metCount = requirements.filter((one) => one.isMet).length;
   const certificates = await store.certificates.listByLearner(learner.id);
+  const hasCertificate = certificates.some(({ revokedAt }) => revokedAt === null);
   return reply(
     heading(`Certificate progress: ${metCount} of ${requirements.length}`),
     text(requirements.map(formatCertificateRequirement).join('\n')),
@@ -46,12 +48,15 @@ export async function showCertificationProgress(context: ExamContext): Promise<R
         ]
       : []),
     ...(await buildReportBlocks(await computeCompetencies(learner.id, context), context)),
-    metCount === requirements.length || certificates.some(({ revokedAt }) => revokedAt === null)
-      ? buttons({ action: examActions.certificate.id(), label: 'My certificate', style: 'primary' })
-      : buttons(
-          { action: examActions.start.id(), label: isRunning ? 'Resume exam' : 'Knowledge exam' },
-          { action: examActions.design.id(), label: 'Design exam' },
-        ),
+    buttons(
+      ...(metCount === requirements.length || hasCertificate
+        ? [{ action: examActions.certificate.id(), label: 'My certificate', style: 'primary' } as const]
+        : []),
+      { action: examActions.start.id(), label: isRunning ? 'Resume exam' : 'Knowledge exam' },
+      { action: examActions.design.id(), label: 'Design exam' },
+      { action: examActions.verify.id(), label: 'Verify a certificate' },
+      ...(hasCertificate ? [createSubcommandButton('/assess revoke', 'Revoke a certificate')] : []),
+    ),
   );
 }
 

@@ -10,9 +10,10 @@ import {
   defineSubcommand,
   UserError,
 } from '../../../bot/command.ts';
+import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
-import { privateReply, type Reply, reply } from '../../../chat/index.ts';
+import { buttons, privateReply, type Reply, reply } from '../../../chat/index.ts';
 import { listExerciseIds, loadExercise } from '../../../grader/index.ts';
 import type { ExerciseHintArgs } from '../actions.ts';
 import { exerciseActions } from '../actions.ts';
@@ -59,9 +60,9 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
   name: 'exercise',
   readOnly: true,
   summary: 'Implement a protocol and test your code in 1,000 simulated runs with faults.',
-  defaultSubcommand: 'list',
+  defaultSubcommand: 'show',
   examples: [
-    '/exercise list',
+    '/exercise',
     '/exercise show leader-election',
     '/exercise submit leader-election',
     '/exercise break two-leaders',
@@ -78,11 +79,13 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
       summary: 'Show an exercise with its starter code and hints, or open a failing run by its ID',
       private: true,
       policy: allowAll,
-      input: z.object({ id: exerciseIdOption }),
-      run: async ({ id }, context) =>
-        (await context.store.exerciseAttempts.get(id))
+      input: z.object({ id: exerciseIdOption.optional() }),
+      async run({ id }, context) {
+        if (id === undefined) return listExercises({}, context);
+        return (await context.store.exerciseAttempts.get(id))
           ? showFailedAttemptRun(id, context)
-          : showExercise(normalizeExerciseId(id), context),
+          : showExercise(normalizeExerciseId(id), context);
+      },
     }),
     submit: defineSubcommand({
       summary: 'Submit your solution and see the test results',
@@ -188,7 +191,10 @@ export default exerciseCommand;
 const normalizeExerciseId = (typed: string): string => typed.trim().toLowerCase().replace(/\s+/g, '-');
 
 async function listExercises(_input: unknown, context: ExerciseContext): Promise<Reply> {
-  return privateReply(...renderExerciseList(await loadAllProgress(context)), breakItInvitationButton);
+  return privateReply(
+    ...renderExerciseList(await loadAllProgress(context)),
+    buttons(breakItInvitationButton, createSubcommandButton('/exercise status', 'My results')),
+  );
 }
 
 async function showExercise(id: string, context: ExerciseContext): Promise<Reply> {

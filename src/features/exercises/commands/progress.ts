@@ -92,7 +92,7 @@ export function renderExerciseProgressOverview(all: readonly ExerciseProgress[])
   if (lines.length === 0)
     return [
       text(
-        `You haven’t submitted any solutions yet. Use \`/exercise list\` to see all ${formatCountWithNoun(all.length, 'exercise')}.`,
+        `You haven’t submitted any solutions yet. Use \`/exercise\` to see all ${formatCountWithNoun(all.length, 'exercise')}.`,
       ),
     ];
   const solved = all.filter(({ best }) => best?.verdict === 'pass' && !best.isGradedLocally);

@@ -1,25 +1,45 @@
 import { findClosestMatch, joinWithOr } from '@quorum/util';
 import * as z from 'zod';
+import { bindActionHandlers } from '../../../bot/action-handlers.ts';
+import { defineActions, noArgs } from '../../../bot/action-id.ts';
 import { formatCommandUsage, getCommandOptionSpecs } from '../../../bot/argument-parser.ts';
-import { allowAll, type Command, defineCommand, type Subcommand, UserError } from '../../../bot/command.ts';
-import { canOpenInBrowser, createFirstStepButtons } from '../../../bot/links.ts';
-import { buildCommandButtons } from '../../../bot/route.ts';
-import { buttons, footnote, heading, type Reply, text } from '../../../chat/index.ts';
+import {
+  allowAll,
+  type Command,
+  defineCommand,
+  type RequestContext,
+  type Subcommand,
+  UserError,
+} from '../../../bot/command.ts';
+import { createCommandButton, createSubcommandButton } from '../../../bot/command-buttons.ts';
+import { createStartInterviewButton, crossFeatureActions } from '../../../bot/links.ts';
+import { buttons, footnote, heading, type Reply, reply, text } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { SET_UP_BUTTON } from '../../daily/index.ts';
 import type { HelpServices } from '../services.ts';
+
+const helpActions = defineActions('help', { all: noArgs });
+
+const MAIN_USES = [
+  '- `/simulate` shows a protocol under failure, on a timeline.',
+  '- `/daily` asks today’s question.',
+  '- `/mock start` begins an interview, with me or with your team.',
+  '- `/leaderboard` shows who has practiced the most.',
+].join('\n');
 
 /** The `/help` command, whose text is generated from the command definitions. */
 const helpCommand: Command<HelpServices> = defineCommand({
   name: 'help',
   readOnly: true,
-  summary: 'List all commands, or get help with one.',
+  summary: 'See what I can do, or get help with a command.',
   private: true,
   policy: allowAll,
   input: z.object({
     command: z.string().optional().describe('The command to explain').meta({ hasAutocomplete: true }),
   }),
   examples: ['/help design'],
-  run({ command: name }, context): Reply {
-    const { commands, scenarios, channelRef } = context;
+  run({ command: name }, context): Promise<Reply> | Reply {
+    const { commands, channelRef } = context;
     const requested =
       name === undefined ? undefined : commands.find((c) => c.name === name.replace(/^\//, '').toLowerCase());
     if (name !== undefined && requested === undefined) {
@@ -31,36 +51,83 @@ const helpCommand: Command<HelpServices> = defineCommand({
         `Unknown command \`${name.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Available commands: ${commands.map((c) => c.name).join(', ')}.`,
       );
     }
-    if (requested) return { blocks: [heading(`/${requested.name}`), text(formatCommandHelp(requested))] };
-    const commandList = commands
-      .toSorted((a, b) => getDisplayRank(a) - getDisplayRank(b))
-      .map((c) => `\`/${c.name}\` ${c.summary}`)
-      .join('\n');
-    return {
-      blocks: [
-        heading('Quorum'),
-        text(
-          'I help you prepare for system design interviews, with a judge that accepts your design or shows how it fails. Start with a puzzle (`/design review`), a problem (`/design submit`) or a mock interview (`/mock start`).',
-        ),
-        buttons(...createFirstStepButtons(channelRef)),
-        text(commandList),
-        text(
-          `Mention me with a question, or use \`/simulate\` to browse ${scenarios.ids.length} scenarios.${canOpenInBrowser(context) ? ' Use `/settings browser` to open the web app.' : ''}`,
-        ),
-        footnote(
-          'For details about a command, add its name, as in `/help design`. If slash commands aren’t available, mention me instead. In a thread that I started, you can just type your reply. If I don’t respond there, mention me.',
-        ),
-        ...buildCommandButtons(commandList, commands, channelRef.platform),
-      ],
-    };
+    if (requested)
+      return {
+        blocks: [
+          heading(PLATFORM_TRAITS[channelRef.platform].formatCommand(`/${requested.name}`)),
+          text(formatCommandHelp(requested)),
+        ],
+      };
+    return PLATFORM_TRAITS[channelRef.platform].isReadByModel
+      ? listCommands(context)
+      : buildOverview(context);
   },
-  complete: () => [],
+  complete: (_option, query, { commands }) =>
+    commands
+      .filter(({ name }) => name.includes(query.toLowerCase()))
+      .map(({ name, summary }) => ({ value: name, label: name, description: summary })),
+  actions: bindActionHandlers(helpActions, {
+    all: { policy: allowAll, ackMode: 'private', run: (_interaction, context) => listCommands(context) },
+  }),
 });
 
 export default helpCommand;
 
+async function buildOverview({ channelRef, user, store }: RequestContext & HelpServices): Promise<Reply> {
+  const { platform, workspaceId, isDirect, isBotAbsent } = channelRef;
+  const isInGroup = !isDirect && !isBotAbsent;
+  const needsSetup =
+    isInGroup &&
+    user.isManager &&
+    (await store.schedules.listByWorkspace(platform, workspaceId)).length === 0;
+  return reply(
+    text(`I help you prepare for system design interviews.\n${MAIN_USES}`),
+    buttons(
+      createCommandButton('/simulate', 'Simulate'),
+      needsSetup ? SET_UP_BUTTON : createSubcommandButton('/daily now', 'Today’s question'),
+      {
+        ...createStartInterviewButton(crossFeatureActions.mock.solo.id(), 'Interview', channelRef),
+        style: undefined,
+      },
+      ...(isInGroup ? [createCommandButton('/leaderboard', 'Leaderboard')] : []),
+      { action: helpActions.all.id(), label: 'All commands' },
+    ),
+  );
+}
+
+const listCommands = ({ commands, user, channelRef }: RequestContext): Reply =>
+  reply(
+    text(
+      commands
+        .filter(({ isForManagers }) => user.isManager || !isForManagers)
+        .toSorted((a, b) => getDisplayRank(a) - getDisplayRank(b))
+        .map(({ name, summary }) => `\`/${name}\` ${summary}`)
+        .join('\n'),
+    ),
+    footnote(
+      'For a command’s options, add its name, as in `/help design`. You can also mention me with a command or a question.',
+    ),
+    // Discord hides `/setup` from someone who manages only a channel.
+    ...(user.isManager && !channelRef.isDirect
+      ? [buttons(createCommandButton('/setup schedules', 'Manage the group'))]
+      : []),
+  );
+
 /** The commands that a new user needs come first. The others follow in alphabetical order. */
-const FEATURED_COMMANDS = ['design', 'mock', 'plan', 'progress', 'learn', 'ask', 'quiz', 'review'];
+const FEATURED_COMMANDS = [
+  'simulate',
+  'daily',
+  'mock',
+  'leaderboard',
+  'puzzle',
+  'design',
+  'quiz',
+  'review',
+  'learn',
+  'ask',
+  'plan',
+  'progress',
+];
 const getDisplayRank = ({ name }: Command<never>): number =>
   FEATURED_COMMANDS.includes(name) ? FEATURED_COMMANDS.indexOf(name) : FEATURED_COMMANDS.length;
 

@@ -102,6 +102,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   isGroupActivity: true,
   summary: 'Take a mock system design or behavioral interview and get detailed feedback.',
   defaultSubcommand: 'start',
+  pickerSubcommands: ['start', 'pair', 'schedule', 'problems', 'history'],
   examples: [
     '/mock start problem=ticket-sales',
     '/mock start level=4',
@@ -205,9 +206,14 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     ).find((result) => result.status === 'rejected');
     if (failure) throw failure.reason;
   },
-  complete(option, input) {
-    if (option === 'format') return FORMAT_OPTIONS;
-    if (option === 'principle') return completePrinciple(input);
+  complete(option, input, _services, entered) {
+    // A problem belongs to a system design interview, and a principle to a behavioral round.
+    const isBehavioral = isBehavioralStart(entered);
+    const isDesign = !isBehavioral && (entered.format ?? entered.problem) !== undefined;
+    if (option === 'format')
+      return FORMAT_OPTIONS.filter(({ value }) => (value === 'behavioral' ? !isDesign : !isBehavioral));
+    if (option === 'principle') return isDesign ? [] : completePrinciple(input);
+    if (isBehavioral) return [];
     return getProblemCatalog()
       .search(input)
       .map(({ id, title, level }) => ({ value: id, label: title, description: LEVEL_NAMES[level] }));

@@ -180,7 +180,7 @@ export const formatSharedResult = (
 ): string[] => [
   `Design review: ${title} (${level})`,
   formatPuzzleScore(score),
-  `Play it with \`/design review ${id}\`${guestSessions ? ` or at ${guestSessions.getPageUrl(`puzzles/${id}`)}` : ''}`,
+  `Play it with \`/puzzle ${id}\`${guestSessions ? ` or at ${guestSessions.getPageUrl(`puzzles/${id}`)}` : ''}`,
 ];
 
 function presentEnd({ view, score, credit, isReplay, wording, toAction, context }: Turn): Stage {

@@ -1,4 +1,4 @@
-/** `/design review` and its buttons. */
+/** `/puzzle` and its buttons. */
 import { PUZZLE_LEVELS, type PuzzleLevel } from '@quorum/judge/puzzle-play';
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
@@ -19,7 +19,7 @@ import { actOnPuzzle, openPuzzle, requirePuzzle } from '../plays.ts';
 import type { PuzzleContext, PuzzleServices } from '../services.ts';
 import { buildPuzzleMessage, formatSharedResult } from './message.ts';
 
-async function buildOpeningReply(
+export async function buildOpeningReply(
   { puzzleId, level, wording }: { puzzleId?: string; level?: PuzzleLevel; wording?: Wording },
   context: PuzzleContext,
 ): Promise<Reply> {
@@ -55,14 +55,15 @@ export const reviewSubcommand = defineSubcommand<PuzzleServices, typeof reviewIn
   policy: allowAll,
   input: reviewInput,
   run({ puzzle, level }, context) {
-    // In `/design review hard`, the level is in the puzzle's position.
+    // In `/puzzle hard`, the level is in the puzzle's position.
     const typedLevel = PUZZLE_LEVELS.find((one) => one === puzzle?.toLowerCase());
     return buildOpeningReply(typedLevel ? { level: typedLevel } : { puzzleId: puzzle, level }, context);
   },
 });
 
-export const completePuzzle = (query: string): SelectOption[] =>
+export const completePuzzle = (query: string, chosenLevel: unknown): SelectOption[] =>
   listPuzzles()
+    .filter(({ level }) => level === (chosenLevel ?? level))
     .map(({ id, title, level }) => ({ value: id, label: `${title} (${level})` }))
     .filter(({ value, label }) => `${value} ${label}`.toLowerCase().includes(query.toLowerCase()));
 
@@ -71,7 +72,7 @@ const playerOnly: AuthorizationPolicy<unknown, ActionInteraction<{ playerId: num
   audienceDescription: 'the player',
   check({ args }, { learner }) {
     if (args.playerId !== learner.id)
-      throw new UserError('That is someone else’s puzzle. Run `/design review` to play your own.');
+      throw new UserError('That is someone else’s puzzle. Run `/puzzle` to play your own.');
   },
 };
 

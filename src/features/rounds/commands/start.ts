@@ -1,5 +1,6 @@
 import { formatMinutesAndSeconds, getElementOrThrow, requireDefined } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
+import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import type { Outbox } from '../../../chat/adapter.ts';
 import { buttons, getDatabaseUnwritableReason, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { assertLeaseHeld } from '../../../chat/lease.ts';
@@ -139,7 +140,7 @@ async function postQuestion(round: GroupRoundRecord, outbox: Outbox, context: Ro
     }
   return privateReply(
     text('Your round has started. Once everyone has voted, you can reveal the answer early.'),
-    buttons(createRevealRoundButton(id)),
+    buttons(createRevealRoundButton(id), createSubcommandButton('/round stop', 'Stop the round')),
   );
 }
 

@@ -20,7 +20,7 @@ import {
   getFormFieldValue,
   UserError,
 } from '../../../bot/command.ts';
-import { privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
+import { privateReply, type Reply, reply, text } from '../../../chat/index.ts';
 import { renderQuizItem } from '../../practice/index.ts';
 import {
   buildFaultPicker,
@@ -38,6 +38,7 @@ import type { SimulateCommandContext, SimulateCommandServices } from '../service
 import { buildPresetPicker, buildScenarioCatalog } from './catalog.ts';
 import { buildComparisonPicker } from './comparison-options.ts';
 import { recordingEndpoints, showRecording } from './recordings.ts';
+import { listSuggestions } from './suggestions.ts';
 
 /**
  * The `/simulate` command. Its buttons carry the run's id, so they work in old messages and after a restart.
@@ -75,7 +76,8 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       .string()
       .max(200)
       .optional()
-      .describe('Compare with another preset, a buggy variant, or a setting such as preVote=on'),
+      .describe('Compare with another preset, a buggy variant, or a setting such as preVote=on')
+      .meta({ hasAutocomplete: true }),
   }),
   examples: ['/simulate raft preset=leader-crash seed=7'],
   async run({ seed, animate, against, ...input }, context) {
@@ -102,39 +104,10 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       ? simulateAndShowRun(runConfig, context)
       : compareRuns(runConfig, against, context);
   },
-  complete(option, prefix, { scenarios }, otherOptions) {
-    const filterByPrefix = (options: readonly SelectOption[]) =>
-      options.filter((o) => `${o.value} ${o.label}`.toLowerCase().includes(prefix.toLowerCase()));
-    if (option === 'scenario')
-      return filterByPrefix(
-        scenarios.ids.map((id) => ({ value: id, label: id, description: scenarios.get(id).summary })),
-      );
-    const scenario = String(otherOptions.scenario ?? '');
-    const listPresetOptions = (id: string): SelectOption[] => [
-      ...Object.entries(scenarios.get(id).presets).map(([name, p]) => ({
-        value: name,
-        label: name,
-        description: p.title,
-      })),
-    ];
-    const isKnownScenario = scenarios.ids.includes(scenario);
-    if (option === 'preset')
-      return filterByPrefix(
-        isKnownScenario
-          ? listPresetOptions(scenario)
-          : [...new Map(scenarios.ids.flatMap(listPresetOptions).map((o) => [o.value, o])).values()],
-      );
-    if (option === 'against' && isKnownScenario)
-      return filterByPrefix([
-        ...listPresetOptions(scenario),
-        ...Object.entries(scenarios.get(scenario).mutants).map(([name, t]) => ({
-          value: name,
-          label: name,
-          description: t.description,
-        })),
-      ]);
-    return [];
-  },
+  complete: (option, query, { scenarios }, entered) =>
+    listSuggestions(option, entered, scenarios).filter(({ value, description }) =>
+      `${value} ${description}`.toLowerCase().includes(query.toLowerCase()),
+    ),
   endpoints: recordingEndpoints,
   actions: bindActionHandlers(simulateActions, {
     /** Shows a run again, as a new message. */

@@ -46,7 +46,7 @@ async function assertIsMember(channelRef: ChannelRef, context: WeekContext): Pro
         .catch(() => undefined));
     if (!obstacle) throw error;
     throw new UserError(
-      'I can’t reach the week’s channel. An organizer can move the week, with its submissions, by running `/week start` in another channel.',
+      'I can’t reach the week’s channel. An organizer can move the week, with its submissions, by running `/setup week` in another channel.',
     );
   });
 }
@@ -61,7 +61,7 @@ const memberPolicy: AuthorizationPolicy<WeekServices, WeekInteraction> = {
 const weekCommand: Command<WeekServices> = defineCommandGroup({
   name: 'week',
   synonyms: ['weekly'],
-  summary: 'Solve the problem of the week with your group, or set it up.',
+  summary: 'Solve the problem of the week with your group.',
   defaultSubcommand: 'show',
   onTick: advanceWeeks,
   subcommands: {
@@ -152,7 +152,7 @@ async function showCurrentWeek(context: WeekContext): Promise<Reply> {
   const closed = weeks.find(({ closedAt }) => closedAt !== null);
   const idleNotice = schedule?.isActive
     ? 'This week is over. Its results and the next problem are on their way.'
-    : 'There is no problem of the week here. An organizer can turn it on with `/week start` in the group’s channel.';
+    : 'There is no problem of the week here. An organizer can turn it on with `/setup week` in the group’s channel.';
   if (open) await joinWeek(open, learner.id, context);
   return privateReply(
     ...(open ? await buildEntryBlocks(open, context) : [text(idleNotice)]),
@@ -165,7 +165,7 @@ async function showCurrentWeek(context: WeekContext): Promise<Reply> {
 
 async function requireWeek({ args }: WeekInteraction, { store }: WeekContext): Promise<Week> {
   const week = await store.weeks.get(args.weekId);
-  if (!week) throw new UserError('That week no longer exists. Use `/week show` to see the current one.');
+  if (!week) throw new UserError('That week no longer exists. Use `/week` to see the current one.');
   return week;
 }
 
@@ -173,7 +173,7 @@ async function requireWeek({ args }: WeekInteraction, { store }: WeekContext): P
 async function requireOpenWeek(interaction: WeekInteraction, context: WeekContext): Promise<Week> {
   const week = await requireWeek(interaction, context);
   if (((await context.store.weekEntries.findArrivalTime(context.eventKey)) ?? context.now()) >= week.closesAt)
-    throw new UserError('That week has closed. Use `/week show` to see its results and the current problem.');
+    throw new UserError('That week has closed. Use `/week` to see its results and the current problem.');
   return week;
 }
 

@@ -10,14 +10,17 @@ import {
   UserError,
   unwrapOrThrow,
 } from '../../../bot/command.ts';
+import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { parseTimezoneOrThrow } from '../../../bot/timezone-prompt.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
+  buttons,
   footnote,
   formatChannelTag,
   formatTimeTag,
   type MessageBlock,
   privateReply,
+  type Reply,
   text,
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
@@ -98,21 +101,54 @@ function parseWeekday(input: string): number {
 async function requireActiveSchedule({ store, channelRef }: WeekContext): Promise<WeekSchedule> {
   const schedule = await store.weeks.findSchedule(channelRef);
   if (!schedule?.isActive)
-    throw new UserError('The problem of the week is off. Use `/week start` to turn it on.');
+    throw new UserError('The problem of the week is off. Use `/setup week` to turn it on.');
   return schedule;
 }
 
-const startInput = z.object({
-  day: z.string().max(20).optional().describe('The day on which each week closes (default: Monday)'),
-  at: z.string().max(40).optional().describe('The time at which it closes (default: 09:00)'),
-  timezone: z
-    .string()
-    .max(60)
-    .optional()
-    .describe('A city, or a time zone such as Europe/Lisbon (default: your time zone)')
-    .meta({ hasAutocomplete: true, takesFollowingWords: true }),
-  problem: problemOption.optional().describe('The problem to open next (default: the easiest unused one)'),
-});
+const WEEK_CONTROLS = buttons(
+  createSubcommandButton('/week next', 'Choose the next problem'),
+  createSubcommandButton('/week start', 'Reschedule or move here'),
+  createSubcommandButton('/week stop', 'Stop after this week'),
+);
+
+/** Shows an organizer whether the problem of the week is on, with the buttons that change it. */
+export async function buildWeekSettingsReply(context: WeekContext): Promise<Reply> {
+  await organizerPolicy.check(undefined, context);
+  const schedule = await context.store.weeks.findSchedule(context.channelRef);
+  if (!schedule?.isActive)
+    return privateReply(
+      text(
+        'The problem of the week is off. When it is on, members solve one design problem in private, and the cheapest accepted design wins.',
+      ),
+      buttons({ ...createSubcommandButton('/week start', 'Start in this channel'), style: 'primary' }),
+    );
+  const { channelRef, weekday, minuteOfDay, timezone } = schedule;
+  return privateReply(
+    text(
+      `The problem of the week is on in ${formatChannelTag(channelRef.channel)}, and closes on ${formatWeekdays([weekday])} at ${formatTimeOfDay(minuteOfDay)} (${timezone}).`,
+    ),
+    WEEK_CONTROLS,
+  );
+}
+
+const startInput = z
+  .object({
+    day: z.string().max(20).optional().describe('The day on which each week closes (default: Monday)'),
+    at: z
+      .string()
+      .max(40)
+      .optional()
+      .describe('The time at which it closes (default: 09:00)')
+      .meta({ title: 'Time' }),
+    timezone: z
+      .string()
+      .max(60)
+      .optional()
+      .describe('A city, or a time zone such as Europe/Lisbon (default: your time zone)')
+      .meta({ title: 'Time zone', hasAutocomplete: true, takesFollowingWords: true }),
+    problem: problemOption.optional().describe('The problem to open next (default: the easiest unused one)'),
+  })
+  .meta({ title: 'Problem of the week' });
 
 export const startSubcommand = defineSubcommand<WeekServices, typeof startInput>({
   summary: 'Start a problem of the week in this channel, or change its time or channel',
@@ -164,16 +200,18 @@ export const startSubcommand = defineSubcommand<WeekServices, typeof startInput>
       ),
       ...next,
       ...(await explainGroupCopy(chosen, context)),
-      footnote('Choose next week’s problem with `/week next`, or turn this off with `/week stop`.'),
+      WEEK_CONTROLS,
     );
   },
 });
 
-const nextInput = z.object({
-  problem: problemOption.describe(
-    'A problem that the judge can accept, such as payments, or the id of a proven one of yours',
-  ),
-});
+const nextInput = z
+  .object({
+    problem: problemOption.describe(
+      'A problem that the judge can accept, such as payments, or the id of a proven one of yours',
+    ),
+  })
+  .meta({ title: 'Next week’s problem' });
 
 export const nextSubcommand = defineSubcommand<WeekServices, typeof nextInput>({
   summary: 'Choose next week’s problem',
@@ -203,7 +241,7 @@ export const stopSubcommand = defineSubcommand<WeekServices, typeof stopInput>({
     await context.store.weeks.updateSchedule((await requireActiveSchedule(context)).id, { isActive: false });
     return privateReply(
       text('No more weeks will open. The current one still closes on time, with its results.'),
-      footnote('Use `/week start` to continue with the same settings.'),
+      footnote('Use `/setup week` to continue with the same settings.'),
     );
   },
 });

@@ -77,6 +77,11 @@ export function createWorkspaceMembershipRepository(database: Database) {
           .onConflictDoUpdate({ target, set: { removedAt: sql`coalesce(workspaces.removed, ${now})` } }),
       );
     },
+    async isJoined({ platform, workspaceId }: WorkspaceIdentity): Promise<boolean> {
+      const condition = and(eq(workspaces.platform, platform), eq(workspaces.workspaceId, workspaceId));
+      const [row] = await database.read((db) => db.select().from(workspaces).where(condition));
+      return row?.removedAt === null;
+    },
     /** Lists the platform's workspaces that had the bot when it last heard from them. */
     listJoined: (platform: WorkspaceIdentity['platform']): Promise<readonly WorkspaceIdentity[]> =>
       database.read((db) =>

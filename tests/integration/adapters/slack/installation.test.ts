@@ -42,6 +42,8 @@ beforeEach(async () => {
     onAdded: async ({ workspaceId }) => void workspaceStatus.set(workspaceId, 'added'),
     onRemoved: ({ workspaceId }) =>
       whileRemoving().then(() => void workspaceStatus.set(workspaceId, 'removed')),
+    isNew: async () => false,
+    greet: async () => {},
     reconcile: async () => {},
   };
   site = await startDistributedSlackApp({ ...bot, workspaces: spaces }, store.installations);

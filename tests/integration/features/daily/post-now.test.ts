@@ -3,7 +3,7 @@ import { HOUR_MS } from '@quorum/util';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
-import { postTodaysQuestionNow } from '../../../../src/features/daily/index.ts';
+import { postTodaysQuestionNow } from '../../../../src/features/daily/post-now.ts';
 import {
   createDailySchedule,
   createRecordingLog,

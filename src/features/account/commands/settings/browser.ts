@@ -13,7 +13,7 @@ export async function issueSignInLink(path: string, context: AccountContext): Pr
   if (!guestSessions)
     return privateReply(
       text(
-        'Sign-in links aren’t set up here. The person who runs Quorum can turn them on by setting `PUBLIC_URL` and `WEB_TOKEN`. If you can already reach the web app, `/settings link` connects it to this account.',
+        'Sign-in links aren’t set up here. The person who runs Quorum can turn them on by setting `PUBLIC_URL` and `WEB_TOKEN`. If you can already reach the web app, **Link account** in `/settings` connects it to this account.',
       ),
     );
   if (!canOpenInBrowser(context))

@@ -1,17 +1,20 @@
 import * as z from 'zod';
 import { adminsOnlyPolicy } from '../../../../bot/access.ts';
 import { defineSubcommand, UserError } from '../../../../bot/command.ts';
+import { createSubcommandButton } from '../../../../bot/command-buttons.ts';
 import { HOME_CHANNEL_TOPIC } from '../../../../bot/visibility.ts';
-import { footnote, formatChannelTag, privateReply, type Reply, text } from '../../../../chat/index.ts';
+import { buttons, formatChannelTag, privateReply, type Reply, text } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import type { AccountContext, AccountServices } from '../../services.ts';
 
-const input = z.object({
-  channel: z
-    .enum(['here', 'off'])
-    .optional()
-    .describe('Use this channel, or have no home channel (default: show the setting)'),
-});
+const input = z
+  .object({
+    channel: z
+      .enum(['here', 'off'])
+      .optional()
+      .describe('Use this channel, or have no home channel (default: show the setting)'),
+  })
+  .meta({ title: 'Home channel' });
 
 export const homeChannelSubcommand = defineSubcommand<AccountServices, typeof input>({
   summary: 'Choose the one channel where I reply publicly',
@@ -45,17 +48,18 @@ async function describeHomeChannel(context: AccountContext): Promise<Reply> {
   const { store, channelRef } = context;
   await store.workspaces.loadHomeChannels(channelRef);
   const home = store.workspaces.getCachedHomeChannel(channelRef);
-  const usage = footnote(
-    'Run `/settings home channel=here` in a channel to choose it, or `/settings home channel=off` to have none.',
-  );
+  const changeButton = buttons(createSubcommandButton('/settings home', 'Change'));
   if (home === undefined)
-    return privateReply(text('There is no home channel, so I reply publicly in every channel.'), usage);
+    return privateReply(
+      text('There is no home channel, so I reply publicly in every channel.'),
+      changeButton,
+    );
   const problem = await findPostingProblem(home, context);
   return privateReply(
     text(
       `My home channel is ${formatChannelTag(home)}. Outside it and its threads, my replies are private and have a Share button. Interviews, rounds and scheduled posts stay public wherever they are started.`,
     ),
     ...(problem === undefined ? [] : [text(`**I can’t reach it.** ${problem}`)]),
-    usage,
+    changeButton,
   );
 }

@@ -8,7 +8,8 @@ import {
   defineSubcommand,
   getFormFieldValue,
 } from '../../../../bot/command.ts';
-import { crossFeatureActions } from '../../../../bot/links.ts';
+import { createSubcommandButton } from '../../../../bot/command-buttons.ts';
+import { canOpenInBrowser, crossFeatureActions } from '../../../../bot/links.ts';
 import {
   buildTimezonePrompt,
   parseTimezoneOrThrow,
@@ -354,7 +355,11 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
   ];
   blocks.push(
     buttons(...actionButtons),
-    buttons({ action: crossFeatureActions.plan.today.id(), label: 'Study plan' }),
+    buttons(
+      { action: crossFeatureActions.plan.today.id(), label: 'Study plan' },
+      ...(canOpenInBrowser(context) ? [createSubcommandButton('/settings browser', 'Open in browser')] : []),
+      ...(context.assistantTokens ? [createSubcommandButton('/settings assistant', 'AI assistant')] : []),
+    ),
     footnote('Use `/privacy export` to download your data or `/privacy erase` to delete it.'),
   );
   return privateReply(...blocks);

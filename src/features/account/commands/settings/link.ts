@@ -36,7 +36,7 @@ export async function issueAccountLinkCode(context: AccountContext): Promise<Rep
     const formattedCode = `${code.slice(0, 4)}-${code.slice(4)}`;
     return privateReply(
       text(
-        `Your code is **${formattedCode}**. It can be used once and expires in 10 minutes. From your other account, run ${formatCommandForAllPlatforms(`/settings link ${formattedCode}`)}.`,
+        `Your code is **${formattedCode}**. It can be used once and expires in 10 minutes. From your other account, run ${formatCommandForAllPlatforms('/settings')}, and press **Link account** and then **Enter a code**.`,
       ),
       footnote(
         'Linking permanently merges the answers, flashcards, points and streaks of both accounts. Don’t share this code with anyone.',

@@ -61,6 +61,7 @@ const askCommand: Command<CourseServices> = defineCommand({
           text(
             `Type your question after the command, as in \`/ask ${EXAMPLE}\` You can also mention me in a message.`,
           ),
+          buttons({ action: askActions.form.id(), label: 'Ask a question', style: 'primary' }),
         )
       : answerQuestion(question, 'open', context),
   actions: bindActionHandlers(askActions, {

@@ -1,13 +1,13 @@
 /** Answers a request with a button, so that nothing starts because of a misread message. */
 
 import { formatCountWithNoun } from '@quorum/util';
+import { createCommandButton, createSubcommandButton } from '../../../../bot/command-buttons.ts';
 import {
   canOpenInBrowser,
   createStartInterviewButton,
   crossFeatureActions,
   SET_UP_PLAN_BUTTON,
 } from '../../../../bot/links.ts';
-import { COMMAND_BUTTON_PREFIX } from '../../../../bot/route.ts';
 import { type Button, buttons, type Reply, reply, text } from '../../../../chat/index.ts';
 import { getOverviewLessonId } from '../../../../content/lessons/curriculum.ts';
 import { trimCommandToScenarioAndPreset } from '../../../../content/lessons/pages.ts';
@@ -35,6 +35,18 @@ export async function offerAction(request: LearnerRequest, context: CourseContex
       return offerProblem(request.problem, context);
     case 'mock':
       return offerMockInterview(request.subject, context);
+    case 'puzzle':
+      return offer(
+        'Find a design’s bug, trigger it and fix it.',
+        createCommandButton('/puzzle', 'Play a puzzle'),
+      );
+    case 'daily':
+      return offer(
+        'Only you will see your answer.',
+        createSubcommandButton('/daily now', 'Today’s question'),
+      );
+    case 'leaderboard':
+      return offer('See who has earned the most points.', createCommandButton('/leaderboard', 'Leaderboard'));
     case 'quiz':
       return offerQuiz(request.subject, context);
     case 'simulation':
@@ -46,11 +58,6 @@ export async function offerAction(request: LearnerRequest, context: CourseContex
 
 const offer = (message: string, first: Button, ...others: Button[]): Reply =>
   reply(text(message), buttons({ ...first, style: 'primary' }, ...others));
-
-const createCommandButton = (line: string, label: string): Button => ({
-  action: COMMAND_BUTTON_PREFIX + line,
-  label,
-});
 
 /** Returns an opening sentence if the learner named a subject, for a reply that offers something else. */
 const admitNoMatch = (subject: string, activity: string): string =>
@@ -67,13 +74,13 @@ function offerWebApp(context: CourseContext): Reply {
   if (canOpenInBrowser(context))
     return offer(
       'I can send you a private link that signs you in to the web app.',
-      createCommandButton('/settings browser', 'Open in browser'),
+      createSubcommandButton('/settings browser', 'Open in browser'),
     );
   return reply(
     text(
       context.user.platform === 'page'
         ? 'You’re already in the web app. Its other pages are at the top.'
-        : 'I can’t send you a sign-in link here, so ask the person who runs Quorum for the web app’s address. Once you’re in, `/settings link` connects it to this account.',
+        : 'I can’t send you a sign-in link here, so ask the person who runs Quorum for the web app’s address. Once you’re in, **Link account** in `/settings` connects it to this account.',
     ),
   );
 }

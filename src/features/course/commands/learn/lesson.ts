@@ -1,8 +1,8 @@
 /** Renders a lesson page, with its diagram and self-check, and the list of related lessons. */
 
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
+import { buildCommandButtons } from '../../../../bot/command-buttons.ts';
 import { createBrowserButtons, crossFeatureActions } from '../../../../bot/links.ts';
-import { buildCommandButtons } from '../../../../bot/route.ts';
 import {
   type Button,
   buildTextIfNotEmpty,

@@ -9,14 +9,7 @@ import type { ActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../../bot/action-id.ts';
 import type { Subcommand } from '../../../../bot/command.ts';
 import { type ActionInteraction, allowAll, defineSubcommand } from '../../../../bot/command.ts';
-import {
-  buttons,
-  type MessageBlock,
-  privateReply,
-  reply,
-  type SelectOption,
-  text,
-} from '../../../../chat/index.ts';
+import { type MessageBlock, privateReply, reply, type SelectOption, text } from '../../../../chat/index.ts';
 import {
   formatBreakItMoves,
   getBreakItTask,
@@ -57,10 +50,7 @@ export const breakItSubcommand: Subcommand<ExerciseServices> = defineSubcommand(
 });
 
 /** This button appears below the list of coding exercises. */
-export const breakItInvitationButton = buttons({
-  action: exerciseActions.break.id(),
-  label: 'Try a no-code puzzle',
-});
+export const breakItInvitationButton = { action: exerciseActions.break.id(), label: 'Try a no-code puzzle' };
 
 export const autocompleteBreakItTask = (
   typed: string,

@@ -2,6 +2,7 @@ import { getElementOrThrow } from '@quorum/util';
 import * as z from 'zod';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../../bot/command.ts';
+import { createSubcommandButton } from '../../../../bot/command-buttons.ts';
 import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../../../bot/links.ts';
 import { buildTimezonePrompt } from '../../../../bot/timezone-prompt.ts';
@@ -108,7 +109,12 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
   );
   const { solves, summary } = await context.readiness.loadSolves(learner);
   if (solves.length > 0) readinessBlocks.unshift(text(`**Solved:** ${summary}`));
-  readinessBlocks.push(footnote('`/progress bugs` shows the bugs that you spot and write.'));
+  readinessBlocks.push(
+    buttons(
+      createSubcommandButton('/progress bugs', 'Bugs I spot and write'),
+      ...(context.channelRef.isDirect ? [] : [createSubcommandButton('/progress group', 'Group’s progress')]),
+    ),
+  );
   if (progress.seenCount === 0)
     return privateReply(
       ...readinessBlocks,

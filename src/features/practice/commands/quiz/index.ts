@@ -11,7 +11,7 @@ import { parseOrderingProgress } from '../../ordering.ts';
 import { buildRevealedAnswerBlocks, buildSelfGradeConfirmation } from '../../present.ts';
 import type { PracticeServices } from '../../services.ts';
 import { renderQuizItem } from '../../show.ts';
-import { quizOptionsSchema, startQuizOrThrow } from '../../start.ts';
+import { listQuizCandidates, quizOptionsSchema, startQuizOrThrow } from '../../start.ts';
 import { quizEndpoints } from './endpoints.ts';
 import {
   createPresentedQuestionHandler,
@@ -49,11 +49,14 @@ const quizCommand: Command<PracticeServices> = defineCommand({
   run: async (options, context) =>
     privateReply(...(await renderQuizItem(await startQuizOrThrow(options, context), context))),
   endpoints: quizEndpoints,
-  complete(option, input, { learning }) {
+  complete(option, input, { learning }, { level, from }) {
     if (option !== 'topic') return [];
     const prefix = input.toLowerCase();
     return learning.bank.topics
       .filter((t) => `${t.id} ${t.title}`.toLowerCase().includes(prefix))
+      .filter(({ id }) =>
+        listQuizCandidates(id, from, learning).some((one) => !level || one.level === Number(level)),
+      )
       .map((t) => ({ value: t.id, label: t.id, description: t.title }));
   },
   actions: bindActionHandlers(quizActions, {

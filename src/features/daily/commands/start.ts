@@ -1,0 +1,104 @@
+/** The one form that starts a group's daily question. */
+
+import {
+  type ActionHandler,
+  type ActionInteraction,
+  getFormFieldValue,
+  UserError,
+} from '../../../bot/command.ts';
+import { createCommandButton } from '../../../bot/command-buttons.ts';
+import {
+  buttons,
+  type ChannelRef,
+  type ChatEvent,
+  type Form,
+  formatChannelTag,
+  privateReply,
+  type Reply,
+  text,
+} from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { formatTimeOfDay, formatWeekdays } from '../../../lib/time/parse-and-format.ts';
+import { dailyActions } from '../actions.ts';
+import { postTodaysQuestionNow } from '../post-now.ts';
+import type { DailyContext, DailyServices } from '../services.ts';
+import { buildContentField, parseScheduleForm } from './forms.ts';
+import { assertManagesChannel } from './resolve-schedule.ts';
+import { getPostNoun, parseScheduleSettings, saveSchedule } from './setup.ts';
+
+/** Builds the form, or returns `undefined` if its submission is already certain to be refused. */
+export function buildSetupForm({ user, channelRef, timezone }: ChatEvent): Form | undefined {
+  // Slack reports permissions only after the form must have opened.
+  if (user.isManager === false || channelRef.isDirect || channelRef.isBotAbsent) return undefined;
+  const { formatCommand, hidesTimezone } = PLATFORM_TRAITS[channelRef.platform];
+  return {
+    action: dailyActions.start.id(),
+    title: 'Set up Quorum',
+    about: `I’ll post the first question now. To change what is already set up, use \`${formatCommand('/setup schedules')}\`.`,
+    submit: 'Start',
+    fields: [
+      { kind: 'channel', name: 'channel', label: 'Channel', required: true, value: channelRef.channel },
+      { kind: 'line', name: 'at', label: 'Time of day', required: true, maxLength: 20, value: '09:00' },
+      {
+        kind: 'line',
+        name: 'timezone',
+        label: 'Time zone',
+        hint: `Enter a city, such as Seattle${hidesTimezone ? '' : ', or leave this blank to use your own'}.`,
+        required: hidesTimezone,
+        maxLength: 60,
+        value: timezone,
+      },
+      buildContentField('questions'),
+    ],
+  };
+}
+
+function getChosenChannel(interaction: ActionInteraction, { channelRef }: DailyContext): ChannelRef {
+  const { platform, workspaceId, channel } = channelRef;
+  return { platform, workspaceId, channel: getFormFieldValue(interaction, 'channel') || channel };
+}
+
+export const startScheduleHandler: ActionHandler<DailyServices, unknown> = {
+  policy: {
+    audienceDescription: 'channel managers',
+    check(interaction, context) {
+      if (context.channelRef.isDirect || context.channelRef.isBotAbsent)
+        throw new UserError(
+          'Use `/setup` in your group’s channel, in a server or workspace that has added me.',
+        );
+      assertManagesChannel(getChosenChannel(interaction, context), context);
+    },
+  },
+  ackMode: 'form',
+  form: (_interaction, _services, _user, event) => buildSetupForm(event),
+  run: startSchedule,
+};
+
+async function startSchedule(interaction: ActionInteraction, context: DailyContext): Promise<Reply> {
+  const channelRef = getChosenChannel(interaction, context);
+  const existing = await context.store.schedules.findByChannel(channelRef);
+  const settings = parseScheduleSettings(
+    { ...parseScheduleForm(interaction), until: '' },
+    channelRef,
+    existing,
+    context,
+  );
+  const obstacle = await context
+    .outbox(channelRef.platform)
+    ?.checkCanPost(channelRef)
+    .catch(() => 'Please try again in a minute.');
+  if (obstacle) throw new UserError(`I can’t post in that channel. ${obstacle}`);
+  const schedule = await saveSchedule(settings, existing, context);
+  const status = { posted: 'is in', pending: 'is on its way to', dropped: 'couldn’t be posted in' }[
+    await postTodaysQuestionNow(schedule, context)
+  ];
+  return privateReply(
+    text(
+      `**You’re set up.** Today’s ${getPostNoun(schedule)} ${status} ${formatChannelTag(channelRef.channel)}. From tomorrow, I’ll post ${formatWeekdays(schedule.weekdays)} at ${formatTimeOfDay(schedule.minuteOfDay)} (${schedule.timezone}).`,
+    ),
+    buttons(
+      { action: dailyActions.manage.id({ scheduleId: schedule.id }), label: 'Edit' },
+      createCommandButton('/setup week', 'Problem of the week'),
+    ),
+  );
+}

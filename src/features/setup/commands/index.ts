@@ -1,0 +1,82 @@
+import * as z from 'zod';
+import { adminsOnlyPolicy } from '../../../bot/access.ts';
+import { type Command, defineCommand, PermissionError, UserError } from '../../../bot/command.ts';
+import { createCommandButton, createSubcommandButton } from '../../../bot/command-buttons.ts';
+import { buttons, privateReply, reply, text } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { buildScheduleListReply, buildSetupForm, SET_UP_BUTTON } from '../../daily/index.ts';
+import { buildWeekSettingsReply } from '../../week/index.ts';
+import type { SetupServices } from '../services.ts';
+
+const GREETING = reply(
+  text(
+    'Hi, I’m Quorum. I help your group prepare for system design interviews, with simulations, a daily question, team interviews and a leaderboard. An organizer can start the daily question here.',
+  ),
+  buttons(SET_UP_BUTTON),
+);
+
+const EXAM_SETTINGS = privateReply(
+  text('Members take the exam with `/assess`. You can make exceptions for them, and see how it is going.'),
+  buttons(
+    createSubcommandButton('/assess extend', 'Give extra time'),
+    createSubcommandButton('/assess reset', 'Allow a retake'),
+    createSubcommandButton('/assess revoke', 'Revoke a certificate'),
+    createSubcommandButton('/assess flags', 'Flagged exams'),
+    createSubcommandButton('/assess satisfaction', 'Ratings'),
+  ),
+);
+
+const setupCommand: Command<SetupServices> = defineCommand({
+  name: 'setup',
+  synonyms: ['admin', 'config', 'configure'],
+  summary: 'Start your group’s daily question, or manage schedules, the problem of the week and the exam.',
+  private: true,
+  readOnly: true,
+  isForManagers: true,
+  input: z.object({
+    manage: z
+      .enum(['schedules', 'week', 'exam'])
+      .optional()
+      .describe('What to manage (default: start a daily question)'),
+  }),
+  examples: ['/setup', '/setup week'],
+  policy: {
+    audienceDescription: 'channel managers',
+    check({ manage }, context) {
+      const { user, channelRef } = context;
+      if (manage === 'exam') return adminsOnlyPolicy.check(undefined, context);
+      if (channelRef.isDirect || channelRef.isBotAbsent)
+        throw new UserError(
+          'Run this command in your group’s channel, in a server or workspace that has added me. For a daily question of your own, use `/settings`.',
+        );
+      if (!user.isManager)
+        throw new PermissionError(
+          `Only ${PLATFORM_TRAITS[channelRef.platform].managerDescription} can set me up. Use \`/help\` to see what you can do.`,
+        );
+      return undefined;
+    },
+  },
+  // The web chat opens forms only from buttons.
+  form: (event) =>
+    PLATFORM_TRAITS[event.channelRef.platform].isBotGuest ? buildSetupForm(event) : undefined,
+  async run({ manage }, context) {
+    if (manage === 'week') return buildWeekSettingsReply(context);
+    if (manage === 'exam') return EXAM_SETTINGS;
+    const { isBotGuest } = PLATFORM_TRAITS[context.channelRef.platform];
+    const adminButtons = [
+      createCommandButton('/setup exam', 'Exam'),
+      ...(isBotGuest ? [createSubcommandButton('/settings home', 'Home channel')] : []),
+    ];
+    return privateReply(
+      ...(await buildScheduleListReply(context)).blocks,
+      buttons(
+        createCommandButton('/setup week', 'Problem of the week'),
+        ...(context.user.managesChannelOnly ? [] : adminButtons),
+      ),
+    );
+  },
+  buildGreeting: async (channelRef, { store }) =>
+    (await store.schedules.findByChannel(channelRef)) ? undefined : GREETING,
+});
+
+export default setupCommand;

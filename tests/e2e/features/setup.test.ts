@@ -1,0 +1,143 @@
+// @module-tag slow
+
+import { PermissionFlagsBits } from 'discord.js';
+import { describe, expect, it, vi } from 'vitest';
+import { createGroupMember, TestStudyGroup } from '../../support/group.ts';
+import {
+  fill,
+  GUEST_PLATFORMS,
+  listMessages,
+  press,
+  run,
+  startInDiscord,
+  waitForChange,
+} from '../../support/guest-bot.ts';
+
+const openServices = async () => (await TestStudyGroup.open()).site.services;
+
+describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
+  it('leads from one greeting to the first daily post with one press and one form', async () => {
+    const { organizer, member, invite } = await start(await openServices());
+    const greeting = await waitForChange(member, /I’m Quorum/, () => invite().then(invite));
+    expect(greeting.buttons).toEqual(['Set up']);
+    await waitForChange(member, /^Only .* can manage/, async () => {
+      await member.press(greeting, 'Set up');
+      if (await member.getOpenForm()) await member.submit({});
+    });
+
+    const refusal = await fill(
+      organizer,
+      greeting,
+      'Set up',
+      { at: '7:30', timezone: 'Lisbn' },
+      /Unknown time zone/,
+    );
+    const done = await fill(organizer, refusal, 'Back to form', { timezone: 'Lisbon' }, /You’re set up/);
+    expect(done).toMatchObject({ private: true, text: expect.stringContaining('07:30 (Europe/Lisbon)') });
+
+    await organizer.command('/setup');
+    expect((await organizer.getOpenForm())?.fields).toEqual(['channel', 'at', 'timezone', 'content']);
+    await waitForChange(organizer, /set up.*23:00/, () =>
+      organizer.submit({ at: '23:00', timezone: 'Lisbon' }),
+    );
+    expect((await listMessages(member)).filter((one) => !one.private).map(({ text }) => text)).toEqual([
+      greeting.text,
+      expect.stringContaining('Question of the day'),
+    ]);
+  });
+
+  it('manages another channel’s schedule, the week and the exam with buttons', async () => {
+    const { organizer, member, otherChannel } = await start(await openServices());
+    const help = await run(organizer, '/help', /simulate.*daily.*mock start.*leaderboard/s);
+    expect(help.text.split(/\s+/).length).toBeLessThan(60);
+    await fill(organizer, help, 'Set up', { channel: otherChannel, timezone: 'UTC' }, /You’re set up/);
+    const list = await run(organizer, '/setup schedules', /doesn’t have a daily/);
+    const schedule = await waitForChange(organizer, /next post/, () => organizer.choose(list, ['1']));
+    await fill(organizer, schedule, 'Content', { content: 'alternate' }, /Schedule updated.*alternating/);
+
+    const week = await press(organizer, list, 'Problem of the week', /is off/);
+    const started = await fill(organizer, week, 'Start in this channel', { day: 'fri' }, /close on Fri/);
+    await fill(
+      organizer,
+      started,
+      'Choose the next problem',
+      { problem: 'payments' },
+      /Next week’s problem is/,
+    );
+    await press(organizer, started, 'Stop after this week', /No more weeks/);
+
+    await press(member, await run(member, '/quiz level=2', /vote/), 'A', /\w/);
+    const exam = await press(organizer, list, 'Exam', /exceptions/);
+    await fill(
+      organizer,
+      exam,
+      'Give extra time',
+      { member: 'Ben', minutes: 'ten' },
+      /whole number from 0 to 60/,
+    );
+    await fill(organizer, exam, 'Give extra time', { member: 'Ben', minutes: '10' }, /Ben.* now gets 10/);
+    expect((await listMessages(organizer)).filter(({ text }) => text.includes('Welcome!'))).toEqual([]);
+  });
+
+  it('opens a puzzle by command and on request', async () => {
+    const { member } = await start(await openServices());
+    await run(member, '/puzzle', /Call it/);
+    expect((await waitForChange(member, /Call it/, () => member.mention('give me a puzzle'))).private).toBe(
+      true,
+    );
+  });
+});
+
+it('checks each action’s own permission, however it is reached [AUTH-7]', async () => {
+  const group = await TestStudyGroup.open();
+  const channelManager = createGroupMember('Mia', { isManager: true, managesChannelOnly: true });
+  const submit = (action: string, fields = {}) => ({ kind: 'submit', action, fields });
+  for (const input of [
+    '/setup',
+    '/setup week',
+    submit('run:/week start'),
+    submit('daily:start', { at: '9:00' }),
+  ]) {
+    expect(await group.attempt(createGroupMember('Ben'), input)).toMatchObject({ isRejection: true });
+    expect((await group.attempt(channelManager, input))?.isRejection).toBeUndefined();
+  }
+  for (const input of [
+    '/setup exam',
+    submit('run:/assess flags'),
+    submit('run:/assess constructor'),
+    submit('run:/settings home', { channel: 'here' }),
+    submit('daily:start', { at: '9:00', channel: 'random' }),
+  ])
+    expect(await group.attempt(channelManager, input)).toMatchObject({ isRejection: true });
+  expect(group.site.errors).toEqual([]);
+});
+
+it('greets a Discord server where it may write, and not after an outage', async () => {
+  const { server, invite, otherChannel, notices, member } = await startInDiscord(await openServices());
+  expect(notices.join('\n')).toMatch(
+    /oauth2\/authorize\?client_id=\d+&scope=bot\+applications.commands&permissions=309237746688/,
+  );
+  const { world, gateway } = server;
+  for (const status of ['unavailable', 'joined'] as const) gateway.guild(world.home, status);
+  await run(member, '/help', /simulate/);
+  server.deny(PermissionFlagsBits.SendMessages);
+  await invite();
+  await vi.waitFor(
+    () =>
+      expect(
+        [...world.messages.values()].flatMap(({ message, only }) => (only ? [] : message.channel_id)),
+      ).toEqual([otherChannel]),
+    30_000,
+  );
+});
+
+it.each([
+  [true, /majority/],
+  [false, /Discord hid your text/],
+])('answers a mention of its role (Message Content: %s)', async (messageContent, expected) => {
+  const { server, member } = await startInDiscord(await openServices(), messageContent);
+  const [, ownRole, otherRole] = server.world.home.roles;
+  await member.writeMessage(`<@&${otherRole!.id}> what is a lease?`);
+  await waitForChange(member, expected, () => member.writeMessage(`<@&${ownRole!.id}> what is a quorum?`));
+  expect(await listMessages(member)).toHaveLength(1);
+});
