@@ -17,7 +17,13 @@ import { getAllowedFileExtensions } from './form.ts';
 import { DISCORD_LIMITS } from './limits.ts';
 import { truncateAtSentence } from './text.ts';
 
-type CommandBody = RESTPostAPIChatInputApplicationCommandsJSONBody;
+/**
+ * Discord's OpenAPI description has the permissions as a number, where discord.js has a string. Discord accepts both, and
+ * returns a string. See https://github.com/discord/discord-api-spec/issues/11.
+ */
+type CommandBody = Omit<RESTPostAPIChatInputApplicationCommandsJSONBody, 'default_member_permissions'> & {
+  default_member_permissions?: number;
+};
 
 const OPTION_TYPES = {
   string: ApplicationCommandOptionType.String,
@@ -43,7 +49,7 @@ function encodeCommand(
     name: spec.name,
     description: truncateAtSentence(spec.summary, DISCORD_LIMITS.commandSummary),
     // Discord would require all of several permissions, so this names the one that adding a bot takes.
-    ...(spec.isForManagers && { default_member_permissions: String(PermissionFlagsBits.ManageGuild) }),
+    ...(spec.isForManagers && { default_member_permissions: Number(PermissionFlagsBits.ManageGuild) }),
     options:
       entries.length > 1
         ? entries.map((v) => ({
@@ -154,7 +160,7 @@ function toCanonicalJson(commands: readonly object[], guild: string | undefined)
   const isManagedKey = (key: string) => MANAGED_KEYS.has(key) && !(guild && GLOBAL_ONLY.has(key));
   const normalize = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(normalize);
-    if (value === null || typeof value !== 'object') return value;
+    if (value === null || typeof value !== 'object') return String(value);
     const entries = Object.entries(value)
       .filter(
         ([key, v]) => isManagedKey(key) && v !== undefined && v !== null && v !== false && !isEmptyArray(v),

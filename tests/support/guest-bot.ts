@@ -1,10 +1,12 @@
 /** The whole bot as a guest of the local Discord or Slack server, through the real client. */
-import { expect, onTestFinished } from 'vitest';
+
+import { expect, onTestFinished, vi } from 'vitest';
 import { startDiscordAdapter } from '../../adapters/discord/index.ts';
 import type { AppServices } from '../../src/app/services.ts';
 import { createBot } from '../../src/bot/index.ts';
 import { withWelcomeMessage } from '../../src/bot/welcome.ts';
 import type { Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
+import { createNonDurableInbox, type Inbox } from '../../src/chat/inbox.ts';
 import type { Reply } from '../../src/chat/index.ts';
 import type { TestChatUser, VisibleMessage } from '../contracts/adapter.ts';
 import { startFakeDiscord } from './discord/index.ts';
@@ -12,7 +14,7 @@ import { allCommands } from './group.ts';
 import { createErrorCollectingLog } from './log.ts';
 import { MAIN_SLACK_CHANNEL_ID } from './slack/driver.ts';
 import { buildMemberJoinedEvent } from './slack/payloads.ts';
-import { startSlackOverSocket } from './slack/start.ts';
+import { manifestScopes, startSlackOverSocket } from './slack/start.ts';
 
 function createObservedBot(services: AppServices, getAdapter: () => PlatformAdapter) {
   const errors: string[] = [];
@@ -40,8 +42,26 @@ function createObservedBot(services: AppServices, getAdapter: () => PlatformAdap
       return reply;
     },
   };
+  const { accept, ...rest } = createNonDurableInbox(log);
+  let shown: Promise<unknown> | undefined;
+  const inbox: Inbox = {
+    ...rest,
+    accept(...args) {
+      const accepted = accept(...args);
+      shown = accepted.done;
+      return accepted;
+    },
+  };
+  /** Does something, and returns what came of it once the platform shows that. */
+  async function waitForOutcome(act: () => Promise<void>) {
+    outcomes.length = 0;
+    await act();
+    await vi.waitUntil(() => outcomes.length > 0, { timeout: 60_000, interval: 5 });
+    await shown;
+    return outcomes[0];
+  }
   onTestFinished(() => expect(errors).toEqual([]));
-  return { bot, log, notices, outcomes };
+  return { bot, log, inbox, notices, waitForOutcome };
 }
 
 export async function startInDiscord(services: AppServices, messageContent = true) {
@@ -65,7 +85,7 @@ export async function startInDiscord(services: AppServices, messageContent = tru
 
 export async function startInSlack(services: AppServices) {
   const observed = createObservedBot(services, (): PlatformAdapter => chat.adapter);
-  const chat = await startSlackOverSocket(observed.bot, observed.log);
+  const chat = await startSlackOverSocket(observed.bot, observed.log, manifestScopes, observed.inbox);
   onTestFinished(() => chat.close());
   const { server } = chat;
   const otherChannel = 'C0OTHER0001';

@@ -28,7 +28,7 @@ async function sendAction({ id, revision, action }: PuzzleRequest): Promise<Puzz
 function informModel({ view: { id, stage, result } }: PuzzleState): void {
   const text = result
     ? `The user finished the puzzle ${id}: ${formatPuzzleScore(result)}. ${result.takeaway}`
-    : `The user is playing the puzzle ${id} in the view, and has reached “${stage} it”. The command /design review ${id} shows the current turn.`;
+    : `The user is playing the puzzle ${id} in the view, and has reached “${stage} it”. The command /puzzle ${id} shows the current turn.`;
   // Not every host supports this, and the move is saved either way.
   requestFromHost('ui/update-model-context', { content: [{ type: 'text', text }] }).catch(() => {});
 }

@@ -178,7 +178,7 @@ function useWelcomeState() {
 }
 
 const SUGGESTED_COMMANDS = {
-  '/design review': 'Start here: find a design’s bug in a three-minute puzzle.',
+  '/puzzle': 'Start here: find a design’s bug in a three-minute puzzle.',
   '/design submit': 'Choose a tutorial or a problem for the judge.',
   '/mock start': 'Take a 45-minute mock interview.',
   '/plan': 'Get a day-by-day study plan for your interview.',

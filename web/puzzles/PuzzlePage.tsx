@@ -90,7 +90,7 @@ function Ending({
   const hasNext = nextId && nextId !== id;
   const isLocal = matchesLoopbackHost(location.hostname);
   const invitation = isLocal
-    ? `Paste this into a chat with Quorum: /design review ${id}`
+    ? `Paste this into a chat with Quorum: /puzzle ${id}`
     : new URL(`puzzles/${id}`, document.baseURI).href;
   const summary = formatPuzzleScore(score ?? result);
   return (

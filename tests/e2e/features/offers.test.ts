@@ -1,13 +1,11 @@
 // @module-tag slow
 
-/** Crawls the suggestions, examples and buttons that the bot offers, through the real clients. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type APIApplicationCommand,
   type APIApplicationCommandBasicOption,
   ApplicationCommandOptionType,
 } from 'discord.js';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { createAppCore } from '../../../src/app/create-core.ts';
 import { toPlainText } from '../../../src/chat/index.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
@@ -39,15 +37,8 @@ const listMemberEntries = (server: FakeDiscordServer) =>
         : { line: `/${name}`, options },
     ) as { line: string; options: APIApplicationCommandBasicOption[] }[];
 
-async function waitForOutcome<T>(outcomes: T[], act: () => Promise<void>): Promise<T | undefined> {
-  outcomes.length = 0;
-  await act();
-  await vi.waitUntil(() => outcomes.length > 0, { timeout: 60_000, interval: 5 });
-  return outcomes[0];
-}
-
 it('suggests on Discord only what goes with the options already entered', { timeout: 300_000 }, async () => {
-  const { server, member, outcomes } = await startInDiscord(await openServices());
+  const { server, member, waitForOutcome } = await startInDiscord(await openServices());
   const entries = listMemberEntries(server);
   expect(entries.length).toBeLessThanOrEqual(25);
   expect(
@@ -85,37 +76,34 @@ it('suggests on Discord only what goes with the options already entered', { time
   for (const [i, line] of lines.entries()) {
     // Each line gets a channel and a user of its own, so that no activity is in the way of the next.
     const at = server.world.channel(`channel-${i}`, server.world.home);
-    const outcome = await waitForOutcome(outcomes, () => server.person(`Member ${i}`).command(line, { at }));
+    const outcome = await waitForOutcome(() => server.person(`Member ${i}`).command(line, { at }));
     if (outcome !== 'form' && outcome?.isRejection) expect.soft(toPlainText(outcome.blocks), line).toBe('');
   }
 });
 
 /** These refusals are about what the crawler has or hasn't done, and not about the offer itself. */
-const EXPECTED_REFUSAL = /^$/;
+const EXPECTED_REFUSAL =
+  /no active round|already in progress|To earn the certificate|during a scored interview/;
 const COMMAND_NAMES = allCommands.map(({ name }) => name).join('|');
 
 it.each(GUEST_PLATFORMS)(
   'offers only commands and buttons that work on %s',
   { timeout: 600_000 },
   async (_platform, start) => {
-    const { organizer, outcomes, server, bot } = await start(await openServices());
+    const { organizer, waitForOutcome, server, bot } = await start(await openServices());
     const tried = new Set<string>();
     const isUntried = (key: string) => !tried.has(key) && tried.add(key);
 
     /** Does something, checks that it was accepted, and returns the messages that it added. */
     async function attempt(description: string, act: () => Promise<void>): Promise<VisibleMessage[]> {
       const before = await listMessages(organizer);
-      const outcome = await waitForOutcome(outcomes, act);
+      const outcome = await waitForOutcome(act);
       if (outcome === 'form') {
         expect(await organizer.getOpenForm(), description).toBeDefined();
         return [];
       }
       if (outcome?.isRejection)
         expect.soft(toPlainText(outcome.blocks), description).toMatch(EXPECTED_REFUSAL);
-      // An edit may change nothing, so this wait has to end by itself.
-      const snapshot = (all: readonly VisibleMessage[]) => all.map(({ text }) => text).join();
-      for (let i = 0; i < 200 && snapshot(await listMessages(organizer)) === snapshot(before); i++)
-        await sleep(10);
       return (await listMessages(organizer)).filter(({ id }) => !before.some((old) => old.id === id));
     }
 
@@ -162,7 +150,6 @@ it.each(GUEST_PLATFORMS)(
         for (const line of listPrintedCommands({ ...help, text: /Examples?: .*/.exec(help.text)?.[0] ?? '' }))
           printed.add(line);
     for (const line of [...printed].filter(isUntried)) await attempt(line, () => organizer.command(line));
-    console.log([...tried].join(' | '));
     expect(tried.size).toBeGreaterThan(100);
   },
 );

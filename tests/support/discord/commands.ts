@@ -20,7 +20,6 @@ export function createCommandRoutes(world: FakeDiscordState): DiscordRouteTuple[
       id: before.find((b) => b.name === c.name)?.id ?? world.nextSnowflake(),
       application_id: world.application,
       version: world.nextSnowflake(),
-      default_member_permissions: null,
       type: 1,
       nsfw: false,
       name_localizations: null,
@@ -29,6 +28,7 @@ export function createCommandRoutes(world: FakeDiscordState): DiscordRouteTuple[
       contexts: null,
       ...(scope === 'global' ? {} : { guild_id: scope }),
       ...omitDefaults(c),
+      default_member_permissions: c.default_member_permissions?.toString() ?? null,
     }));
     world.commands.set(scope, list);
     return { body: list };

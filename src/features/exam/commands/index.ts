@@ -49,7 +49,7 @@ const assessCommand: Command<ExamServices> = defineCommandGroup({
   summary: 'Take the exam, view your skills report and earn a verifiable certificate.',
   private: true,
   defaultSubcommand: 'status',
-  examples: ['/assess', '/assess start', '/assess certificate', '/assess verify 3f9a-07c2-b41e-88d0'],
+  examples: ['/assess', '/assess start', '/assess certificate', '/assess verify'],
   subcommands: {
     start: defineSimpleSubcommand(
       allowAll,

@@ -101,7 +101,11 @@ const listCommands = ({ commands, user, channelRef }: RequestContext): Reply =>
       commands
         .filter(({ isForManagers }) => user.isManager || !isForManagers)
         .toSorted((a, b) => getDisplayRank(a) - getDisplayRank(b))
-        .map(({ name, summary }) => `\`/${name}\` ${summary}`)
+        .flatMap(({ name, summary, subcommands, defaultSubcommand }) =>
+          subcommands && !defaultSubcommand
+            ? Object.entries(subcommands).map(([verb, one]) => `\`/${name} ${verb}\` ${one.summary}.`)
+            : `\`/${name}\` ${summary}`,
+        )
         .join('\n'),
     ),
     footnote(

@@ -8,6 +8,7 @@ import type { PuzzleServices } from '../services.ts';
 const puzzleCommand: Command<PuzzleServices> = {
   ...reviewSubcommand,
   name: 'puzzle',
+  summary: `${reviewSubcommand.summary}.`,
   readOnly: true,
   assistantTool: undefined,
   examples: ['/puzzle', '/puzzle level=hard'],

@@ -14,23 +14,21 @@ import { assertRoundOpen } from '../game-rules.ts';
 import type { RoundContext, RoundServices } from '../services.ts';
 import type { GroupRoundRecord } from '../store/rounds.ts';
 
-export const createNoOpenRoundError = ({ channelRef }: RoundContext): UserError =>
-  new UserError(
-    `There is no active round in this channel. Start one with \`${PLATFORM_TRAITS[channelRef.platform].formatCommand('/round start')}\`.`,
-  );
+export const createNoOpenRoundError = (): UserError =>
+  new UserError('There is no active round in this channel. Start one with `/round start`.');
 
 async function loadRoundFromInteraction(
   { args }: ActionInteraction<RoundArgs>,
   context: RoundContext,
 ): Promise<GroupRoundRecord> {
   const round = await context.store.rounds.get(args.roundId);
-  if (!round || !isRequestFromChannel(round.channelRef, context)) throw createNoOpenRoundError(context);
+  if (!round || !isRequestFromChannel(round.channelRef, context)) throw createNoOpenRoundError();
   return round;
 }
 
 export async function requireOpenRound(context: RoundContext): Promise<GroupRoundRecord> {
   const [last] = await context.store.rounds.listRecent(context.channelRef, 1);
-  if (!last || last.endReason) throw createNoOpenRoundError(context);
+  if (!last || last.endReason) throw createNoOpenRoundError();
   return last;
 }
 

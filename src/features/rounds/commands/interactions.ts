@@ -44,7 +44,7 @@ async function updateRound(
     due = stored.dueAt;
     return decide(stored);
   });
-  if (!round) throw createNoOpenRoundError(context);
+  if (!round) throw createNoOpenRoundError();
   if (round.dueAt !== due) scheduleRoundClose(round, context);
   return round;
 }

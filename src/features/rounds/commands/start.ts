@@ -4,7 +4,6 @@ import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import type { Outbox } from '../../../chat/adapter.ts';
 import { buttons, getDatabaseUnwritableReason, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { assertLeaseHeld } from '../../../chat/lease.ts';
-import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { roundActions } from '../actions.ts';
 import { finishRoundIfDue, preuploadRoundAnswerImage, scheduleRoundClose } from '../close.ts';
 import { createRoundClosingChange } from '../game-rules.ts';
@@ -87,7 +86,7 @@ const restartTimer = ({ id, puzzle }: GroupRoundRecord, { store, now }: RoundCon
   );
 
 async function requireOutbox({ channelRef, outbox: getOutbox }: RoundContext): Promise<Outbox> {
-  const soloHint = `To practice on your own, use \`${PLATFORM_TRAITS[channelRef.platform].formatCommand('/quiz')}\`.`;
+  const soloHint = 'To practice on your own, use `/quiz`.';
   if (channelRef.isDirect)
     throw new UserError(`A round needs at least two players, so start it in a channel. ${soloHint}`);
   const outbox = getOutbox(channelRef.platform);
@@ -100,10 +99,10 @@ async function requireOutbox({ channelRef, outbox: getOutbox }: RoundContext): P
 
 const createAlreadyRunningError = (
   { puzzle, closesAt }: GroupRoundRecord,
-  { now, channelRef }: RoundContext,
+  { now }: RoundContext,
 ): UserError =>
   new UserError(
-    `A round is already in progress (“${ROUND_KINDS[puzzle.kind].title}”, ${formatMinutesAndSeconds(closesAt - now())} left). You can join it above. The person who started it can cancel it with \`${PLATFORM_TRAITS[channelRef.platform].formatCommand('/round stop')}\`.`,
+    `A round is already in progress (“${ROUND_KINDS[puzzle.kind].title}”, ${formatMinutesAndSeconds(closesAt - now())} left). You can join it above. The person who started it can cancel it with \`/round stop\`.`,
   );
 
 /** Posts the question. The round's timer starts only once the question is visible. */
