@@ -14,6 +14,7 @@ import type { HelpServices } from '../features/help/index.ts';
 import type { InterviewServices } from '../features/interview/index.ts';
 import type { PlanServices } from '../features/plan/index.ts';
 import type { LearningService, PracticeServices, ReadinessSource } from '../features/practice/index.ts';
+import type { PuzzleServices } from '../features/puzzles/index.ts';
 import type { RoundServices } from '../features/rounds/index.ts';
 import type { SetupServices } from '../features/setup/index.ts';
 import type { SimulateCommandServices } from '../features/simulate/index.ts';
@@ -37,6 +38,7 @@ export type FeatureServices = AccountServices &
   InterviewServices &
   PlanServices &
   PracticeServices &
+  PuzzleServices &
   RoundServices &
   SetupServices &
   SimulateCommandServices &

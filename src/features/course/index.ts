@@ -23,5 +23,4 @@ export {
   getUnreadPages,
   recommendPlacement,
 } from './progress.ts';
-export { matchRequest } from './requests.ts';
 export type { CourseServices, StudyPlanAdvisor } from './services.ts';

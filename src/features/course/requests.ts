@@ -68,8 +68,7 @@ export async function recognizeRequest(
   return isQuestion ? undefined : request;
 }
 
-/** Recognizes a request by its wording alone. */
-export function matchRequest(message: string): LearnerRequest | undefined {
+function matchRequest(message: string): LearnerRequest | undefined {
   const words = (
     message
       .toLowerCase()

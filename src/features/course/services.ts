@@ -13,6 +13,7 @@ import type {
   QuestionReportRepository,
   SessionSummaryStore,
 } from '../practice/index.ts';
+import type { PuzzleServices } from '../puzzles/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
 import type { CourseRecommendation } from './progress.ts';
 import type { PageViewRepository } from './store/page-views.ts';
@@ -35,7 +36,7 @@ export interface StudyPlanAdvisor {
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface CourseServices {
-  readonly store: CourseStore;
+  readonly store: CourseStore & PuzzleServices['store'];
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
   readonly learning: LearningService;

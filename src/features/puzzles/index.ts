@@ -14,7 +14,7 @@ export { puzzleActions } from './actions.ts';
 export { buildNotationSection, formatSteps, presentAttack } from './chat/attack.ts';
 export { layOutTurn, type Section } from './chat/layout.ts';
 export { buildPuzzleMessage } from './chat/message.ts';
-export { completePuzzle, puzzleActionHandlers, reviewSubcommand } from './chat/review.ts';
+export { buildPuzzleReply, completePuzzle, puzzleActionHandlers, reviewSubcommand } from './chat/review.ts';
 export { puzzleEndpoints } from './endpoints.ts';
 export { shortestAttackJob } from './jobs.ts';
 export { openPuzzle } from './plays.ts';

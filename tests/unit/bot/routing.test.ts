@@ -192,7 +192,7 @@ describe('deliveries', () => {
       type: 'reply',
       private: true,
     });
-    expect(getAckMode({ ...createEventBase('ana'), kind: 'home' })).toEqual({ type: 'nothing' });
+    expect(getAckMode({ ...createEventBase('ana'), kind: 'home' })).toEqual({ type: 'reply', private: true });
   });
 
   it('are rejected before their handler runs if the action id is malformed', async () => {
@@ -312,7 +312,9 @@ describe('command definitions', () => {
   });
 
   it('generate the help text', async () => {
-    expect((await getReply(createCommandEvent('help'))).text).toContain('`/say` Says it.');
+    expect((await getReply({ ...createEventBase('ana'), kind: 'press', action: 'help:all' })).text).toContain(
+      '`/say` Says it.',
+    );
     expect((await getReply(createCommandEvent('help', 'say'))).text).toContain(
       '`/say what [times] [mood] [loud] [set]`',
     );

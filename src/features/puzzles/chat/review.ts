@@ -19,7 +19,7 @@ import { actOnPuzzle, openPuzzle, requirePuzzle } from '../plays.ts';
 import type { PuzzleContext, PuzzleServices } from '../services.ts';
 import { buildPuzzleMessage, formatSharedResult } from './message.ts';
 
-export async function buildOpeningReply(
+export async function buildPuzzleReply(
   { puzzleId, level, wording }: { puzzleId?: string; level?: PuzzleLevel; wording?: Wording },
   context: PuzzleContext,
 ): Promise<Reply> {
@@ -57,7 +57,7 @@ export const reviewSubcommand = defineSubcommand<PuzzleServices, typeof reviewIn
   run({ puzzle, level }, context) {
     // In `/puzzle hard`, the level is in the puzzle's position.
     const typedLevel = PUZZLE_LEVELS.find((one) => one === puzzle?.toLowerCase());
-    return buildOpeningReply(typedLevel ? { level: typedLevel } : { puzzleId: puzzle, level }, context);
+    return buildPuzzleReply(typedLevel ? { level: typedLevel } : { puzzleId: puzzle, level }, context);
   },
 });
 
@@ -80,7 +80,7 @@ export const puzzleActionHandlers: ActionHandlers<typeof puzzleActions, PuzzleSe
   review: {
     policy: allowAll,
     ackMode: 'private',
-    run: ({ args }, context) => buildOpeningReply(args, context),
+    run: ({ args }, context) => buildPuzzleReply(args, context),
   },
   play: {
     policy: playerOnly,

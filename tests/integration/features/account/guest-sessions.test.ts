@@ -176,7 +176,7 @@ describe('a sign-in link', () => {
       new TestUser(() => site, 'Cy', 'mcp'),
     ];
     for (const user of [ana, ...others]) await user.runCommand('/settings interview=2027-03-14');
-    for (const line of ['/plan', '/design submit payments', '/exercise show leader-election', '/help']) {
+    for (const line of ['/plan', '/design submit payments', '/exercise show leader-election', '/settings']) {
       expect(await ana.runCommand(line)).toMatch(/Open in browser|settings browser/);
       for (const user of others)
         expect(await user.runCommand(line)).not.toMatch(/Open in browser|settings browser/);

@@ -430,7 +430,8 @@ describe('/daily', () => {
     expectRejection(bo.reply, '`Europe/Lisbn`', '`Europe/Lisbon`');
     await bo.runCommand('/daily post at=25:70');
     expectRejection(bo.reply, '`25:70`', '09:00');
-    await bo.runCommand('/daily post');
+    expect(await bo.runCommand('/daily post')).toContain('[Set up]');
+    await bo.runCommand('/daily post level=2');
     expectRejection(bo.reply, 'time');
     await bo.runCommand('/daily post at=9 topic=consensu');
     expectRejection(bo.reply, '`consensu`', '`consensus`');
@@ -466,10 +467,10 @@ describe('/daily', () => {
     expect(platform.posts).toHaveLength(2);
   });
 
-  it('can be set up through a form and posted early by a channel manager', async () => {
+  it('can be changed through a form and posted early by a channel manager', async () => {
     const bo = createManager();
-    await bo.runCommand('/daily');
-    const action = listButtons(bo.reply!.blocks).find((b) => b.label === 'Set up')!.action;
+    await bo.runCommand('/daily post at=23:00');
+    const action = listButtons(bo.reply!.blocks).find((b) => b.label === 'Time and topics')!.action;
     const response = await bo.fill(action, {
       at: '18:30',
       timezone: 'Asia/Kolkata',
@@ -503,7 +504,7 @@ describe('/daily', () => {
     };
     await bo.runCommand('/daily post channel=#quiet at=13:00 timezone=UTC');
     expect(
-      await bo.fill(findAction('More options'), {
+      await bo.fill(findAction('Days off and more'), {
         off: '12-25, 2026-12-30..2027-01-01',
         close: '8h',
         order: ['rising'],
@@ -518,7 +519,7 @@ describe('/daily', () => {
     });
     const schedules = await store.schedules.listByWorkspace('page', 'page');
     expect(schedules.map((s) => s.channelRef.channel)).toEqual(['quiet']);
-    expect(getFormValues('More options')).toEqual({
+    expect(getFormValues('Days off and more')).toEqual({
       off: '12-25, 2026-12-30..2027-01-01',
       close: '8 h',
       order: ['rising'],
@@ -529,14 +530,16 @@ describe('/daily', () => {
     const listOddDays = (month: string) =>
       Array.from({ length: 13 }, (_, i) => `${month}-${String(2 * i + 1).padStart(2, '0')}`);
     await bo.runCommand(`/daily post channel=#quiet off=${listOddDays('2026-12').join(' ')}`);
-    expect(getFormValues('More options').off).toBe('');
+    expect(getFormValues('Days off and more').off).toBe('');
     const otherFields = { close: '', order: ['even'], runs: ['25'], until: '' };
-    expect(await bo.fill(findAction('More options'), { off: '', ...otherFields })).toMatch(
+    expect(await bo.fill(findAction('Days off and more'), { off: '', ...otherFields })).toMatch(
       inOrder('2026-12-01, ', '8 more'),
     );
     expect((await getSchedule())?.closeAfterMinutes).toBeUndefined();
-    expect(await bo.fill(findAction('More options'), { off: 'none', ...otherFields })).not.toContain('skips');
-    const refused = await bo.fill(findAction('More options'), {
+    expect(await bo.fill(findAction('Days off and more'), { off: 'none', ...otherFields })).not.toContain(
+      'skips',
+    );
+    const refused = await bo.fill(findAction('Days off and more'), {
       off: 'xmas',
       ...otherFields,
       close: '8h',
@@ -544,9 +547,11 @@ describe('/daily', () => {
     expect(refused).toMatch(inOrder('`xmas`', '2026-12-25'));
     expect(refused).toContain('You wrote:\n**off** xmas\n**close** 8h');
     await bo.runCommand('/daily post channel=#quiet at=14:00');
-    expect(getFormValues('Edit')).toMatchObject({ at: '14:00', timezone: 'UTC' });
+    expect(getFormValues('Time and topics')).toMatchObject({ at: '14:00', timezone: 'UTC' });
     const form = { timezone: 'UTC', days: ['1'], topic: 'any', level: '1-5' };
-    expect(await bo.fill(findAction('Edit'), { at: '15:00', ...form })).toContain('**Mon at 15:00** UTC');
+    expect(await bo.fill(findAction('Time and topics'), { at: '15:00', ...form })).toContain(
+      '**Mon at 15:00** UTC',
+    );
     expect(await store.schedules.listByWorkspace('page', 'page')).toHaveLength(1);
     await bo.press(findAction('Stop'));
     await bo.runCommand('/daily list');

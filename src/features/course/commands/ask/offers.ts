@@ -1,5 +1,6 @@
 /** Answers a request with a button, so that nothing starts because of a misread message. */
 
+import { PUZZLE_LEVELS } from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun } from '@quorum/util';
 import { createCommandButton, createSubcommandButton } from '../../../../bot/command-buttons.ts';
 import {
@@ -13,6 +14,7 @@ import { getOverviewLessonId } from '../../../../content/lessons/curriculum.ts';
 import { trimCommandToScenarioAndPreset } from '../../../../content/lessons/pages.ts';
 import type { Problem } from '../../../../content/problems/index.ts';
 import { listExerciseMetadata } from '../../../../grader/library.ts';
+import { buildPuzzleReply } from '../../../puzzles/index.ts';
 import { getCurriculum, getGlossary, getLessonSearch, type Lesson } from '../../course.ts';
 import { buildLessonQuizActionId } from '../../progress.ts';
 import { findNamedProblem, type LearnerRequest } from '../../requests.ts';
@@ -35,10 +37,11 @@ export async function offerAction(request: LearnerRequest, context: CourseContex
       return offerProblem(request.problem, context);
     case 'mock':
       return offerMockInterview(request.subject, context);
+    // Opening a puzzle is private and commits the learner to nothing, so it needs no button.
     case 'puzzle':
-      return offer(
-        'Find a design’s bug, trigger it and fix it.',
-        createCommandButton('/puzzle', 'Play a puzzle'),
+      return buildPuzzleReply(
+        { level: PUZZLE_LEVELS.find((level) => request.subject.includes(level)) },
+        context,
       );
     case 'daily':
       return offer(
