@@ -1,5 +1,12 @@
 import { trimLoneSurrogate } from '@quorum/util';
-import { type MessageBlock, TIME_TAG_PATTERN } from '../../src/chat/index.ts';
+import { escapeDisplayName } from '../../src/chat/display-names.ts';
+import {
+  joinTableCells,
+  listTableRows,
+  type MessageBlock,
+  type TableBlock,
+  TIME_TAG_PATTERN,
+} from '../../src/chat/index.ts';
 import { DISCORD_LIMITS } from './limits.ts';
 
 const CODE_PATTERN = /(```[\s\S]*?```|`[^`\n]+`)/;
@@ -100,6 +107,15 @@ const createProse = (body: string): MarkdownFragment => ({
   isProse: true,
 });
 
+/** Columns in a code block would wrap on a phone, and emoji would misalign them, so each row is an ordinary line. */
+function formatTable(block: TableBlock): string {
+  const [header = [], ...rows] = listTableRows(block).map((row) =>
+    row.map((cell) => escapeMarkup(escapeDisplayName(cell))),
+  );
+  const lines = rows.map(([first = '', ...rest]) => joinTableCells([first && `**${first}**`, ...rest]));
+  return [`-# ${joinTableCells(header)}`, ...lines].join('\n');
+}
+
 function toFragment(block: MessageBlock): MarkdownFragment | undefined {
   switch (block.kind) {
     case 'text':
@@ -121,6 +137,8 @@ function toFragment(block: MessageBlock): MarkdownFragment | undefined {
         closingMarkup: '\n```',
         isProse: false,
       };
+    case 'table':
+      return createProse(formatTable(block));
     case 'file':
       return block.title ? createProse(`**${escapeAllMarkup(block.title)}**`) : undefined;
     case 'mention':

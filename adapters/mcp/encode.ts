@@ -5,8 +5,10 @@
 import { isUtf8 } from 'node:buffer';
 import type { CallToolResult, ContentBlock } from '@modelcontextprotocol/server';
 import * as z from 'zod';
+import { escapeDisplayName } from '../../src/chat/display-names.ts';
 import {
   type Form,
+  listTableRows,
   type MessageBlock,
   type Reply,
   type SelectOption,
@@ -88,6 +90,15 @@ function toMarkdown(block: MessageBlock): string {
       const fence = (block.source.match(/`{3,}/g) ?? []).sort().at(-1)?.concat('`') ?? '```';
       return `${fence}${block.language ?? ''}\n${block.source}\n${fence}`;
     }
+    case 'table':
+      return listTableRows(block)
+        .toSpliced(
+          1,
+          0,
+          block.columns.map(({ align }) => (align ? '---:' : '---')),
+        )
+        .map((row) => `| ${row.map(escapeDisplayName).join(' | ')} |`)
+        .join('\n');
     case 'image':
       return `Image: ${block.alt}`;
     case 'buttons':

@@ -1,6 +1,13 @@
 import type { types } from '@slack/bolt';
 import { sumBy } from 'es-toolkit/math';
-import type { MessageBlock, SelectOption } from '../../src/chat/index.ts';
+import {
+  joinTableCells,
+  listTableRows,
+  type MessageBlock,
+  type SelectOption,
+  type TableBlock,
+  toPlainText,
+} from '../../src/chat/index.ts';
 import { SLACK_LIMITS, truncateLabel } from './limits.ts';
 import {
   createSlackPlainText,
@@ -49,6 +56,7 @@ const BLOCK_ENCODERS: {
   text: (b) => toMrkdwnChunks(b.markdown).map(createSlackSectionBlock),
   heading: (b) => encodeSlackHeading(b.text),
   code: (b) => toCodeFenceChunks(b.source).map(createSlackSectionBlock),
+  table: (b) => encodeTable(b),
   image: (b, getImageId) => encodeImage(b, getImageId(b)),
   file: (b) => encodeFootnote(`📎 ${b.title ?? b.name}`),
   buttons: (b) => encodeButtons(b),
@@ -86,9 +94,11 @@ export function packBlocksIntoSlackMessages(blocks: readonly SlackBlock[]): Slac
   let remainingLength: number = SLACK_LIMITS.messageText;
   for (const unit of groupInseparableBlocks(blocks)) {
     const length = sumBy(unit, getBlockLength);
+    // Slack refuses a second table in a message with `only_one_table_allowed`.
+    const isSecondTable = [current, unit].every((part) => part.some(({ type }) => type === 'table'));
     if (
       current.length > 0 &&
-      (current.length + unit.length > SLACK_LIMITS.blocks || length > remainingLength)
+      (isSecondTable || current.length + unit.length > SLACK_LIMITS.blocks || length > remainingLength)
     ) {
       current = [];
       parts.push(current);
@@ -161,6 +171,26 @@ export function encodeSlackHeading(text: string): SlackBlock[] {
   return text.length <= SLACK_LIMITS.header
     ? [{ type: 'header', text: { type: 'plain_text', text } }]
     : splitMrkdwn(escapeMrkdwn(text), SLACK_LIMITS.section).map(createSlackSectionBlock);
+}
+
+/** A table that is too large for Slack becomes lines of text. */
+function encodeTable(block: TableBlock): SlackBlock[] {
+  const rows = listTableRows(block);
+  const lines = escapeMrkdwn(toPlainText([block]));
+  if (
+    rows.length > SLACK_LIMITS.tableRows ||
+    block.columns.length > SLACK_LIMITS.tableColumns ||
+    lines.length > SLACK_LIMITS.messageText
+  )
+    return splitMrkdwn(lines, SLACK_LIMITS.section).map(createSlackSectionBlock);
+  return [
+    {
+      type: 'table',
+      column_settings: block.columns.map(({ align }) => ({ align: align ?? 'left', is_wrapped: true })),
+      // Slack refuses an empty cell.
+      rows: rows.map((row) => row.map((cell) => ({ type: 'raw_text', text: cell || ' ' }))),
+    },
+  ];
 }
 
 function encodeImage(image: ImageBlock, fileId: string | undefined): SlackBlock[] {
@@ -304,6 +334,12 @@ function getBlockText(block: SlackBlock): string {
       return escapeMrkdwn(block.text.text);
     case 'context':
       return block.elements.map((e) => ('text' in e ? e.text : '')).join(' ');
+    case 'table':
+      return escapeMrkdwn(
+        block.rows
+          .map((row) => joinTableCells(row.map((cell) => ('text' in cell ? cell.text : ''))))
+          .join('\n'),
+      );
     case 'image':
       return escapeMrkdwn(block.alt_text);
     default:

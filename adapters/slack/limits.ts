@@ -26,6 +26,9 @@ export const SLACK_LIMITS = {
   header: 150,
   /** See blocks/context-block and composition-objects/text-object. */
   contextText: 3000,
+  /** See blocks/table-block. The rows include the header. */
+  tableRows: 100,
+  tableColumns: 20,
   /** The number of blocks in one message. */
   blocks: 50,
   /** The number of blocks in a modal or on App Home. */

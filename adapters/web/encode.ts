@@ -24,6 +24,16 @@ const BLOCK_ENCODERS: {
   footnote: (b) => ({ kind: 'aside', words: parseMarkdownToRichText(b.markdown) }),
   heading: (b) => ({ kind: 'heading', text: b.text }),
   code: (b) => ({ kind: 'code', source: b.source, ...(b.language && { language: b.language }) }),
+  table: ({ columns, rows }) => {
+    const encodeRow = (tag: 'th' | 'td', cells: readonly string[]): RichTextNode => ({
+      tag: 'tr',
+      has: cells.map((cell) => ({ tag, has: [cell] })),
+    });
+    const titles = columns.map(({ title }) => title);
+    const head: RichTextNode = { tag: 'thead', has: [encodeRow('th', titles)] };
+    const body: RichTextNode = { tag: 'tbody', has: rows.map((row) => encodeRow('td', row)) };
+    return { kind: 'text', words: [{ tag: 'table', has: [head, body] }] };
+  },
   image: ({ name, bytes, mime, alt, title }, context) => {
     const url = registerFile(name, bytes, mime, context);
     return { kind: 'image', name, url, alt, ...(title && { title }), ...readImageSize(bytes) };

@@ -220,6 +220,15 @@ type BlockContent =
   | { readonly kind: 'text'; readonly markdown: string }
   | { readonly kind: 'heading'; readonly text: string }
   | { readonly kind: 'code'; readonly source: string; readonly language?: string }
+  /**
+   * A few short columns of plain text. Each row has one cell for every column. Discord has no tables, so there a row
+   * is a line without its empty cells, which should therefore come last.
+   */
+  | {
+      readonly kind: 'table';
+      readonly columns: readonly { readonly title: string; readonly align?: 'right' }[];
+      readonly rows: readonly (readonly string[])[];
+    }
   /** An image. `alt` must convey the same information as text. */
   | {
       readonly kind: 'image';
@@ -251,6 +260,8 @@ type BlockContent =
  * leaves out a `chat-only` block, which says what the room already shows.
  */
 export type BlockRole = 'interview-controls' | 'chat-only';
+
+export type TableBlock = Extract<MessageBlock, { readonly kind: 'table' }>;
 
 type ImageMimeType = 'image/png' | 'image/gif';
 
@@ -335,6 +346,19 @@ export const splitCodeBlocks = (markdown: string): MessageBlock[] =>
     .flatMap((part, i) =>
       part.trim() === '' ? [] : (i % 2 === 0 ? text : code)(part.replace(/^\n+|\s+$/g, '')),
     );
+export const table = (columns: TableBlock['columns'], rows: TableBlock['rows']): MessageBlock => ({
+  kind: 'table',
+  columns,
+  rows,
+});
+/** Returns a table's header and then its rows, with no line break in any cell. */
+export const listTableRows = ({ columns, rows }: TableBlock): string[][] =>
+  [columns.map(({ title }) => title), ...rows].map((row) =>
+    row.map((cell) => cell.replace(/\s+/g, ' ').trim()),
+  );
+/** Joins a row's cells into a line, for places that can't show a table. */
+export const joinTableCells = (cells: readonly string[]): string =>
+  cells.filter((cell) => cell.trim() !== '').join(' · ');
 export const footnote = (markdown: string): MessageBlock => ({ kind: 'footnote', markdown });
 export const markChatOnly = (block: MessageBlock): MessageBlock => ({ ...block, role: 'chat-only' });
 export const buttons = (...list: readonly Button[]): MessageBlock => ({ kind: 'buttons', buttons: list });
@@ -367,6 +391,8 @@ function blockToPlainText(block: MessageBlock): string {
       return block.text;
     case 'code':
       return block.source;
+    case 'table':
+      return listTableRows(block).map(joinTableCells).join('\n');
     case 'image':
       return block.alt;
     case 'file':

@@ -70,6 +70,7 @@ class BlockKitValidator {
   private readonly fileState: (id: string) => SlackFileState;
   private readonly blockIds = new Set<string>();
   private readonly actionIds = new Set<string>();
+  private tableCount = 0;
 
   constructor(surface: SlackSurface, fileState: (id: string) => SlackFileState) {
     this.surface = surface;
@@ -96,6 +97,7 @@ class BlockKitValidator {
       header: ['text'],
       context: ['elements'],
       divider: [],
+      table: ['rows', 'column_settings'],
       image: ['image_url', 'slack_file', 'alt_text', 'title'],
       actions: ['elements'],
       input: ['label', 'element', 'hint', 'optional', 'dispatch_action'],
@@ -122,6 +124,9 @@ class BlockKitValidator {
         for (const [i, e] of this.checkList(block.elements, `${pointer}/elements`, 10).entries())
           this.checkText(e, `${pointer}/elements/${i}`, 3000);
         break;
+      case 'table':
+        this.checkTable(block, pointer);
+        break;
       case 'image':
         this.checkImage(block, pointer);
         break;
@@ -142,6 +147,24 @@ class BlockKitValidator {
         ]);
         break;
     }
+  }
+
+  private checkTable(block: SlackJson, pointer: string): void {
+    if (this.surface === 'modal') this.addError('unsupported type', pointer);
+    if (++this.tableCount > 1 && this.surface !== 'home') this.addError('only_one_table_allowed', pointer);
+    if (block.column_settings !== undefined)
+      for (const [i, column] of this.checkList(
+        block.column_settings,
+        `${pointer}/column_settings`,
+        20,
+      ).entries())
+        this.checkKeys(column as SlackJson, `${pointer}/column_settings/${i}`, ['align', 'is_wrapped']);
+    for (const [i, row] of this.checkList(block.rows, `${pointer}/rows`, 100).entries())
+      for (const [j, cell] of this.checkList(row, `${pointer}/rows/${i}`, 20).entries()) {
+        const { type, text } = cell as SlackJson;
+        if (type !== 'raw_text' || !text)
+          this.addError('must be raw text of at least 1 character', `${pointer}/rows/${i}/${j}`);
+      }
   }
 
   private checkImage(block: SlackJson, pointer: string): void {

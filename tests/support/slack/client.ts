@@ -51,8 +51,15 @@ export function toVisibleSlackMessage(world: FakeSlackWorkspace, m: FakeSlackMes
   };
 }
 
+/** Reads a table as one line for each row. */
+const toTableLines = (table: SlackJson): SlackJson[] =>
+  (table.rows as { text: string }[][]).map((row) => ({
+    text: { type: 'plain_text', text: row.flatMap(({ text }) => text.trim() || []).join(' · ') },
+  }));
+
 export function getBlockText(blocks: readonly SlackJson[]): string {
   return blocks
+    .flatMap((b) => (b.type === 'table' ? toTableLines(b) : [b]))
     .flatMap(
       (b) =>
         [b.text, ...((b.elements as SlackJson[] | undefined) ?? []).filter((e) => e.type !== 'button')] as (
