@@ -84,7 +84,8 @@ function auditStoredData(episodes: readonly Episode[]): AuditFinding[] {
   return [...people].flatMap(([id, { name, episode }]): AuditFinding[] => {
     const tables = findUserExport(episode, id);
     if (!tables) return [{ kind: 'lost', description: `the export of ${name}` }];
-    const { reviews = [], cards, standings = [], designSubmissions = [] } = tables;
+    const { cards, standings = [], designSubmissions = [] } = tables;
+    const reviews = tables.reviews?.filter(({ mode }) => mode !== 'streak') ?? [];
     const solved = designSubmissions.filter(
       ({ isAccepted, problemVersion }) => isAccepted && !problemVersion,
     );
@@ -106,7 +107,9 @@ function auditStoredData(episodes: readonly Episode[]): AuditFinding[] {
       ...checkCount(
         `${name}: repetitions on cards`,
         sumColumn(cards, 'reps'),
-        exactly(reviews.filter(({ mode }) => mode !== 'design' && mode !== 'puzzle').length),
+        exactly(
+          reviews.filter(({ mode }) => !['design', 'puzzle', 'interview'].includes(String(mode))).length,
+        ),
       ),
       ...checkCount(
         `${name}: credits for solved problems`,

@@ -94,7 +94,7 @@ async function runQuizSession(episode: Episode, line: string): Promise<PostedBot
   );
   const seen: PostedBotMessage[] = [first];
   const getChannelReviews = ({ reviews = [] }: ExportedTables) =>
-    reviews.filter(({ channel }) => channel === episode.channel.id);
+    reviews.filter(({ channel, mode }) => channel === episode.channel.id && mode !== 'streak');
   for (let message: PostedBotMessage = first; QUESTION_PATTERN.test(message.text); seen.push(message)) {
     if (seen.length === 3) await episode.options.halfway();
     const hasVerdict = GRADE_PATTERN.test(message.text);

@@ -106,7 +106,7 @@ export const FULL_TRAFFIC_MIX: TrafficMix = [
   [4, expectTextReply('/ask question="can a raft leader return old data"', /leader/)],
   [3, expectTextReply('/help command=quiz', /quiz/)],
   [3, expectTextReply('/settings set', /UTC|zone/)],
-  [1, expectImageReply('/leaderboard period=all')],
+  [1, expectTextReply('/leaderboard period=all', /leaderboard/i)],
   [1, expectImageReply('/progress me')],
 ];
 

@@ -14,6 +14,7 @@ import {
 } from '../../content/questions/index.ts';
 import { JobTimeoutError } from '../../infra/workers/errors.ts';
 import type { LearningService } from '../practice/index.ts';
+import { recordPractice } from '../practice/index.ts';
 import { computeFisherInformation, estimateAbility } from './ability.ts';
 import { advanceExamClock } from './clock.ts';
 import { getCachedItemDifficulties } from './difficulty-cache.ts';
@@ -27,7 +28,7 @@ import {
 import { buildExamItemPool, getGuessProbability, isQuestionUsableInExam } from './items.ts';
 import type { ExamAccount, ExamAttempt, PresentedExamItem } from './records.ts';
 import { getExamDeadline, getScoredResponses } from './result.ts';
-import type { ExamStore } from './services.ts';
+import type { ExamContext, ExamStore } from './services.ts';
 
 interface ClockServices {
   readonly store: ExamStore;
@@ -112,16 +113,20 @@ export function recordExamAnswer(
   { attempt, question }: Required<ExamAttemptWithOpenQuestion>,
   response: LearnerResponse,
   at: number,
-  store: ExamStore,
+  context: Pick<ExamContext, 'store' | 'learner' | 'channelRef'>,
 ): Promise<ExamAttempt> {
+  const { store } = context;
   const answer = {
     response: toStoredResponse(question, response),
     right: scoreResponse(question, response).outcome === 'right',
     at,
   };
-  return store.exams.updateAttempt(attempt.id, ({ items }) => ({
-    items: items.map((item) => (item.id === question.id ? { answer, ...item } : item)),
-  }));
+  return store.transaction(async () => {
+    await recordPractice(context, at);
+    return store.exams.updateAttempt(attempt.id, ({ items }) => ({
+      items: items.map((item) => (item.id === question.id ? { answer, ...item } : item)),
+    }));
+  });
 }
 
 async function loadQuestion(

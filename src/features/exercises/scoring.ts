@@ -8,15 +8,10 @@ import type { ChannelRef } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { CodingExercise } from '../../grader/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import { recordAchievement } from '../practice/index.ts';
+import { POINTS_PER_LEVEL, recordAchievement, recordPractice } from '../practice/index.ts';
 import type { ExerciseStore } from './services.ts';
 import type { ExerciseAttempt, SubmissionReproCase } from './store/exercise-attempts.ts';
 
-/**
- * Points for a stage, per difficulty level, awarded once. A stage that never failed is worth three new
- * questions, and otherwise two.
- */
-const POINTS_PER_LEVEL = { firstTry: 30, afterFailure: 20 };
 /** How many questions a failure adds to the next review. */
 const REVIEW_QUESTION_COUNT = 2;
 
@@ -42,7 +37,7 @@ interface ScoringContext {
 
 /**
  * Saves the attempt and awards points for its stages, in one transaction. It is idempotent per chat event.
- * A locally graded attempt earns no points.
+ * A locally graded attempt earns no points, but every attempt keeps the streak.
  */
 export async function saveAttemptAndAwardPoints(
   exercise: CodingExercise,
@@ -96,10 +91,12 @@ export async function saveAttemptAndAwardPoints(
         points += await awardPoints(
           exercise,
           stage,
-          exercise.level * (hasFailedBefore ? POINTS_PER_LEVEL.afterFailure : POINTS_PER_LEVEL.firstTry),
+          exercise.level *
+            (hasFailedBefore ? POINTS_PER_LEVEL.exerciseStageAfterFailure : POINTS_PER_LEVEL.exerciseStage),
           context,
         );
     }
+    if (points === 0) await recordPractice(context, attempt.at);
     const previousBest = earlierAttempts.reduce(
       (best, other) => Math.max(best, other.passedStageIds.length),
       0,

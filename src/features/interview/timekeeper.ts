@@ -6,6 +6,7 @@ import type { Outbox } from '../../chat/adapter.ts';
 import { reply, text } from '../../chat/index.ts';
 import { getProblemCatalog } from '../../content/problems/index.ts';
 import { isInterviewOver } from './interview.ts';
+import { applyUpdateAndCredit } from './points.ts';
 import { scoreInterview } from './score.ts';
 import type { InterviewServices } from './services.ts';
 import { applyInterviewMove } from './state-machine.ts';
@@ -32,7 +33,7 @@ async function tickInterview(
   { store, outbox, now }: InterviewServices,
 ): Promise<void> {
   const at = now();
-  const updated = await store.interviews.applyUpdate(id, `minute ${at}`, ({ state }) => {
+  const updated = await applyUpdateAndCredit(store, id, `minute ${at}`, ({ state }) => {
     const { interview, effects } = applyInterviewTick(state, at);
     const problem = getProblemCatalog().find(state.problem);
     return {

@@ -46,6 +46,7 @@ import { type InterviewState, isInterviewOver } from './interview.ts';
 import { rebaseTurn } from './interviewer/handover.ts';
 import { addDebrief, conductTurn } from './interviewer/model-turn.ts';
 import { applyMoveJob } from './jobs.ts';
+import { creditInterviewMove } from './points.ts';
 import { readCandidateMessage } from './reading/index.ts';
 import { scoreInterview } from './score.ts';
 import type { InterviewContext } from './services.ts';
@@ -476,6 +477,7 @@ async function saveNewMove(
     };
   });
   if (!result) throw createInterviewNotFoundError();
+  await creditInterviewMove(result.record, plan.move, context);
   batch.lines.push(...result.lines);
   return { ...result, buildDesignBlocks: plan.buildDesignBlocks };
 }

@@ -14,6 +14,7 @@ import { applyGradeToCard, type FsrsMemoryModel, isSupersededAnswer } from './fs
 import type { LearnerMemoryModels } from './fsrs/learner-models.ts';
 import type { FsrsTrainer } from './fsrs/training.ts';
 import type { LearningStore } from './learning-store.ts';
+import { capPoints, DAILY_CAP_REASON } from './points.ts';
 import {
   computeAvailablePoints,
   computeEarnedPoints,
@@ -32,8 +33,8 @@ export interface AnsweredQuizItem extends QuizItem {
   /** The next due time for each grade, in epoch milliseconds. The review's own grade is the one in effect. */
   readonly dueAtByGrade: Readonly<Record<FsrsGrade, number>>;
   readonly isLastInSession: boolean;
-  /** True if points were withheld because the learner keeps answering right after the same partner. */
-  readonly isSuspectedCollusion?: boolean;
+  /** A sentence that says why points were withheld. It is set only when the answer is first recorded. */
+  readonly pointsNotice?: string;
 }
 
 /** Scores answers, writes them to the log and reschedules their cards. */
@@ -72,6 +73,16 @@ interface AnswerContext {
     /** An answer that is right only after a change counts as less well remembered. */
     readonly wasChanged: boolean;
   };
+}
+
+const COLLUSION_NOTICE =
+  'This answer earned no points because most of your recent answers came minutes after the same member answered the same question.';
+
+function describeCap(points: number, uncapped: number): string | undefined {
+  if (points === uncapped) return undefined;
+  return points > 0
+    ? 'That brings you to the daily cap.'
+    : `This answer earned no points because ${DAILY_CAP_REASON}.`;
 }
 
 export function createAnswerService(
@@ -124,7 +135,7 @@ export function createAnswerService(
         response.kind === 'recalled' ? scoreSelfGrade(selfGrade ?? 1) : scoreResponse(question, response);
       // The response time is unknown for a question that was posted to a channel.
       const elapsedMs = deferred ? undefined : measureResponseTimeMs(sessionItem.at, now);
-      let arePointsWithheld = false;
+      let pointsNotice: string | undefined;
       const { review, isNew } = await store.answers.record(
         {
           learner: learner.id,
@@ -144,12 +155,22 @@ export function createAnswerService(
           score: scoreResult.score,
           ...(elapsedMs !== undefined && { responseTimeMs: elapsedMs }),
         },
-        (history) => {
+        (history, earned) => {
           const { card } = history;
-          arePointsWithheld =
+          const uncapped = computeEarnedPoints(
+            question,
+            response,
+            scoreResult.outcome,
+            sessionItem.hinted,
+            history,
+            now,
+          );
+          const points = capPoints(uncapped, sessionItem.session.mode, earned);
+          const isCopied =
             isCollusionSuspected(history) &&
             scoreResult.outcome !== 'wrong' &&
             computeAvailablePoints(question, history, now) > 0;
+          pointsNotice = isCopied ? COLLUSION_NOTICE : describeCap(points, uncapped);
           const wasUnsure = sessionItem.hinted || deferred?.wasChanged === true;
           const grade =
             selfGrade ?? deriveFsrsGrade(question, scoreResult.outcome, elapsedMs, wasUnsure, card);
@@ -157,14 +178,7 @@ export function createAnswerService(
           return {
             grade,
             card: applyGradeToCard(model, card, answer, grade),
-            points: computeEarnedPoints(
-              question,
-              response,
-              scoreResult.outcome,
-              sessionItem.hinted,
-              history,
-              now,
-            ),
+            points,
             ...(card !== undefined &&
               !isSupersededAnswer(card, answer) && { predictedRecall: model.predictRecall(card, now) }),
           };
@@ -176,7 +190,7 @@ export function createAnswerService(
       }
       return {
         ...toAnsweredItem({ ...item, review }),
-        ...(isNew && arePointsWithheld ? { isSuspectedCollusion: true } : {}),
+        ...(isNew && pointsNotice ? { pointsNotice } : {}),
       };
     },
     async previewDueDates(item, now) {

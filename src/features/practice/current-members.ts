@@ -10,7 +10,7 @@ import type { Outbox } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
 import { getWorkspaceScope, type LearnerRepository, type WorkspaceIdentity } from '../../infra/db/index.ts';
 
-interface MembershipServices {
+export interface MembershipServices {
   readonly store: { readonly learners: Pick<LearnerRepository, 'listIdentities'> };
   outbox(platform: Platform): Outbox | undefined;
   now(): number;

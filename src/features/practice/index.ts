@@ -5,15 +5,15 @@
  * Reading order:
  * 1. `learning.ts` is the service that the commands and other features call.
  * 2. `select.ts` chooses questions, `asking.ts` asks them, `answering.ts` records answers, and `scoring.ts`
- *   scores them. `achievements.ts` credits other work, such as exercises and puzzles.
+ *   scores them. `achievements.ts` credits other work, such as exercises and puzzles, and `points.ts` has the rules.
  * 3. `fsrs/` schedules reviews, and `load.ts` limits how many are due in a day. `bug-cards.ts` brings back missed kinds of bug.
  * 4. `present.ts`, `forms.ts` and `show.ts` display a question. `ordering.ts` and `draft.ts` handle
  *   multi-step answers. `question-view.ts` describes a question for the web app, whose API is in `api.ts`.
- * 5. `progress.ts`, `streak.ts` and `group.ts` summarize the log, and `session-summary.ts` closes a session.
+ * 5. `progress.ts`, `streak.ts`, `ranking.ts` and `group.ts` summarize the log, and `session-summary.ts` closes a session.
  * 6. `commands/` has the four commands. In `store/`, start with `answers.ts`.
  */
 
-export { recordAchievement } from './achievements.ts';
+export { recordAchievement, recordPractice } from './achievements.ts';
 export { formatAnkiExport } from './anki.ts';
 export type { BugProfile, ReadinessArea, Solve, SolveHistory } from './api.ts';
 export { findDuePuzzle, isBugCardId, scheduleBugCard, toBugCardId } from './bug-cards.ts';
@@ -29,6 +29,7 @@ export {
   REVIEWS_PER_MINUTE,
 } from './load.ts';
 export { buildOrderingQuestionBlocks, parseOrderingProgress } from './ordering.ts';
+export { DAILY_CAP_REASON, INTERVIEW_POINTS, POINTS_PER_LEVEL } from './points.ts';
 export {
   buildAnswerResultBlocks,
   buildQuestionBlocks,
@@ -40,6 +41,7 @@ export {
 } from './present.ts';
 export { isCardLearningOrRelearning } from './progress.ts';
 export { describeQuestionInput } from './question-view.ts';
+export { buildRankingTable, describeStanding, loadRanking } from './ranking.ts';
 export { quizResponseSchema } from './response-schema.ts';
 export { isCollusionSuspected } from './scoring.ts';
 export type { PracticeServices, ReadinessSource } from './services.ts';

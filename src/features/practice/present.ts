@@ -125,9 +125,6 @@ export interface AnswerResultOptions {
   readonly notice?: string;
 }
 
-export const COLLUSION_NOTICE =
-  'This answer earned no points because most of your recent answers came minutes after the same member answered the same question.';
-
 export function buildAnswerResultBlocks(
   answered: AnsweredQuizItem,
   now: number,
@@ -136,11 +133,8 @@ export function buildAnswerResultBlocks(
   const { question, review, outcome } = answered;
   if (review.undoneAt !== undefined) return buildUndoneBlocks(answered, options);
   const earned =
-    review.points > 0
-      ? `  +${review.points} points`
-      : answered.isSuspectedCollusion
-        ? `  ${COLLUSION_NOTICE}`
-        : '';
+    (review.points > 0 ? `  +${review.points} points` : '') +
+    (answered.pointsNotice ? `\n${answered.pointsNotice}` : '');
   const verdict = { right: 'Correct.', partial: 'Partially correct.', wrong: 'Incorrect.' }[outcome];
   const staleNote =
     answered.response.kind === 'removed-option'

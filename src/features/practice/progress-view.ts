@@ -71,13 +71,12 @@ export function buildProgressChart(
   const due = workload.dueTodayCount;
   const frozen = new Set(streak.frozenDays);
   const from = addDays(today, -CALENDAR_DAYS);
-  const days = [
-    ...progress.dailyActivity.map(({ day, answers }) => ({ day, count: answers })),
-    ...streak.frozenDays.map((day) => ({ day, count: 0, frozen: true })),
-  ]
+  // A day of practice without an answer must not look like a gap in the streak.
+  const activeDays = progress.dailyActivity.map(({ day, answers }) => ({ day, count: Math.max(1, answers) }));
+  const days = [...activeDays, ...streak.frozenDays.map((day) => ({ day, count: 0, frozen: true }))]
     .filter(({ day }) => day > from && day < today)
     .sort((a, b) => (a.day < b.day ? -1 : 1));
-  const answersToday = progress.dailyActivity.find(({ day }) => day === today)?.answers ?? 0;
+  const answersToday = activeDays.find(({ day }) => day === today)?.count ?? 0;
   return {
     title: 'Your progress',
     subtitle: `${formatStreak(streak)} · ${seen} of ${questionCount} questions seen · ${due === 0 ? 'nothing due now' : `${due} due now`}`,
@@ -101,7 +100,7 @@ export function formatProgressAltText(
   today: string,
 ): string {
   const { weakestQuestions, seenCount, questionCount, streak } = progress;
-  const week = progress.dailyActivity.filter(({ day }) => day > addDays(today, -7));
+  const week = progress.dailyActivity.filter(({ day, answers }) => answers > 0 && day > addDays(today, -7));
   const answers = sumBy(week, (d) => d.answers);
   return [
     `Your progress: ${seenCount} of ${questionCount} questions seen, ${due} due now, ${formatStreak(streak)}.`,

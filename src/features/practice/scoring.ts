@@ -7,6 +7,7 @@ import {
   type LearnerResponse,
   type Question,
 } from '../../content/questions/index.ts';
+import { POINTS_PER_LEVEL } from './points.ts';
 import type { FsrsCardState, FsrsGrade } from './store/cards.ts';
 import type { PriorAnswerState } from './store/recording.ts';
 
@@ -61,7 +62,7 @@ export const isCollusionSuspected = (history: PriorAnswerState): boolean =>
   history.closelyFollowedAnswerCount >= COLLUSION_THRESHOLD;
 
 /**
- * A first attempt earns 10 points per level and a due review earns 5. A partial or hinted answer earns half.
+ * Returns the points for a first attempt or a due review, before the daily cap. A partial or hinted answer earns half.
  * A missed question counts as a review once a night has passed.
  *
  * Early repeats, answers after an undo, self-graded answers and suspected collusion earn nothing. Study
@@ -82,13 +83,15 @@ export function computeEarnedPoints(
   );
 }
 
-/** Returns the points that a correct answer would earn now. */
+/** Returns the points that a correct answer would earn now, before the daily cap. */
 export function computeAvailablePoints(
   { level }: Question,
   { card, isFirstAttempt, wasUndone }: Omit<PriorAnswerState, 'closelyFollowedAnswerCount'>,
   now: number,
 ): number {
-  if (isFirstAttempt) return 10 * level;
+  if (isFirstAttempt) return POINTS_PER_LEVEL.firstAnswer * level;
   if (wasUndone || card === undefined || card.due > now) return 0;
-  return card.state === 2 || now - (card.lastReview ?? now) >= MIN_RELEARNING_GAP_MS ? 5 * level : 0;
+  return card.state === 2 || now - (card.lastReview ?? now) >= MIN_RELEARNING_GAP_MS
+    ? POINTS_PER_LEVEL.dueReview * level
+    : 0;
 }

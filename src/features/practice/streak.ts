@@ -16,7 +16,7 @@ const MAX_FREEZES = 2;
 
 export interface StudyStreak {
   /**
-   * The number of consecutive days with an answer. Frozen days and rest days keep the streak but do not add
+   * The number of consecutive days with practice. Frozen days and rest days keep the streak but do not add
    * to it.
    */
   readonly lengthDays: number;
@@ -40,7 +40,7 @@ interface ActiveDay {
 const UNKNOWN_TIMES = { firstAnswerAt: Number.POSITIVE_INFINITY, lastAnswerAt: Number.NEGATIVE_INFINITY };
 
 /**
- * Counts the consecutive days with an answer. The current day does not break a streak. Every seventh day
+ * Counts the consecutive days with practice. The current day does not break a streak. Every seventh day
  * earns a freeze day, up to two, and a missed day uses one. The streak is derived from the log alone, so
  * merged accounts need no special handling.
  * @param days The learner's local dates, each in the zone they were in. A date skipped by crossing the date

@@ -2,14 +2,19 @@
 import type { Puzzle, PuzzleLevel } from '@quorum/judge/puzzle-play';
 import { isRequestFromChannel } from '../../bot/access.ts';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import { isCollusionSuspected, recordAchievement, scheduleBugCard, toBugCardId } from '../practice/index.ts';
+import {
+  DAILY_CAP_REASON,
+  isCollusionSuspected,
+  POINTS_PER_LEVEL,
+  recordAchievement,
+  scheduleBugCard,
+  toBugCardId,
+} from '../practice/index.ts';
 import type { PuzzleContext } from './services.ts';
 import type { StoredPuzzlePlay } from './store/plays.ts';
 
 /** Each level on the questions' scale of 1 to 5. */
 export const PUZZLE_DIFFICULTIES: Readonly<Record<PuzzleLevel, number>> = { easy: 2, medium: 3, hard: 4 };
-
-const POINTS_PER_PART_AND_LEVEL = 5;
 
 /** It is no topic of the course, so that a puzzle never counts as a lesson's question. */
 const TOPIC = 'design-review';
@@ -79,6 +84,7 @@ export async function creditAttempt(
   // As with a hint, solving a puzzle whose attack was shown is weak evidence, so it can't push a review far ahead.
   const grade = partCount < 3 ? 1 : isRevealed ? 2 : 3;
   const model = await learning.loadMemoryModel(learner.id, at);
+  let isPaid = false;
   const points = await recordAchievement(
     {
       ...common,
@@ -88,11 +94,11 @@ export async function creditAttempt(
       score: partCount / 3,
     },
     (history) => {
-      const isPaid = isBroken && !isRevealed && !score.usedAssistant && !isCollusionSuspected(history);
+      isPaid = isBroken && !isRevealed && !score.usedAssistant && !isCollusionSuspected(history);
       return {
         grade,
         card: scheduleBugCard(model, history.card, { at, grade }),
-        points: isPaid ? partCount * level * POINTS_PER_PART_AND_LEVEL : 0,
+        points: isPaid ? (partCount * level * POINTS_PER_LEVEL.puzzle) / 3 : 0,
       };
     },
     store,
@@ -104,6 +110,6 @@ export async function creditAttempt(
       ? 'a daily post has already shown the attack'
       : score.usedAssistant
         ? 'it was played through an assistant'
-        : undefined;
+        : isPaid && DAILY_CAP_REASON;
   return `This attempt counts toward your streak, but earned no points${reason ? `, because ${reason}` : ''}.`;
 }

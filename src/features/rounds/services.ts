@@ -5,11 +5,13 @@ import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { DeliveryRepository } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
+import type { AnswerRepository } from '../practice/index.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
 import type { RoundRepository } from './store/rounds.ts';
 
 /** The repositories that this feature uses. */
 interface RoundStore {
+  readonly answers: AnswerRepository;
   readonly deliveries: DeliveryRepository;
   readonly rounds: RoundRepository;
   readonly runs: RunConfigRepository;

@@ -119,7 +119,7 @@ it.each(['Discord', 'Slack'])(
     );
     await waitForChange(ben, /puzzle is due/, () => ben.command('/review'));
     const board = await waitForChange(ana, /points/, () => ana.command('/leaderboard'));
-    expect(board.images[0]!.alt).toMatch(/1\. Ana, 1[2-9]\d points, 7-day streak\.$/);
+    expect(board.text).toMatch(/1\W*Ana\W*1[2-9]\d\W*7 days.*1 learner with/s);
     expect([...app.errors, ...log.errors, ...log.warnings]).toEqual([]);
   },
 );

@@ -155,19 +155,20 @@ describe.each(platforms)('on %s', (_name, start) => {
       await group.earnPoints(
         createGroupMember(id, { name }, { platform, workspaceId: workspace.workspaceId }),
       );
-    const { ranking } = group.site.charts;
     for (const [isMember, names] of [
       [false, ['Ana']],
       [true, ['Ana', 'Ben']],
     ] as const) {
       workspace.setMembership('Ben', isMember);
       group.now += 60_000;
-      ranking.length = 0;
       await ana.command('/leaderboard');
-      await expect.poll(() => ranking[0]?.rows.length, { timeout: 30_000 }).toBe(names.length);
-      expect(ranking[0]?.subtitle).toContain(`${names.length} learner`);
+      const board = await see(ana, `${names.length} learner`);
+      expect(board.text.match(/\w+(?= · 20)/g)).toEqual(names);
+      expect(board).toMatchObject({ images: [], buttons: expect.arrayContaining(['Today', 'My rank']) });
     }
-    await see(ana, 'A correct first attempt', 2);
+    await ben.press(await see(ben, '2 learners'), 'All time');
+    expect((await see(ben, 'Leaderboard: all time')).private).toBe(true);
+    expect(await countVisible(ana, 'Leaderboard: this week')).toBe(2);
   });
 
   it('keeps the interviewer’s guide in one message', async () => {

@@ -34,6 +34,7 @@ import { meetingTables } from '../../interview/store/meetings.ts';
 import { partnerTables } from '../../interview/store/partners.ts';
 import { rebuildDailyActivity } from '../../practice/store/activity.ts';
 import { cardTables, deleteCard, saveCards } from '../../practice/store/cards.ts';
+import { mergeWithinDailyCaps } from '../../practice/store/daily-caps.ts';
 import { fsrsParameterTables } from '../../practice/store/fsrs-parameters.ts';
 import { questionReportTables } from '../../practice/store/question-reports.ts';
 import type { ReplayedCardHistory, Review } from '../../practice/store/reviews.ts';
@@ -86,7 +87,7 @@ export async function mergeLearners(
   const { assistantTokens } = assistantTokenTables(tx);
   await tx.delete(assistantTokens).where(inArray(assistantTokens.learner, ids));
 
-  await mergeReviewLogs(tx, pair, replay);
+  await mergeWithinDailyCaps(tx, ids, () => mergeReviewLogs(tx, pair, replay));
   // A question stays suppressed if either learner has suppressed it.
   await tx.execute(sql`update reports set aside = 1 where learner = ${targetId}
     and question in (select question from reports where learner = ${sourceId} and aside = 1)`);

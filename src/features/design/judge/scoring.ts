@@ -2,14 +2,16 @@
 
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { loadJudgedProblem } from '../../../content/problems/judged.ts';
-import { recordAchievement } from '../../practice/index.ts';
+import {
+  DAILY_CAP_REASON,
+  POINTS_PER_LEVEL,
+  recordAchievement,
+  recordPractice,
+} from '../../practice/index.ts';
 import type { DesignSubmission } from '../api.ts';
 import type { JudgeContext } from '../services.ts';
 import { hashDesign, measureRepeatedShare } from './rules.ts';
 import type { ResolvedTarget } from './targets.ts';
-
-/** A problem is worth four new questions of its level, and a follow-up two. */
-const POINTS_PER_LEVEL = { problem: 40, followUp: 20 };
 
 /** It is no topic of the course, so that a design never counts as a lesson's question. */
 const TOPIC = 'judged-design';
@@ -24,7 +26,7 @@ const ORIGIN_REASONS = {
 
 /**
  * Credits a learner's first accepted design for a built-in problem or follow-up, and returns a sentence about what it
- * earned. Any other submission earns nothing. Calling it again changes nothing.
+ * earned. Any other new design only keeps the streak. Calling it again changes nothing.
  */
 export async function creditSolution(
   target: ResolvedTarget,
@@ -33,10 +35,17 @@ export async function creditSolution(
 ): Promise<string | undefined> {
   const { store, learner, channelRef } = context;
   const { id, problem, followUp, verdict, at } = submission;
+  const earlier = (await store.designSubmissions.list(learner.id, target)).filter((one) => one.id < id);
   // Anyone can write a problem that takes no work to solve.
-  if (target.own || verdict.verdict !== 'accepted') return undefined;
-  const submissions = await store.designSubmissions.list(learner.id, target);
-  if (submissions.some((one) => one.id < id && one.verdict.verdict === 'accepted')) return undefined;
+  if (
+    target.own ||
+    verdict.verdict !== 'accepted' ||
+    earlier.some((one) => one.verdict.verdict === 'accepted')
+  ) {
+    if (!earlier.some(({ text }) => text.trim() === submission.text.trim()))
+      await recordPractice(context, at);
+    return undefined;
+  }
 
   const reason = await explainNoPoints(target, submission, context);
   const level = getProblemCatalog().find(problem)?.level ?? 1;
@@ -53,12 +62,12 @@ export async function creditSolution(
       at,
       score: 1,
     },
-    reason ? 0 : level * POINTS_PER_LEVEL[followUp > 0 ? 'followUp' : 'problem'],
+    reason ? 0 : level * POINTS_PER_LEVEL[followUp > 0 ? 'followUp' : 'design'],
     store,
   );
   return points > 0
     ? `You earned ${points} points, and this design counts toward your streak.`
-    : `This design counts toward your streak, but earned no points${reason ? `, because ${reason}` : ''}.`;
+    : `This design counts toward your streak, but earned no points, because ${reason ?? DAILY_CAP_REASON}.`;
 }
 
 /** It runs no worker job, because it is part of the submission's transaction. */

@@ -270,7 +270,7 @@ export async function answerExamQuestion(
   const response = readResponse(question);
   if (response === undefined) return decline(ANSWER_OPTIONS_CHANGED_MESSAGE);
   if (typeof response === 'string') throw new UserError(response);
-  const answered = await recordExamAnswer({ attempt, question }, response, at, context.store);
+  const answered = await recordExamAnswer({ attempt, question }, response, at, context);
   const next = await getOrAdvanceExamProgress(answered, context);
   // An answer from another device may have been stored since the attempt was read.
   const wasOvertaken = answered.items[questionNumber - 1]?.answer?.at !== at;

@@ -6,6 +6,7 @@ import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
 import { formatTimeTag } from '../../../chat/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
+import { recordPractice } from '../../practice/index.ts';
 import type { DesignExam } from '../api.ts';
 import { DESIGN_WAITING_PERIOD_MS, findCurrentDesignAttempt } from '../eligibility.ts';
 import { examBudgetJob, examJudgeJob } from '../jobs.ts';
@@ -67,11 +68,15 @@ export async function submitExamDesign(
     if (verdict.test === 'Paths' || (isUndecided && !verdict.passedTests.includes('Races')))
       return describeUngraded(attempt, text, verdict, 'This didn’t use up your attempt.');
     const at = now();
-    attempt = await store.exams.updateDesignAttempt(attempt, at, ({ undecidedCount }) =>
-      isUndecided && undecidedCount < MAX_FREE_UNDECIDED
-        ? { undecidedCount: undecidedCount + 1 }
-        : { at, text, verdict, passed: verdict.verdict === 'accepted' },
-    );
+    const open = attempt;
+    attempt = await store.transaction(async () => {
+      await recordPractice(context, at);
+      return store.exams.updateDesignAttempt(open, at, ({ undecidedCount }) =>
+        isUndecided && undecidedCount < MAX_FREE_UNDECIDED
+          ? { undecidedCount: undecidedCount + 1 }
+          : { at, text, verdict, passed: verdict.verdict === 'accepted' },
+      );
+    });
     if (attempt?.seed === taskId && attempt.passed === null) return describeUndecided(attempt, text, verdict);
   }
   if (attempt?.seed === taskId && attempt.text === text) return describeAttempt(attempt);

@@ -3,6 +3,7 @@
 import { type ThreadMessage, UserError } from '../../../bot/command.ts';
 import { EMPTY_REPLY, type MessageBlock, type Reply, reply, text } from '../../../chat/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
+import { creditBehavioralMove } from '../points.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { shareMoveInThread } from '../thread.ts';
@@ -53,16 +54,19 @@ async function saveMove(
   eventKey = context.eventKey,
 ) {
   const now = context.now();
-  const updated = await context.store.behavioralRounds.update(id, (round) =>
-    applyRoundMove(round.state, move, {
-      eventKey,
-      now,
-      hasPartner: round.partner !== undefined,
-      hasModel: findModel(round, context) !== undefined,
-    }),
-  );
-  if (!updated) throw createRoundNotFoundError();
-  return { round: updated.round, replyText: updated.result.replyText };
+  return context.store.transaction(async () => {
+    const updated = await context.store.behavioralRounds.update(id, (round) =>
+      applyRoundMove(round.state, move, {
+        eventKey,
+        now,
+        hasPartner: round.partner !== undefined,
+        hasModel: findModel(round, context) !== undefined,
+      }),
+    );
+    if (!updated) throw createRoundNotFoundError();
+    await creditBehavioralMove(updated.round, move, context);
+    return { round: updated.round, replyText: updated.result.replyText };
+  });
 }
 
 /** The move is stored before the model is asked for a follow-up, so neither a failure nor a restart can lose it. */

@@ -2,6 +2,7 @@
 
 import { isAchievementId } from '../achievements.ts';
 import { isBugCardId, scheduleBugCard } from '../bug-cards.ts';
+import { POINTS_PER_LEVEL } from '../points.ts';
 import type { FsrsCardState } from '../store/cards.ts';
 import type { ReplayedCardHistory, Review } from '../store/reviews.ts';
 import { applyGradeToCard, type FsrsMemoryModel, isSupersededAnswer } from './index.ts';
@@ -26,7 +27,8 @@ export const createReviewReplayer =
       const multiplier = review.hinted || review.score < 1 ? 0.5 : 1;
       const isAchievement = isAchievementId(review.question);
       const firstIndex = isAchievement ? log.findIndex(({ response }) => response === review.response) : 0;
-      const repeatPoints = wasDue && !isAchievement ? Math.round(5 * review.level * multiplier) : 0;
+      const repeatPoints =
+        wasDue && !isAchievement ? Math.round(POINTS_PER_LEVEL.dueReview * review.level * multiplier) : 0;
       const earnedPoints = i === firstIndex ? review.points : repeatPoints;
       reviews.push({
         id: review.id,

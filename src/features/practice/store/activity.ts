@@ -14,10 +14,11 @@ import {
   sqlLeast,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { type ReviewRow, reviewTables } from './reviews.ts';
+import { type ReviewRow, reviewTables, STREAK_MODE } from './reviews.ts';
 
 export interface DailyActivity {
   readonly day: string;
+  /** It is 0 on a day with only other practice. */
   readonly answers: number;
   readonly right: number;
   readonly points: number;
@@ -48,7 +49,7 @@ export const activityTables = defineTables((schema) => {
   return { activity };
 });
 
-type CountedReview = Pick<ReviewRow, 'learner' | 'day' | 'at' | 'points' | 'score'>;
+type CountedReview = Pick<ReviewRow, 'learner' | 'day' | 'at' | 'points' | 'score' | 'mode'>;
 
 const addToTotals = prepareBatchQuery((db) => {
   const { activity } = activityTables(db);
@@ -82,10 +83,10 @@ const updateReviewDates = prepareBatchQuery((db) => {
     .where(eq(reviews.id, sql`batch.id`));
 });
 
-const toTotals = ({ learner, day, at, points, score }: CountedReview, sign: 1 | -1) => ({
+const toTotals = ({ learner, day, at, points, score, mode }: CountedReview, sign: 1 | -1) => ({
   learner,
   day,
-  answers: sign,
+  answers: mode === STREAK_MODE ? 0 : sign,
   right: score >= 1 ? sign : 0,
   points: sign * points,
   firstAnswerAt: at,
@@ -105,12 +106,12 @@ export async function subtractFromDailyActivity(tx: Transaction, review: Counted
   const { learner, day, at } = review;
   const isSameDay = sql`learner = ${learner} and day = ${day}`;
   await addToTotals(tx, [toTotals(review, -1)]);
-  await tx.execute(sql`delete from activity where ${isSameDay} and answers = 0`);
   // All answers of one local date lie within two days of each other, so the index on time can find them.
   await tx.execute(sql`update activity set (first, last) = (
       select min(at), max(at) from reviews
       where ${isSameDay} and undone is null and at between ${bindSqlInteger(at - 2 * DAY_MS)} and ${bindSqlInteger(at + 2 * DAY_MS)})
     where ${isSameDay}`);
+  await tx.execute(sql`delete from activity where ${isSameDay} and answers = 0 and first is null`);
 }
 
 /** Recomputes the totals from the review log, for one learner or for everyone. */
@@ -118,7 +119,7 @@ export async function rebuildDailyActivity(tx: Transaction, learner?: number): P
   const isIncluded = learner === undefined ? sql`true` : sql`learner = ${learner}`;
   await tx.execute(sql`delete from activity where ${isIncluded}`);
   await tx.execute(sql`insert into activity (learner, day, answers, "right", points, first, last)
-    select learner, day, count(*), count(*) filter (where score >= 1), sum(points), min(at), max(at)
+    select learner, day, count(*) filter (where mode <> ${STREAK_MODE}), count(*) filter (where score >= 1), sum(points), min(at), max(at)
     from reviews where undone is null and ${isIncluded} group by learner, day`);
 }
 

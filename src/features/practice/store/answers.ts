@@ -1,6 +1,6 @@
 /** Records, reads, regrades and undoes answers. Times are epoch milliseconds. */
 
-import { and, desc, eq, getTableColumns, isNull, sql } from 'drizzle-orm';
+import { and, desc, eq, getTableColumns, isNull, ne, sql } from 'drizzle-orm';
 import { lockLearners, selectLearner } from '../../../infra/db/repositories/learners.ts';
 import type { GroupCommit } from '../../../infra/db/sql/index.ts';
 import {
@@ -15,7 +15,6 @@ import {
 import { activityTables, type DailyActivity, subtractFromDailyActivity } from './activity.ts';
 import { deleteCard, type FsrsCardState, type FsrsGrade, saveCards } from './cards.ts';
 import {
-  type AnswerGradeAndPoints,
   type AnswerSubmission,
   loadCardAndAttemptStatus,
   type PriorAnswerState,
@@ -27,6 +26,7 @@ import {
   type ReviewRow,
   reviewTables,
   rowToReview,
+  STREAK_MODE,
   selectReview,
 } from './reviews.ts';
 import { addPointsToLeaderboards } from './standings.ts';
@@ -61,7 +61,7 @@ export function createAnswerRepository(
     db
       .select()
       .from(reviews)
-      .where(equalsPlaceholder(reviews.learner))
+      .where(and(equalsPlaceholder(reviews.learner), ne(reviews.mode, STREAK_MODE)))
       .orderBy(desc(reviews.at), desc(reviews.id))
       .limit(sql.placeholder('limit')),
   );
@@ -111,10 +111,8 @@ export function createAnswerRepository(
      * was already answered, it returns the earlier review and flags it as not new. `decide` must be pure
      * because it may run more than once.
      */
-    record: (
-      answer: NewAnswer,
-      decide: (history: PriorAnswerState) => AnswerGradeAndPoints,
-    ): Promise<RecordAnswerResult> => answerQueue.add([answer, decide]),
+    record: (answer: NewAnswer, decide: AnswerSubmission[1]): Promise<RecordAnswerResult> =>
+      answerQueue.add([answer, decide]),
     /** Returns the local date and the time of each answer to a daily question that has not been graded yet. */
     listUngraded: (learner: number) => database.read((db) => crossFeature.selectUngraded(db, learner)),
     /** Recomputes the date of every answer and the daily activity, once the learner's time zone is known. */
@@ -140,10 +138,10 @@ export function createAnswerRepository(
       limit: number = Number.MAX_SAFE_INTEGER,
     ): Promise<readonly Review[]> =>
       (await readReviews((db) => selectNewest(db, { learner, limit }))).reverse(),
-    /** Returns the days with answers, most recent first. */
+    /** Returns the days with any practice, most recent first. */
     listActivity: async (learner: number, limit: number): Promise<readonly DailyActivity[]> =>
       (await database.read((db) => selectActivity(db, { learner, limit }))).map(omitNulls),
-    /** Returns the hours since the epoch in which the learner answered, in order. Undone answers count too. */
+    /** Returns the hours since the epoch in which the learner practiced, in order. Undone answers count too. */
     listActiveHours: async (learner: number): Promise<readonly number[]> =>
       (await database.read((db) => selectActiveHours(db, { learner }))).map(({ hour }) => hour),
     /**

@@ -1,4 +1,4 @@
-import { and, desc, eq, sql } from 'drizzle-orm';
+import { and, desc, eq, gte, sql } from 'drizzle-orm';
 import { learnerTables, selectNameInWorkspace } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
@@ -72,7 +72,12 @@ export function createLeaderboardRepository(database: Database) {
     db
       .select({ learnerCount })
       .from(pointHistograms)
-      .where(eq(pointHistograms.board, selectBoardId(db))),
+      .where(
+        and(
+          eq(pointHistograms.board, selectBoardId(db)),
+          gte(pointHistograms.points, sql.placeholder('minPoints')),
+        ),
+      ),
   );
 
   return {
@@ -87,10 +92,11 @@ export function createLeaderboardRepository(database: Database) {
     },
     findRow: (board: LeaderboardKey, learner: number): Promise<LeaderboardRow | undefined> =>
       database.read((db) => fetchFirstRow(selectStanding(db, { ...toBoardKey(board), learner }))),
-    /** Counts the learners who have points. */
-    countLearners: (board: LeaderboardKey): Promise<number> =>
+    /** Counts the learners who have at least `minPoints`. */
+    countLearners: (board: LeaderboardKey, minPoints = 1): Promise<number> =>
       database.read(
-        async (db) => (await fetchFirstRowOrThrow(selectSize(db, toBoardKey(board)))).learnerCount,
+        async (db) =>
+          (await fetchFirstRowOrThrow(selectSize(db, { ...toBoardKey(board), minPoints }))).learnerCount,
       ),
     /**
      * Rebuilds all leaderboards and daily activity from the answer log. Returns the numbers of answers and

@@ -16,9 +16,18 @@ import {
   prepareBatchQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
+import type { DailyPoints } from '../points.ts';
 import { addToDailyActivity } from './activity.ts';
 import { cardTables, type FsrsCardState, type FsrsGrade, saveCards } from './cards.ts';
-import { type NewAnswer, type Review, reviewTables, rowToReview, selectReview } from './reviews.ts';
+import { selectDailyPoints } from './daily-caps.ts';
+import {
+  type NewAnswer,
+  type Review,
+  reviewTables,
+  rowToReview,
+  STREAK_MODE,
+  selectReview,
+} from './reviews.ts';
 import { addPointsToLeaderboards, findLeaderboardIds } from './standings.ts';
 
 /** The history that grading depends on. It is read in the same transaction that records the answer. */
@@ -42,6 +51,9 @@ export interface PriorAnswerState {
  */
 export const COLLUSION_WINDOW = { withinMs: 5 * 60_000, answerCount: 20 } as const;
 
+/** Members do these at the same time by design, which says nothing about copying. */
+const UNCOPYABLE_MODES = ['daily', 'interview', STREAK_MODE];
+
 export interface AnswerGradeAndPoints {
   readonly grade: FsrsGrade;
   /** This is absent for something that earns points but is never reviewed, such as an exercise stage. */
@@ -50,8 +62,11 @@ export interface AnswerGradeAndPoints {
   readonly predictedRecall?: number;
 }
 
-/** An answer, and the function that decides its grade, card and points. */
-export type AnswerSubmission = readonly [NewAnswer, (history: PriorAnswerState) => AnswerGradeAndPoints];
+/** An answer, and the function that decides its grade, card and points, given the points already earned on its day. */
+export type AnswerSubmission = readonly [
+  NewAnswer,
+  (history: PriorAnswerState, earned: DailyPoints) => AnswerGradeAndPoints,
+];
 
 export interface RecordAnswerResult {
   readonly review: Review;
@@ -176,6 +191,7 @@ const selectContexts = prepareBatchQuery((db) => {
       ),
       isHidden: sql`(select hidden from learners where id = batch.learner)`.mapWith(Boolean),
       ...getPriorStateFields(db),
+      earned: selectDailyPoints(),
       /** The learner and the time of the latest answer that this one could have been copied from. */
       precedingAnswer: sql`(select learner || ' ' || at from reviews
         where question = batch.question and at > batch.at - ${inlineSqlNumber(COLLUSION_WINDOW.withinMs)} and at <= batch.at
@@ -215,10 +231,13 @@ async function decideOutcomes(tx: Transaction, batch: readonly AnswerSubmission[
     const prior = toPriorState(context);
     const predecessor = findPredecessor(answer, context.precedingAnswer ?? [], earlierAnswers);
     const repeats = context.recentPredecessors?.filter((learner) => learner === predecessor).length ?? 0;
-    const { card, ...decision } = decide({
-      ...prior,
-      closelyFollowedAnswerCount: predecessor === undefined ? 0 : 1 + repeats,
-    });
+    const { card, ...decision } = decide(
+      {
+        ...prior,
+        closelyFollowedAnswerCount: predecessor === undefined ? 0 : 1 + repeats,
+      },
+      context.earned,
+    );
     earlierAnswers.push(answer);
     const review = {
       ...answer,
@@ -241,7 +260,7 @@ function findPredecessor(
   logged: readonly number[],
   unlogged: readonly NewAnswer[],
 ): number | undefined {
-  if (answer.mode === 'daily') return undefined;
+  if (UNCOPYABLE_MODES.includes(answer.mode)) return undefined;
   let [predecessor, earliest = answer.at - COLLUSION_WINDOW.withinMs + 1] = logged;
   for (const { learner, question, scope, mode, at } of unlogged) {
     const isSameQuestion = question === answer.question && scope === answer.scope && mode !== 'daily';

@@ -12,6 +12,9 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import type { FsrsCardState, FsrsGrade } from './cards.ts';
 
+/** The mode of a row that only says that its learner practiced at that time. It is not counted or listed as an answer. */
+export const STREAK_MODE = 'streak';
+
 export interface NewAnswer {
   readonly learner: number;
   readonly question: string;

@@ -14,6 +14,7 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
+import { recordPractice } from '../../practice/index.ts';
 import type { RoundArgs } from '../actions.ts';
 import { roundActions } from '../actions.ts';
 import { scheduleRoundClose } from '../close.ts';
@@ -61,6 +62,7 @@ export async function handleRoundVote(
   const round = await updateRound(args.roundId, context, (stored) =>
     castRoundVote(stored, context.learner.id, getChosenOption(stored), now),
   );
+  await recordPractice(context, now);
   const confirmation = text(
     `You voted for: ${getElementOrThrow(round.puzzle.options, getChosenOption(round)).text}`,
   );

@@ -178,7 +178,7 @@ describe('/privacy erase', () => {
     expect(await site.store.webChat.exportUserMessages(ANA)).toEqual([]);
     expect(await site.store.webChat.exportUserMessages(BEN)).toHaveLength(2);
     expect(await ben.runCommand('/leaderboard all')).not.toContain(ANA);
-    expect(site.charts.ranking.at(-1)?.subtitle).toContain('1 learner with points');
+    expect(ben.replyText).toContain('1 learner with points');
     const remaining = {
       board: await site.store.leaderboards.listTop({ scope: 'page:page', period: 'all' }, 9),
     };

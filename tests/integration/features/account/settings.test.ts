@@ -149,7 +149,7 @@ describe('/settings', () => {
       expect(await ben.runCommand(line)).not.toContain('Ana');
     await ana.runCommand('/settings');
     await ana.press('Show on leaderboards');
-    expect(await ben.runCommand('/leaderboard all of=channel')).toContain('1. Ana, 20 points');
+    expect(await ben.runCommand('/leaderboard all of=channel')).toContain('1 · Ana · 20');
     ben.channel = 'elsewhere';
     expect(await ben.runCommand('/leaderboard all of=channel')).toContain('No one is on the leaderboard');
     const directChannel = { platform: 'discord', workspaceId: 'd1', channel: 'd1', isDirect: true };

@@ -28,7 +28,7 @@ const listPoints = async (member = ana) =>
     ({ points }) => points,
   );
 
-it('gives points and a day of the streak for the first solution only', async () => {
+it('gives points for the first solution only, and a day of the streak for any new design', async () => {
   await submit(LOST_CHARGE_DESIGN);
   expect(await listPoints()).toEqual([]);
   expect(await submit(RIGHT_DESIGN)).toContain('You earned 160 points');
@@ -36,10 +36,22 @@ it('gives points and a day of the streak for the first solution only', async () 
   await group.advanceMinutes(24 * 60);
   expect(await submit(createUnlistedDesign(4))).not.toContain('streak');
   expect(await listPoints()).toEqual([160]);
-  expect(await group.site.store.answers.listActivity(await group.getLearnerId(ana), 5)).toHaveLength(1);
+  expect(await group.site.store.answers.listActivity(await group.getLearnerId(ana), 5)).toHaveLength(2);
   // The stub accepts the same design for the follow-up.
   expect(await submit(RIGHT_DESIGN, 'payments:follow-up')).toContain('already submitted it');
   expect(await listPoints()).toEqual([160, 0]);
+});
+
+it('keeps a streak with a rejected design, even through a rebuild, but not with the same design again', async () => {
+  const showRank = () => attempt({ kind: 'press', action: 'leaderboard:rank:all:all' });
+  for (const design of [RIGHT_DESIGN, LOST_CHARGE_DESIGN]) {
+    await submit(design);
+    group.now += 24 * 3_600_000;
+  }
+  expect(await showRank()).toContain('**2 days**');
+  await submit(RIGHT_DESIGN);
+  await group.site.store.leaderboards.rebuild();
+  expect(await showRank()).toMatch(/160 points.*\*\*2 days/);
 });
 
 it('gives no points for a listed design that was renamed, resized and padded', async () => {

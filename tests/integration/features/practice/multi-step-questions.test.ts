@@ -183,7 +183,7 @@ describe('study habits', () => {
       await ana.runCommand('/settings rest=off holidays=off');
       await ana.answerQuiz(true);
       expect(await getStreakLength()).toBe(2);
-      expect(await ana.runCommand('/leaderboard all')).toContain('2-day streak');
+      expect(await ana.runCommand('/leaderboard all')).toContain(' · 2 days');
       now += 2 * DAY_MS;
       await ana.runCommand('/settings rest=thu');
       expect(await getStreakLength()).toBe(0);

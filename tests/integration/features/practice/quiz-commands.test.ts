@@ -21,7 +21,6 @@ import progress from '../../../../src/features/practice/commands/progress/index.
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
-import type { ChartViews } from '../../../../src/infra/render/index.ts';
 import { chartRenderJob } from '../../../../src/infra/render/jobs.ts';
 import { openStore } from '../../../support/engine.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
@@ -45,13 +44,11 @@ let folder: string;
 let store: Store;
 let bot: Bot;
 let now: number;
-let rankings: ChartViews['ranking'][];
 const loggedErrors: string[] = [];
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'quorum-learn-'));
   now = NOON;
-  rankings = [];
   await start();
 });
 afterEach(async () => {
@@ -62,10 +59,7 @@ afterEach(async () => {
 
 async function start(questions = bank): Promise<void> {
   store = await openStore(`file:${join(folder, 'q.db')}`);
-  const workers = new FakeWorkers().stub(chartRenderJob, (chart) => {
-    if (chart.name === 'ranking') rankings.push(chart.view);
-    return PIXEL_PICTURE;
-  });
+  const workers = new FakeWorkers().stub(chartRenderJob, () => PIXEL_PICTURE);
   const tools: AppServices = {
     store,
     scenarios: createScenarioRegistry([]),
@@ -378,10 +372,9 @@ describe('/review', () => {
 });
 
 describe('/leaderboard', () => {
-  it("ranks the workspace's learners in an image and in text, highlighting the requester", async () => {
+  it("ranks the workspace's learners", async () => {
     const [user, ben, outsider] = [createAna(), new TestUser('Ben'), new TestUser('Far', 'elsewhere')];
     expect(await user.runCommand('/leaderboard')).toContain('this week');
-    expect(rankings).toEqual([]);
     for (const [who, level] of [
       [user, 2],
       [ben, 2],
@@ -395,18 +388,10 @@ describe('/leaderboard', () => {
     now += DAY_MS - 12 * 60 * MINUTE_MS - 1;
     await user.runCommand('/leaderboard');
     expect(user.reply?.private).toBeUndefined();
-    expect(rankings[0]).toEqual({
-      title: 'Leaderboard: this week',
-      subtitle: 'November 16 to 22, 2026 · 2 learners with points',
-      rows: [
-        { rank: 1, name: 'Ana', points: 20, isViewer: true },
-        { rank: 1, name: 'Ben', points: 20 },
-      ],
-    });
+    expect(user.replyText).toContain('November 16 to 22, 2026 · 2 learners with points');
     expect(user.replyText).toMatch(inOrder('this week', 1, 'Ana', 20, 1, 'Ben', 20));
     now += 1;
-    expect(await user.runCommand('/leaderboard week')).toContain('this week');
-    expect(rankings).toHaveLength(1);
+    expect(await user.runCommand('/leaderboard week')).toContain('No one has earned points this week');
     expect(await user.runCommand('/leaderboard all consensus')).toMatch(inOrder('all time', 'consensus'));
     await user.runCommand('/leaderboard all clock');
     expectRejection(user.reply, '`clock`', '`clocks`');

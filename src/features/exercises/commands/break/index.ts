@@ -18,6 +18,7 @@ import {
   listBreakItTasks,
 } from '../../../../grader/break-tasks.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
+import { recordPractice } from '../../../practice/index.ts';
 import { getSelectedFault } from '../../../run-view/index.ts';
 import { exerciseActions } from '../../actions.ts';
 import {
@@ -116,6 +117,7 @@ async function handleMove(
     previous,
     getSelectedFault(interaction, listAvailableFaultMoves(previous, atUs)),
   );
+  await recordPractice(context, context.now());
   const violation = findViolationCausedByMutant(game.task, game.run);
   if (!violation) return renderBreakItGame(game, atUs, context);
   const score = { moveCount: game.moves.length, failsAtUs: violation.at };

@@ -1,15 +1,23 @@
-import { DAY_MS } from '@quorum/util';
+import { DAY_MS, formatCountWithNoun } from '@quorum/util';
 import * as z from 'zod';
+import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommand, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
-import { disambiguateNames } from '../../../../chat/display-names.ts';
-import { buttons, footnote, type Reply, reply, text } from '../../../../chat/index.ts';
+import {
+  buttons,
+  footnote,
+  heading,
+  type MessageBlock,
+  privateReply,
+  reply,
+  text,
+} from '../../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { chartRenderJob } from '../../../../infra/render/jobs.ts';
-import { quizActions } from '../../actions.ts';
+import { type LeaderboardArgs, leaderboardActions, quizActions } from '../../actions.ts';
 import type { ProgressApi } from '../../api.ts';
-import { MAX_FORMER_MEMBERS, takeCurrentMembers } from '../../current-members.ts';
+import { POINT_RULES } from '../../points.ts';
+import { buildRankingTable, describeStanding, loadRanking, loadStreakDays } from '../../ranking.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import {
   getChannelLeaderboardScope,
@@ -17,20 +25,47 @@ import {
   LEADERBOARD_PERIODS,
   type LeaderboardPeriod,
 } from '../../store/leaderboard-keys.ts';
-import { loadCurrentStreak } from '../../streak.ts';
 
-const MAX_ROWS = 10;
-const PERIOD_TITLES: Record<LeaderboardPeriod, string> = {
-  day: 'today',
-  week: 'this week',
-  season: 'this season',
-  all: 'all time',
+type Period = LeaderboardArgs['period'];
+
+interface PeriodView {
+  readonly label: string;
+  /** Names the period in a sentence. */
+  readonly phrase: string;
+  readonly unit: LeaderboardPeriod;
+  readonly daysAgo?: number;
+  /** The periods that its buttons lead to. */
+  readonly links: readonly Period[];
+}
+
+const PERIODS: Readonly<Record<Period, PeriodView>> = {
+  day: { label: 'Today', phrase: 'today', unit: 'day', links: ['yesterday', 'week', 'all'] },
+  yesterday: {
+    label: 'Yesterday',
+    phrase: 'for yesterday',
+    unit: 'day',
+    daysAgo: 1,
+    links: ['day', 'week', 'all'],
+  },
+  week: { label: 'This week', phrase: 'this week', unit: 'week', links: ['day', 'last-week', 'all'] },
+  'last-week': {
+    label: 'Last week',
+    phrase: 'for last week',
+    unit: 'week',
+    daysAgo: 7,
+    links: ['day', 'week', 'all'],
+  },
+  season: { label: 'This season', phrase: 'this season', unit: 'season', links: ['day', 'week', 'all'] },
+  all: { label: 'All time', phrase: 'overall', unit: 'all', links: ['day', 'week', 'season'] },
 };
+
+/** A day or week that has just begun has no points yet, so the one that has just ended stands in for it. */
+const FALLBACKS: Readonly<Partial<Record<Period, Period>>> = { day: 'yesterday', week: 'last-week' };
 
 const leaderboardCommand: Command<PracticeServices> = defineCommand({
   name: 'leaderboard',
   readOnly: true,
-  summary: 'See who has earned the most points from quizzes, reviews and puzzles.',
+  summary: 'See who has earned the most points, and where you stand.',
   policy: allowAll,
   input: z.object({
     period: z
@@ -48,20 +83,47 @@ const leaderboardCommand: Command<PracticeServices> = defineCommand({
       .describe('Rank everyone in the server or workspace, or only this channel'),
   }),
   examples: ['/leaderboard', '/leaderboard all consensus', '/leaderboard week of=channel'],
-  run: ({ period, topic, of }, context) =>
-    showLeaderboard(
-      period,
-      topic === undefined ? undefined : context.learning.bank.resolveTopic(topic).id,
-      of === 'channel',
-      context,
-    ),
+  run: async (args, context) => reply(...(await buildLeaderboardBlocks(args, context))),
+  actions: bindActionHandlers(leaderboardActions, {
+    period: {
+      policy: allowAll,
+      ackMode: 'update',
+      async run({ args }, context) {
+        // One member's press must not change the board that the others are reading.
+        const toReply = context.chatEvent.private || context.channelRef.isDirect ? reply : privateReply;
+        return toReply(...(await buildLeaderboardBlocks(args, context)));
+      },
+    },
+    rank: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: async ({ args }, context) =>
+        privateReply(text(await describeStanding(context, resolveView(args, context)))),
+    },
+    rules: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: async () => privateReply(text(POINT_RULES.map((rule) => `- ${rule}`).join('\n'))),
+    },
+  }),
   endpoints: defineEndpoints<Pick<ProgressApi, 'leaderboard/rows'>, PracticeServices>({
     'leaderboard/rows': {
       input: z.object({ period: z.enum(LEADERBOARD_PERIODS) }),
       policy: allowAll,
       async run({ period }, context) {
-        const { subtitle, rows } = await loadLeaderboard(period, undefined, false, context);
-        return { subtitle, rows };
+        const { store, learner, now } = context;
+        const { subtitle, rows, ownRow } = await loadLeaderboard({ period, of: 'all' }, context);
+        const listed = !ownRow || rows.some((row) => row.learner === learner.id) ? rows : [...rows, ownRow];
+        const described = listed.map(async (row) => {
+          const { learner: owner, ...shown } = row;
+          const days = await loadStreakDays(row, now(), store);
+          return {
+            ...shown,
+            ...(days > 1 && { note: `${days}-day streak` }),
+            ...(owner === learner.id && { isViewer: true }),
+          };
+        });
+        return { subtitle, rows: await Promise.all(described) };
       },
     },
   }),
@@ -75,13 +137,10 @@ const leaderboardCommand: Command<PracticeServices> = defineCommand({
 
 export default leaderboardCommand;
 
-async function loadLeaderboard(
-  period: LeaderboardPeriod,
-  topic: string | undefined,
-  isChannelOnly: boolean,
-  context: PracticeContext,
-) {
-  const { store, learner, now, channelRef } = context;
+/** @throws UserError if there is no such board where the request comes from. */
+function resolveView(args: LeaderboardArgs, { channelRef, learning, now }: PracticeContext) {
+  const topic = args.topic === undefined ? undefined : learning.bank.resolveTopic(args.topic).id;
+  const isChannelOnly = args.of === 'channel';
   if (channelRef.isDirect === true && channelRef.workspaceId === channelRef.channel)
     throw new UserError(
       'Leaderboards aren’t available in direct messages. Run this command in your study group’s server, or use `/progress` to see your own progress.',
@@ -90,81 +149,65 @@ async function loadLeaderboard(
     throw new UserError(
       'You can’t use `of=channel` in a direct message. Run the command in a channel, or omit `of`.',
     );
-  const at = now();
+  const { label, phrase, unit, daysAgo = 0 } = PERIODS[args.period];
+  const at = now() - daysAgo * DAY_MS;
   const scope = isChannelOnly
     ? getChannelLeaderboardScope(getWorkspaceScope(channelRef), channelRef.channel)
     : getWorkspaceScope(channelRef);
-  const board = { scope, period: getLeaderboardPeriodKey(period, at), topic };
-  const [candidates, ownRow, rankedCount] = await Promise.all([
-    store.leaderboards.listTop(board, MAX_ROWS + MAX_FORMER_MEMBERS),
-    store.leaderboards.findRow(board, learner.id),
-    store.leaderboards.countLearners(board),
-  ]);
-  const { members: top, formerMembers } = await takeCurrentMembers(
-    candidates,
-    MAX_ROWS,
-    channelRef,
-    context,
-    learner.id,
-  );
-  const boardLabel = `${PERIOD_TITLES[period]}${topic === undefined ? '' : ` in ${topic}`}${isChannelOnly ? ', this channel' : ''}`;
-  const visibleRows =
-    ownRow === undefined || top.length === 0 || top.some((row) => row.learner === ownRow.learner)
-      ? top
-      : [...top, ownRow];
-  const rows = await Promise.all(
-    disambiguateNames(visibleRows).map(async (row) => {
-      const owner = await store.learners.get(row.learner);
-      const { lengthDays: days } = await loadCurrentStreak(store, owner ?? { id: row.learner }, at);
-      return {
-        rank: row.rank - formerMembers.filter(({ points }) => points > row.points).length,
-        name: row.name,
-        points: row.points,
-        ...(days > 1 && { note: `${days}-day streak` }),
-        ...(row.learner === learner.id && { isViewer: true }),
-      };
-    }),
-  );
-  const size = rankedCount - formerMembers.length;
-  const subtitle = `${formatPeriodRange(period, at)} · ${size} ${size === 1 ? 'learner' : 'learners'} with points`;
-  return { board, boardLabel, subtitle, rows };
+  const filters = `${topic === undefined ? '' : ` in ${topic}`}${isChannelOnly ? ' in this channel' : ''}`;
+  return {
+    args: { ...args, topic },
+    board: { scope, period: getLeaderboardPeriodKey(unit, at), topic },
+    title: `Leaderboard: ${label.toLowerCase()}${filters}`,
+    phrase: phrase + filters,
+    dates: formatPeriodRange(unit, at),
+  };
 }
 
-async function showLeaderboard(
-  period: LeaderboardPeriod,
-  topic: string | undefined,
-  isChannelOnly: boolean,
+async function loadLeaderboard(args: LeaderboardArgs, context: PracticeContext) {
+  const view = resolveView(args, context);
+  const ranking = await loadRanking(view.board, context);
+  return {
+    ...view,
+    ...ranking,
+    subtitle: `${view.dates} · ${formatCountWithNoun(ranking.memberCount, 'learner')} with points`,
+  };
+}
+
+async function buildLeaderboardBlocks(
+  args: LeaderboardArgs,
   context: PracticeContext,
-): Promise<Reply> {
-  const { board, boardLabel, subtitle, rows } = await loadLeaderboard(period, topic, isChannelOnly, context);
-  if (rows.length === 0)
-    return reply(
-      text(`No one is on the leaderboard yet (${boardLabel}).`),
-      buttons({ action: quizActions.start.id(), label: 'Start a quiz', style: 'primary' }),
-    );
-  const title = `Leaderboard: ${boardLabel}`;
-  const picture = await context.workers.run(chartRenderJob, {
-    name: 'ranking',
-    view: { title, subtitle, rows },
-  });
-  const alt = [
-    `${title}.`,
-    ...rows.map((r) => `${r.rank}. ${r.name}, ${r.points} points${r.note ? `, ${r.note}` : ''}.`),
-  ].join(' ');
-  return reply(
-    {
-      kind: 'image',
-      name: `leaderboard-${board.period}${topic === undefined ? '' : `-${topic}`}.png`,
-      bytes: picture.bytes,
-      mime: picture.mime,
-      alt: alt.slice(0, 1000),
-      title,
-    },
-    footnote(
-      'A correct first attempt earns 10 points per difficulty level, and a due review earns 5 per level. A puzzle earns up to 60, and solving a design problem up to 200. Answers that appear to be copied from another account earn no points.',
+): Promise<MessageBlock[]> {
+  const requested = await loadLeaderboard(args, context);
+  const fallback = requested.rows.length === 0 && FALLBACKS[args.period];
+  const shown = fallback ? await loadLeaderboard({ ...args, period: fallback }, context) : requested;
+  const periodButtons = PERIODS[args.period].links
+    .filter((period) => period !== fallback)
+    .map((period) => ({
+      action: leaderboardActions.period.id({ ...shown.args, period }),
+      label: PERIODS[period].label,
+    }));
+  const rulesButton = { action: leaderboardActions.rules.id(), label: 'How points work' };
+  if (shown.rows.length === 0)
+    return [
+      text(`No one is on the leaderboard ${requested.phrase}.`),
+      buttons(
+        { action: quizActions.start.id(), label: 'Start a quiz', style: 'primary' },
+        ...periodButtons,
+        rulesButton,
+      ),
+    ];
+  return [
+    heading(shown.title),
+    ...(fallback ? [text(`No one has earned points ${requested.phrase} yet.`)] : []),
+    await buildRankingTable(shown.rows, context.now(), context.store),
+    footnote(shown.subtitle),
+    buttons(
+      { action: leaderboardActions.rank.id(shown.args), label: 'My rank', style: 'primary' },
+      ...periodButtons,
+      rulesButton,
     ),
-    buttons({ action: quizActions.start.id(), label: 'Start a quiz', style: 'primary' }),
-  );
+  ];
 }
 
 /**

@@ -16,7 +16,7 @@ import { findDuePuzzle } from '../../bug-cards.ts';
 import { parseAnswerGradingForm } from '../../forms.ts';
 import type { QuizItem } from '../../learning.ts';
 import { formatReviewBacklog } from '../../load.ts';
-import { COLLUSION_NOTICE, isFlashcard, toQuizItemArgs } from '../../present.ts';
+import { isFlashcard, toQuizItemArgs } from '../../present.ts';
 import { getPromptExcerpt } from '../../progress-view.ts';
 import { buildQuestionView, isRevealed, REVEALED_FLASHCARD_DRAFT } from '../../question-view.ts';
 import { gradeSchema, quizResponseSchema } from '../../response-schema.ts';
@@ -106,7 +106,11 @@ export const quizEndpoints = defineEndpoints<QuizApi, PracticeServices>({
       const item = loaded.review ? loaded : await applyResponse(loaded, response, context);
       if (item.review && item.review.eventKey !== context.eventKey)
         return buildQuestionView(item, context, ALREADY_ANSWERED_MESSAGE);
-      return buildQuestionView(item, context, 'isSuspectedCollusion' in item ? COLLUSION_NOTICE : undefined);
+      return buildQuestionView(
+        item,
+        context,
+        'pointsNotice' in item && typeof item.pointsNotice === 'string' ? item.pointsNotice : undefined,
+      );
     },
   },
   'quiz/grade': {

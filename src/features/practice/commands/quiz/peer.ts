@@ -25,6 +25,7 @@ import {
   getQuestionKindHandler,
 } from '../../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
+import { recordPractice } from '../../achievements.ts';
 import type { QuizItemArgs } from '../../actions.ts';
 import { quizActions } from '../../actions.ts';
 import { buildAnswerGradingForm, parseAnswerGradingForm } from '../../forms.ts';
@@ -90,6 +91,8 @@ async function requestPeerMarking(
     throw new UserError(
       `I can’t request a peer review here. ${postingProblem} Your answer is saved, and you can grade it yourself.`,
     );
+  // The grade may not come until another day.
+  await recordPractice(context, context.now());
   await postAboutItem(item, 'p', context, [
     text(
       `**${escapeDisplayName(disambiguateName(learner))}** is looking for someone to grade their answer to this question:`,
@@ -163,6 +166,7 @@ async function submitPeerMarks(
   if (!response) throw new UserError(ANSWER_OPTIONS_CHANGED_MESSAGE);
   const { review, outcome } = await submitQuizResponse(item, response, { ...context, learner: writer });
   if (review.eventKey !== context.eventKey) throw new UserError(ALREADY_MARKED_MESSAGE);
+  await recordPractice(context, context.now());
   const name = formatNameNextTo(writer, context.learner);
   await postAboutItem(item, 'm', context, [
     text(`**${formatNameNextTo(context.learner, writer)}** graded **${name}**’s answer.`),

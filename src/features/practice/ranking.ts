@@ -1,0 +1,141 @@
+/** A leaderboard as members see it: without former members, and with every tie either listed whole or counted. */
+
+import { formatCountWithNoun, formatThousands } from '@quorum/util';
+import { disambiguateNames, shortenDisplayName } from '../../chat/display-names.ts';
+import { type MessageBlock, table } from '../../chat/index.ts';
+import { getWorkspaceScope, type Learner, type WorkspaceIdentity } from '../../infra/db/index.ts';
+import { MAX_FORMER_MEMBERS, type MembershipServices, takeCurrentMembers } from './current-members.ts';
+import type { LearningStore } from './learning-store.ts';
+import { getLeaderboardPeriodKey, type LeaderboardKey } from './store/leaderboard-keys.ts';
+import { loadCurrentStreak } from './streak.ts';
+
+interface RankingContext extends MembershipServices {
+  readonly store: Pick<LearningStore, 'answers' | 'leaderboards' | 'learners'>;
+  readonly channelRef: WorkspaceIdentity;
+  /** The member who is asking, if anyone is. */
+  readonly learner?: Learner;
+}
+
+interface RankingRow {
+  /** Equal points share a rank. */
+  readonly rank: number;
+  /** Plain text. For a tie that is too large to list, it is a count such as `23 members`, and there is no `learner`. */
+  readonly name: string;
+  readonly points: number;
+  readonly learner?: number;
+}
+
+/**
+ * Returns the `rows` of everyone ranked up to `lastRank`, the number of members with points, and the row of the member
+ * who is asking. If a tie would make more than `maxRows` rows, one row counts it instead.
+ */
+export async function loadRanking(
+  board: LeaderboardKey,
+  context: RankingContext,
+  { lastRank, maxRows } = { lastRank: 10, maxRows: 20 },
+): Promise<{ rows: RankingRow[]; memberCount: number; ownRow: RankingRow | undefined }> {
+  const {
+    store: { leaderboards },
+    channelRef,
+    learner,
+  } = context;
+  const [candidates, own, totalCount] = await Promise.all([
+    leaderboards.listTop(board, maxRows + MAX_FORMER_MEMBERS),
+    learner && leaderboards.findRow(board, learner.id),
+    leaderboards.countLearners(board),
+  ]);
+  const top = await takeCurrentMembers(candidates, lastRank, channelRef, context, learner?.id);
+  const last = top.members.at(-1);
+  if (!last) return { rows: [], memberCount: 0, ownRow: undefined };
+  const tied = candidates
+    .slice(top.members.length + top.formerMembers.length)
+    .filter(({ points }) => points === last.points);
+  const rest = await takeCurrentMembers(tied, maxRows + 1 - lastRank, channelRef, context, learner?.id);
+  const members = [...top.members, ...rest.members];
+  const former = [...top.formerMembers, ...rest.formerMembers];
+  const adjustRank = (row: RankingRow): RankingRow => ({
+    ...row,
+    rank: row.rank - former.filter(({ points }) => points > row.points).length,
+  });
+  const everyone = own ? [...members, own] : members;
+  const named = disambiguateNames(everyone).map(adjustRank);
+  const rows = named.slice(0, members.length);
+  if (rows.length > maxRows) {
+    const { rank, points } = adjustRank(last);
+    const tiedCount = (await leaderboards.countLearners(board, points)) - former.length - (rank - 1);
+    rows.splice(rank - 1, rows.length, { rank, points, name: formatCountWithNoun(tiedCount, 'member') });
+  }
+  return { rows, memberCount: totalCount - former.length, ownRow: named[members.length] };
+}
+
+/** Returns the length in days of a row's streak at `at` (epoch milliseconds), which is 0 for a counted tie. */
+export async function loadStreakDays(
+  { learner }: RankingRow,
+  at: number,
+  store: RankingContext['store'],
+): Promise<number> {
+  const owner = learner === undefined ? undefined : await store.learners.get(learner);
+  return owner ? (await loadCurrentStreak(store, owner, at)).lengthDays : 0;
+}
+
+/** Builds a table that reads the same for everyone, with the streaks as of `at` (epoch milliseconds). */
+export async function buildRankingTable(
+  rows: readonly RankingRow[],
+  at: number,
+  store: RankingContext['store'],
+): Promise<MessageBlock> {
+  const cells = await Promise.all(
+    rows.map(async (row) => {
+      const days = await loadStreakDays(row, at, store);
+      return [
+        String(row.rank),
+        shortenDisplayName(row.name),
+        formatThousands(row.points),
+        days > 1 ? `${days} days` : '',
+      ];
+    }),
+  );
+  const columns = [
+    { title: 'Rank' },
+    { title: 'Member' },
+    { title: 'Points', align: 'right' },
+    { title: 'Streak' },
+  ] as const;
+  const width = columns.length - (cells.some((row) => row.at(-1)) ? 0 : 1);
+  return table(
+    columns.slice(0, width),
+    cells.map((row) => row.slice(0, width)),
+  );
+}
+
+/**
+ * Returns a member's rank and streak as two sentences of Markdown, which only they should see.
+ *
+ * @param view A board, and the words that name it in a sentence. The default is this week's in the member's workspace.
+ * @example
+ * await describeStanding(context); // 'You’re **#2** of 5 this week, with 160 points. Your streak is **6 days**.'
+ */
+export async function describeStanding(
+  context: RankingContext & { readonly learner: Learner },
+  view?: { readonly board: LeaderboardKey; readonly phrase: string },
+): Promise<string> {
+  const { store, learner, channelRef, now } = context;
+  const { lengthDays } = await loadCurrentStreak(store, learner, now());
+  const streak =
+    lengthDays > 0
+      ? `Your streak is **${formatCountWithNoun(lengthDays, 'day')}**.`
+      : 'Any practice today starts a streak.';
+  if (learner.hidden) return `You’re hidden from leaderboards. ${streak}`;
+  const { board, phrase } = view ?? {
+    board: { scope: getWorkspaceScope(channelRef), period: getLeaderboardPeriodKey('week', now()) },
+    phrase: 'this week',
+  };
+  const { rows, ownRow, memberCount } = await loadRanking(board, context);
+  if (!ownRow) return `You have no points ${phrase}. ${streak}`;
+  const { rank, points } = ownRow;
+  const countFrom = (minPoints: number) => store.leaderboards.countLearners(board, minPoints);
+  const isTied = rows.some((row) => row.rank === rank)
+    ? rows.some((row) => row.rank === rank && row.learner !== learner.id)
+    : (await countFrom(points)) - (await countFrom(points + 1)) > 1;
+  return `You’re ${isTied ? 'tied for ' : ''}**#${rank}** of ${memberCount} ${phrase}, with ${formatThousands(points)} points. ${streak}`;
+}
