@@ -233,7 +233,7 @@ export function createWeekFlow(deployment: TestDeployment): UserFlow {
       typeCommand(`/week start problem=${WEEKLY_PROBLEM}`),
       createMatcher('a schedule', /The problem of the week is on/, organizer),
     );
-    const problemPost = createMatcher('the problem of the week', /Problem of the week:/);
+    const problemPost = createMatcher('the problem of the week', /Problem of the week:(?!.*Last week:)/s);
     const post = await episode.awaitBotPost(problemPost);
     const entry = await episode.actAndAwaitReply(
       member,
@@ -263,13 +263,8 @@ export function createWeekFlow(deployment: TestDeployment): UserFlow {
       );
 
     await moveDeadlineToNow(deployment, episode);
-    const results = await episode.awaitBotPost(createMatcher('its results', /Results:/));
-    await episode.awaitBotPost(createMatcher('the start of its discussion', /Which trade-off mattered most/));
-    await episode.awaitBotPost(createMatcher('its summary', /The week in review/));
-    episode.expect(problemPost, 1);
-    await episode.waitFor(
-      'the next problem',
-      () => episode.listMessages().filter(problemPost.matches).length > 1,
+    const results = await episode.awaitBotPost(
+      createMatcher('the next problem, with the results', /Last week:/),
     );
     await episode.waitFor('the problem to say that it closed', () =>
       /It closed/.test(episode.refresh(post).text),
@@ -278,8 +273,7 @@ export function createWeekFlow(deployment: TestDeployment): UserFlow {
     const { text } = episode.refresh(results);
     if (
       !text.includes('2 members submitted, and 2 solved it') ||
-      !text.includes(member.name) ||
-      text.includes(organizer.name)
+      !text.includes(`solved it. ${member.name} showed the top design, at`)
     )
       throw new Error(`the right results, but they say: ${text}`);
   };

@@ -11,4 +11,5 @@ export const weekActions = defineActions('week', {
   /** A select supplies the id of the design's author. */
   design: weekArgs,
   counterexample: weekArgs,
+  summary: weekArgs,
 });

@@ -15,7 +15,7 @@ import { buildProblemPost, buildResultsPost } from './posts.ts';
 import type { WeekServices } from './services.ts';
 import type { WeekPostKind } from './store/tables.ts';
 import type { Week, WeekPost } from './store/weeks.ts';
-import { buildSummaryPost } from './summary.ts';
+import { buildLegacySummaryPost } from './summary.ts';
 
 /** How long other processes leave a post alone. It is longer than any successful attempt takes. */
 const LEASE_MS = 3 * MINUTE_MS;
@@ -28,7 +28,7 @@ const POST_BUILDERS: Readonly<Record<WeekPostKind, (week: Week, services: WeekSe
   {
     problem: buildProblemPost,
     results: buildResultsPost,
-    summary: buildSummaryPost,
+    summary: buildLegacySummaryPost,
   };
 
 /** A rate limit can hold a message for longer than its lease, and the next tick must not send it again meanwhile. */
@@ -60,7 +60,9 @@ async function deliverPost(due: WeekPost, outbox: Outbox, services: WeekServices
   if (!post || !week) return;
   const { channelRef } = week;
   const isObsolete =
-    post.kind === 'problem' ? week.closedAt !== null : now() > (week.closedAt ?? 0) + WEEK_MS;
+    post.kind === 'problem'
+      ? week.closedAt !== null
+      : post.kind === 'summary' || now() > (week.closedAt ?? 0) + WEEK_MS;
   // Discord ignores a repeated key even in another channel, and a week can be moved.
   const dedupeKey = `w${post.kind[0]}${week.id}-${hash('sha256', channelRef.channel).slice(0, 6)}`;
   const isRetry = post.attemptCount > 1;

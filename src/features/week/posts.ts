@@ -3,20 +3,19 @@
 import { formatCountWithNoun, formatDollars, joinWithAnd, truncateAtWord } from '@quorum/util';
 import { sortBy } from 'es-toolkit';
 import { disambiguateNames, escapeDisplayName, shortenDisplayName } from '../../chat/display-names.ts';
-import { buttons, footnote, formatTimeTag, heading, type Reply, reply, text } from '../../chat/index.ts';
-import { breakLinks, isOwnProblemId } from '../design/index.ts';
+import { type Button, buttons, formatTimeTag, heading, type Reply, text } from '../../chat/index.ts';
 import { dropFormerMembers } from '../practice/index.ts';
 import { weekActions } from './actions.ts';
 import { describeWeeklyProblem } from './problem.ts';
-import { findMostCommonFailure, rankEntries, type SolvedEntry } from './ranking.ts';
+import { rankShownEntries } from './ranking.ts';
 import type { WeekServices } from './services.ts';
 import type { WeekEntry } from './store/entries.ts';
 import type { EnteredDesign } from './store/tables.ts';
 import type { Week } from './store/weeks.ts';
+import { describeLeaders } from './summary.ts';
 
 const MAX_STATEMENT_LENGTH = 300;
-const MAX_POSTED_TIERS = 3;
-const MAX_NAMES_PER_LINE = 3;
+const MAX_NAMES_PER_LINE = 5;
 
 export const describeRanking = (hasLoad: boolean): string =>
   hasLoad
@@ -39,7 +38,7 @@ export const formatResult = ({ monthlyCost, unrankedReason }: EnteredDesign): st
     ? 'accepted'
     : `${formatDollars(monthlyCost)} a month${unrankedReason ? ` (${UNRANKED_REASONS[unrankedReason]})` : ''}`;
 
-export const formatMembers = (count: number): string => formatCountWithNoun(count, 'member');
+const formatMembers = (count: number): string => formatCountWithNoun(count, 'member');
 
 export function describeEntry(entry: WeekEntry | undefined): string {
   if (!entry?.hasSubmitted) return 'You haven’t submitted a design this week.';
@@ -63,10 +62,10 @@ export function describeEntry(entry: WeekEntry | undefined): string {
 
 /** Lists the entries that make up a week's results, which are those of the current members who submitted a design. */
 export async function listResultEntries(week: Week, services: WeekServices): Promise<readonly WeekEntry[]> {
-  // In a large group, only some can be looked up. Those who are named come first, and then the cheapest.
+  // In a large group, only some can be looked up. Those who are named come first, cheapest first.
   const entries = sortBy(await services.store.weekEntries.listSubmitted(week.id), [
     ({ design, shownAs }) => (design && shownAs !== null ? 0 : 1),
-    ({ design }) => design?.monthlyCost ?? Number.MAX_VALUE,
+    ({ design, shownAs }) => (design && shownAs !== null ? design.monthlyCost : 0),
   ]);
   return dropFormerMembers(entries, week.channelRef, services);
 }
@@ -79,91 +78,84 @@ export function getShownNames(entries: readonly WeekEntry[]): ReadonlyMap<number
   return new Map(disambiguateNames(shown).map(({ learner, name }) => [learner, shortenDisplayName(name)]));
 }
 
-export async function buildProblemPost(week: Week, { store }: WeekServices): Promise<Reply> {
-  const { title, statement, isWithdrawn } = await describeWeeklyProblem(week.problem, { store });
-  const introduction = [
-    heading(`Problem of the week: ${title}`),
-    text(truncateAtWord(statement, MAX_STATEMENT_LENGTH)),
-  ];
-  if (isWithdrawn) return reply(...introduction);
+/** Builds the week's one post: its problem, and the results of the week that closed as it opened. */
+export async function buildProblemPost(week: Week, services: WeekServices): Promise<Reply> {
+  const { title, statement, isWithdrawn } = await describeWeeklyProblem(week.problem, services);
+  const status = isWithdrawn ? undefined : await describeStatus(week, services);
+  const previous = await services.store.weeks.findRecappedWeek(week);
+  const recap = previous && (await buildRecap(previous, services));
+  const actions = [...(status ? [status.button] : []), ...(recap?.actions ?? [])];
+  return {
+    blocks: [
+      heading(`Problem of the week: ${title}`),
+      text(truncateAtWord(statement, MAX_STATEMENT_LENGTH)),
+      ...(status ? [text(status.markdown)] : []),
+      ...(recap ? [text(`**Last week: ${escapeDisplayName(recap.title)}**\n${recap.markdown}`)] : []),
+      ...(actions.length > 0 ? [buttons(...actions)] : []),
+    ],
+    thread: recap?.thread,
+  };
+}
+
+/** Builds the results of a week that no other follows in its channel. */
+export async function buildResultsPost(week: Week, services: WeekServices): Promise<Reply> {
+  const { title, markdown, actions, thread } = await buildRecap(week, services);
+  return { blocks: [heading(`Results: ${title}`), text(markdown), buttons(...actions)], thread };
+}
+
+async function describeStatus(
+  week: Week,
+  { store }: WeekServices,
+): Promise<{ markdown: string; button: Button }> {
   const args = { weekId: week.id };
   const deadline = formatTimeTag(week.closesAt);
   if (week.closedAt !== null)
-    return reply(
-      ...introduction,
-      text(`It closed ${deadline}.`),
-      buttons({ action: weekActions.results.id(args), label: 'Results' }),
-    );
+    return {
+      markdown: `It closed ${deadline}.`,
+      button: { action: weekActions.results.id(args), label: 'Results' },
+    };
   const solvedCount = await store.weekEntries.countSolved(week.id);
   const progress =
     solvedCount === 0 ? 'No one has solved it yet' : `Solved by ${formatMembers(solvedCount)} so far`;
-  return reply(
-    ...introduction,
-    text(`**${progress}.** Submit in private by ${deadline}.`),
-    buttons({ action: weekActions.entry.id(args), label: 'Take part', style: 'primary' }),
-  );
+  return {
+    markdown: `**${progress}.** Submit in private by ${deadline}.`,
+    button: { action: weekActions.entry.id(args), label: 'Take part', style: 'primary' },
+  };
 }
 
-export async function buildResultsPost(week: Week, services: WeekServices): Promise<Reply> {
-  const { title, hasLoad } = await describeWeeklyProblem(week.problem, services);
+async function buildRecap(week: Week, services: WeekServices) {
+  const { title } = await describeWeeklyProblem(week.problem, services);
   const entries = await listResultEntries(week, services);
-  if (entries.length === 0)
-    return reply(
-      heading(`Results: ${title}`),
-      text(
-        isOwnProblemId(week.problem)
-          ? 'No one submitted a design this week.'
-          : `No one submitted a design this week. You can still try it with \`/design submit ${week.problem}\`.`,
-      ),
-    );
-  const { tiers, unranked } = rankEntries(entries);
-  const names = getShownNames(entries);
-  const formatAuthors = (group: readonly SolvedEntry[]) => {
-    const named = group.flatMap(({ learner }) => names.get(learner) ?? []).slice(0, MAX_NAMES_PER_LINE);
-    const otherCount = group.length - named.length;
-    if (named.length === 0) return formatMembers(otherCount);
-    return joinWithAnd([
-      ...named.map(escapeDisplayName),
-      ...(otherCount > 0 ? [formatCountWithNoun(otherCount, 'other')] : []),
-    ]);
-  };
-  const solvedCount = entries.filter(({ design }) => design).length;
-  const failure = findMostCommonFailure(entries);
+  const hasEntries = entries.length > 0;
   const args = { weekId: week.id };
-  const lines = [
-    `${formatMembers(entries.length)} submitted, and ${solvedCount === 0 ? 'no one' : solvedCount} solved it.`,
-    ...tiers
-      .slice(0, MAX_POSTED_TIERS)
-      .map(
-        ({ rank, monthlyCost, entries }) =>
-          `- **Rank ${rank}**, ${entries.length > 1 ? 'from ' : ''}${formatDollars(monthlyCost)} a month: ${formatAuthors(entries)}`,
-      ),
-    ...(unranked.length > 0
-      ? [`- **${hasLoad ? 'Also accepted' : 'Accepted'}**: ${formatAuthors(unranked)}`]
-      : []),
-  ];
-  const details = [
-    ...(solvedCount > 0 ? [{ action: weekActions.results.id(args), label: 'All designs' }] : []),
-    ...(failure ? [{ action: weekActions.counterexample.id(args), label: 'See the counterexample' }] : []),
+  const sentences = [
+    describeTurnout(entries),
+    describeWinners(entries),
+    await describeLeaders(week, services),
+    hasEntries && 'Compare approaches in the thread.',
   ];
   return {
-    blocks: [
-      heading(`Results: ${title}`),
-      text(lines.join('\n')),
-      ...(failure
-        ? [
-            text(
-              `**Most common counterexample** (${formatMembers(failure.memberCount)}): ${breakLinks(failure.description)}`,
-            ),
-          ]
-        : []),
-      footnote('What did you try, and what would you change? Discuss it in the thread.'),
-      ...(details.length > 0 ? [buttons(...details)] : []),
+    title,
+    markdown: sentences.filter(Boolean).join(' '),
+    actions: [
+      ...(hasEntries ? [{ action: weekActions.results.id(args), label: 'Last week’s designs' }] : []),
+      { action: weekActions.summary.id(args), label: 'Week in review' },
     ],
-    thread: {
-      title: `Discuss: ${title}`,
-      firstMessage: [text('Which trade-off mattered most, and how would you defend it in an interview?')],
-      firstMessageWithoutThread: [],
-    },
+    thread: hasEntries ? { title: `Discuss: ${title}`, firstMessage: [] } : undefined,
   };
+}
+
+export function describeTurnout(entries: readonly WeekEntry[]): string {
+  if (entries.length === 0) return 'No one submitted a design.';
+  const solvedCount = entries.filter(({ design }) => design).length;
+  return `${formatMembers(entries.length)} submitted, and ${solvedCount === 0 ? 'no one' : solvedCount} solved it.`;
+}
+
+function describeWinners(entries: readonly WeekEntry[]): string | undefined {
+  const [best] = rankShownEntries(entries).tiers;
+  if (!best) return undefined;
+  const names = getShownNames(entries);
+  const winners = best.entries.flatMap(({ learner }) => names.get(learner) ?? []).map(escapeDisplayName);
+  const authors = winners.length > MAX_NAMES_PER_LINE ? formatMembers(winners.length) : joinWithAnd(winners);
+  return `${authors} showed the ${winners.length > 1 ? 'top designs, from' : 'top design, at'} ${formatDollars(best.monthlyCost)} a month.`;
 }

@@ -8,7 +8,10 @@ import type { EnteredDesign, Failure } from './store/tables.ts';
 /** The catalog's prices are approximate, so a smaller difference than this says nothing about two designs. */
 const TIE_PERCENT = 10;
 
-export type SolvedEntry = WeekEntry & { readonly design: EnteredDesign };
+/** A reader learns only that two members made a mistake, so most of this many may not have. */
+const MIN_ENTRIES_FOR_FAILURE = 5;
+
+type SolvedEntry = WeekEntry & { readonly design: EnteredDesign };
 
 interface Tier {
   /** One more than the number of designs in the tiers above. */
@@ -58,14 +61,24 @@ export function describeFailure(verdict: Verdict): Failure | undefined {
   return { test, description: scenario ? `${scenario} ${description}` : description };
 }
 
-/** Returns the failure that the most members ran into. Submitting the same mistake again adds nothing. */
-export function findMostCommonFailure(
-  entries: readonly WeekEntry[],
-): (Failure & { readonly memberCount: number }) | undefined {
+/**
+ * Returns the failure that the most members ran into, unless it could be traced to any of them. It comes without a
+ * count, because "all five" would name them all. Submitting the same mistake again adds nothing.
+ */
+export function findCommonFailure(entries: readonly WeekEntry[]): Failure | undefined {
+  if (entries.length < MIN_ENTRIES_FOR_FAILURE) return undefined;
   const failures = entries.flatMap((entry) => entry.failures);
   const counts = countBy(failures, ({ description }) => description);
+  const countMembers = ({ description }: Failure) => counts[description] ?? 0;
   return maxBy(
-    failures.map((failure) => ({ ...failure, memberCount: counts[failure.description] ?? 0 })),
-    ({ memberCount }) => memberCount,
+    failures.filter((failure) => countMembers(failure) > 1),
+    countMembers,
   );
 }
+
+/**
+ * Ranks only the designs whose authors agreed to show them. The leaderboard tells who solved the problem, so a cost
+ * without a name, or even a gap in the ranks, could be traced to a private solver.
+ */
+export const rankShownEntries = (entries: readonly WeekEntry[]) =>
+  rankEntries(entries.filter(({ shownAs }) => shownAs !== null));

@@ -1,57 +1,55 @@
-/** The weekly summary: the leaderboard, the longest streaks and the coming week's sessions. */
+/** The weekly summary: the leaderboard with its streaks, and the coming week's sessions. */
 
 import { formatCountWithNoun, formatThousands, joinWithAnd, WEEK_MS } from '@quorum/util';
-import { orderBy } from 'es-toolkit';
-import { disambiguateNames, escapeDisplayName, shortenDisplayName } from '../../chat/display-names.ts';
-import { footnote, formatTimeTag, heading, type Reply, reply, text } from '../../chat/index.ts';
+import { escapeDisplayName, shortenDisplayName } from '../../chat/display-names.ts';
+import { formatTimeTag, heading, privateReply, type Reply, reply, text } from '../../chat/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
-import { getLeaderboardPeriodKey, loadCurrentStreak, takeCurrentMembers } from '../practice/index.ts';
+import { buildRankingTable, getLeaderboardPeriodKey, loadRanking } from '../practice/index.ts';
 import type { WeekServices } from './services.ts';
 import type { Week } from './store/weeks.ts';
 
-const MAX_ITEMS_PER_LINE = 3;
-/** Each streak takes a few queries, so only this many members from the top of the leaderboard are considered. */
-const MAX_STREAK_CANDIDATES = 250;
+const MAX_LISTED_SESSIONS = 3;
+const MAX_NAMED_LEADERS = 5;
+const TITLE = 'The week in review';
+const NO_POINTS = 'No one earned points.';
 
-export async function buildSummaryPost(week: Week, services: WeekServices): Promise<Reply> {
-  const { store } = services;
-  const closedAt = week.closedAt ?? week.closesAt;
-  // Leaderboards follow the calendar week in UTC, so this takes the one that overlaps the past seven days most.
-  const period = getLeaderboardPeriodKey('week', closedAt - WEEK_MS / 2);
-  const board = { scope: getWorkspaceScope(week.channelRef), period };
-  const members = [];
-  for (const row of disambiguateNames(await store.leaderboards.listTop(board, MAX_STREAK_CANDIDATES))) {
-    const learner = await store.learners.get(row.learner);
-    const streakDays = learner ? (await loadCurrentStreak(store, learner, closedAt)).lengthDays : 0;
-    members.push({ ...row, name: escapeDisplayName(shortenDisplayName(row.name)), streakDays });
-  }
-  const takeBest = async <Row extends { learner: number }>(rows: readonly Row[]) =>
-    (await takeCurrentMembers(rows, MAX_ITEMS_PER_LINE, week.channelRef, services)).members;
-  const leaders = await takeBest(members);
-  const streaks = await takeBest(
-    orderBy(members, ['streakDays'], ['desc']).filter(({ streakDays }) => streakDays > 1),
+const getClosingTime = ({ closedAt, closesAt }: Week): number => closedAt ?? closesAt;
+
+/** Leaderboards follow the calendar week in UTC, so this takes the one that overlaps the past seven days most. */
+const getBoard = (week: Week) => ({
+  scope: getWorkspaceScope(week.channelRef),
+  period: getLeaderboardPeriodKey('week', getClosingTime(week) - WEEK_MS / 2),
+});
+
+/** Names or counts everyone who shares the first rank, for a public post. It is undefined if nobody has points. */
+export async function describeLeaders(week: Week, services: WeekServices): Promise<string | undefined> {
+  const { rows } = await loadRanking(
+    getBoard(week),
+    { ...services, channelRef: week.channelRef },
+    { lastRank: 1, maxRows: MAX_NAMED_LEADERS },
   );
-  // An entry is how this post is found again if one of them erases their data or leaves the leaderboard.
-  for (const { learner } of [...leaders, ...streaks]) await store.weekEntries.update(week.id, learner);
-  const formatLine = (label: string, items: readonly string[]) =>
-    items.length > 0 ? [`**${label}:** ${joinWithAnd(items)}.`] : [];
-  const lines = [
-    formatLine(
-      'Leaderboard',
-      leaders.map(({ name, points }) => `${name} (${formatThousands(points)} points)`),
-    ),
-    formatLine(
-      'Streaks',
-      streaks.map(({ name, streakDays }) => `${name} (${streakDays} days)`),
-    ),
-    formatLine('Next week’s sessions', await describeSessions(week, closedAt, services)),
-  ].flat();
-  return reply(
-    heading('The week in review'),
-    text(lines.join('\n') || 'No one earned points, and no sessions are scheduled.'),
-    footnote(
-      'Earn points with `/design submit` or `/quiz`, see everyone with `/leaderboard`, and plan a session with `/mock schedule`.',
-    ),
+  const [first] = rows;
+  if (!first) return undefined;
+  // An entry is how the post is found again if one of them erases their data or leaves the leaderboard.
+  for (const { learner } of rows)
+    if (learner !== undefined) await services.store.weekEntries.update(week.id, learner);
+  const names = joinWithAnd(rows.map(({ name }) => escapeDisplayName(shortenDisplayName(name))));
+  const isTie = rows.length > 1 || first.learner === undefined;
+  return `${names} topped the leaderboard with ${formatThousands(first.points)} points${isTie ? ' each' : ''}.`;
+}
+
+/** Rewrites a summary that an earlier version posted by itself, when someone whom it names is hidden or erased. */
+export const buildLegacySummaryPost = async (week: Week, services: WeekServices): Promise<Reply> =>
+  reply(heading(TITLE), text((await describeLeaders(week, services)) ?? NO_POINTS));
+
+export async function buildSummaryReply(week: Week, services: WeekServices): Promise<Reply> {
+  const closedAt = getClosingTime(week);
+  const { rows } = await loadRanking(getBoard(week), { ...services, channelRef: week.channelRef });
+  const sessions = await describeSessions(week, closedAt, services);
+  return privateReply(
+    heading(TITLE),
+    rows.length > 0 ? await buildRankingTable(rows, closedAt, services.store) : text(NO_POINTS),
+    ...(sessions.length > 0 ? [text(`**Upcoming sessions:** ${joinWithAnd(sessions)}.`)] : []),
   );
 }
 
@@ -69,7 +67,7 @@ async function describeSessions(
   );
   const listed = meetings
     .filter((meeting) => meeting.kind === 'team' && meeting.channelRef.channel === channelRef.channel)
-    .slice(0, MAX_ITEMS_PER_LINE);
+    .slice(0, MAX_LISTED_SESSIONS);
   const otherCount = meetings.length - listed.length;
   return [
     ...listed.map(({ at }) => formatTimeTag(at)),

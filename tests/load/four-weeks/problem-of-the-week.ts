@@ -211,15 +211,14 @@ export function createWeeklyStoryline(simulation: Simulation): Storyline {
 
   async function auditGroup(group: Group): Promise<void> {
     const { platform, organizer } = group;
-    const [problems, results, summaries] = ['Problem of the week:', 'Results:', 'The week in review'].map(
-      (title) => listPosts(group, title),
-    );
+    const problems = listPosts(group, 'Problem of the week:');
+    const results = [...listPosts(group, 'Last week:'), ...listPosts(group, 'Results:')];
     simulation.check(
-      `${platform}: problems, results and summaries`,
-      `${problems!.length}, ${results!.length}, ${summaries!.length}`,
-      '4, 4, 4',
+      `${platform}: problems, results and the messages that carry them`,
+      `${problems.length}, ${results.length}, ${new Set([...problems, ...results].map(({ id }) => id)).size}`,
+      '4, 4, 5',
     );
-    const deadlines = problems!.map(({ text }) => Number(/<t:(\d+)/.exec(text)?.[1]) * 1000);
+    const deadlines = problems.map(({ text }) => Number(/<t:(\d+)/.exec(text)?.[1]) * 1000);
     if (platform === 'Discord')
       simulation.check(
         'deadlines at 09:00 local time',
@@ -231,7 +230,7 @@ export function createWeeklyStoryline(simulation: Simulation): Storyline {
     simulation.check(`${platform}: public messages that quote a design`, leaks.length, 0);
     for (const [week, { submitted, shown }] of records.get(group)!.entries()) {
       const label = `${platform}, week ${week + 1}`;
-      const post = results![week]!;
+      const post = results[week]!;
       const [, submittedCount = 0, solvedCount = 0] =
         /(\d+) members submitted, and (\d+) solved/.exec(post.text) ?? [];
       const expectedSolved = countBy(submitted, (member) => String(isRight(member))).true ?? 0;
@@ -242,7 +241,7 @@ export function createWeeklyStoryline(simulation: Simulation): Storyline {
       );
       const pages: VisibleMessage[] = [];
       for (
-        let [from, button]: [VisibleMessage, string] = [post, 'All designs'];
+        let [from, button]: [VisibleMessage, string] = [post, 'Last week’s designs'];
         from.buttons.includes(button);
         button = 'More designs'
       ) {
@@ -257,9 +256,9 @@ export function createWeeklyStoryline(simulation: Simulation): Storyline {
         )[0]!;
         pages.push(from);
       }
-      // The summary is left out, because it names the leaderboard's top members, who may have earned their points here.
-      const visible = [post, problems![week]!, ...pages]
-        .map(({ text, options }) => `${text} ${options}`)
+      // The leaderboard's top members are left out, although they may have earned their points here.
+      const visible = [post, ...pages]
+        .map(({ text, options }) => `${text.replace(/[^.]* topped the leaderboard/, '')} ${options}`)
         .join();
       const named = new Set(visible.match(/Member\d+|secret\d+/gi)?.map((name) => name.replace(/^m/, 'M')));
       simulation.check(

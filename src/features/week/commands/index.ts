@@ -21,6 +21,7 @@ import { joinWeek } from '../entries.ts';
 import { advanceWeeks, listWeeklyProblems } from '../lifecycle.ts';
 import type { WeekContext, WeekServices } from '../services.ts';
 import type { Week } from '../store/weeks.ts';
+import { buildSummaryReply } from '../summary.ts';
 import {
   buildCounterexampleReply,
   buildDesignReply,
@@ -132,6 +133,12 @@ const weekCommand: Command<WeekServices> = defineCommandGroup({
         const author = integerArg.catch(0).parse(interaction.selectedValues[0]);
         return buildDesignReply(await requireClosedWeek(interaction, context), author, context);
       },
+    },
+    summary: {
+      policy: memberPolicy,
+      ackMode: 'private',
+      run: async (interaction, context) =>
+        buildSummaryReply(await requireClosedWeek(interaction, context), context),
     },
     counterexample: {
       policy: memberPolicy,

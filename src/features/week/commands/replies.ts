@@ -27,14 +27,15 @@ import { weekActions } from '../actions.ts';
 import {
   describeEntry,
   describeRanking,
-  formatMembers,
+  describeTurnout,
   formatResult,
   getShownNames,
   listResultEntries,
 } from '../posts.ts';
 import { describeWeeklyProblem } from '../problem.ts';
-import { describeFailure, findMostCommonFailure, rankEntries } from '../ranking.ts';
+import { describeFailure, findCommonFailure, rankEntries, rankShownEntries } from '../ranking.ts';
 import type { WeekContext } from '../services.ts';
+import type { WeekEntry } from '../store/entries.ts';
 import type { Week } from '../store/weeks.ts';
 
 /** A select on Discord has at most 25 options. */
@@ -49,7 +50,7 @@ export async function buildEntryBlocks(week: Week, { store, learner }: WeekConte
     text(`${describeEntry(entry)} Submit as often as you like until ${formatTimeTag(week.closesAt)}.`),
     text(
       shownAs === undefined
-        ? `**Your design won’t be shown.** The results will list only ${hasLoad ? 'its cost' : 'that it was accepted'}, without your name. Any points still appear on the leaderboard.`
+        ? `**Your design won’t be shown.** The results will count it, without ${hasLoad ? 'a rank, its cost or ' : ''}your name. Any points still appear on the leaderboard.`
         : `**Your design will be shown** under the name ${escapeDisplayName(shownAs)} once the week closes, if it is accepted. You can hide it at any time.`,
     ),
     footnote(describeRanking(hasLoad)),
@@ -76,26 +77,28 @@ export async function buildEntryBlocks(week: Week, { store, learner }: WeekConte
 export async function buildResultsReply(week: Week, page: number, context: WeekContext): Promise<Reply> {
   const { title, hasLoad } = await describeWeeklyProblem(week.problem, context);
   const entries = await listResultEntries(week, context);
-  const { tiers, unranked } = rankEntries(entries);
+  const { tiers, unranked } = rankShownEntries(entries);
   const names = getShownNames(entries);
   const rows = [
     ...tiers.flatMap((tier) => tier.entries.map((entry) => ({ ...entry, place: `Rank ${tier.rank}` }))),
     ...unranked.map((entry) => ({ ...entry, place: 'No rank' })),
   ].map(({ learner: author, place, design }) => ({
     author,
-    name: names.get(author),
+    name: names.get(author) ?? '',
     summary: `${place}, ${formatResult(design)}`,
   }));
-  if (rows.length === 0)
-    return privateReply(text(`No design for **${escapeDisplayName(title)}** was accepted that week.`));
   const visible = rows.slice(page * DESIGNS_PER_PAGE, (page + 1) * DESIGNS_PER_PAGE);
-  const options = visible.flatMap(({ author, name, summary }) =>
-    name === undefined ? [] : { value: String(author), label: name, description: summary },
-  );
-  const own = rows.find(({ author }) => author === context.learner.id);
-  const lines = visible.map(
-    ({ name, summary }) => `- ${summary}: ${name ? escapeDisplayName(name) : 'anonymous'}`,
-  );
+  const options = visible.map(({ author, name, summary }) => ({
+    value: String(author),
+    label: name,
+    description: summary,
+  }));
+  const hasPrivate = entries.some(({ design, shownAs }) => design && shownAs === null);
+  const lines = [
+    `${describeTurnout(entries)}${hasPrivate ? ' Private designs aren’t listed.' : ''}`,
+    ...describeOwnResult(entries, context.learner.id),
+    ...visible.map(({ name, summary }) => `- ${summary}: ${escapeDisplayName(name)}`),
+  ];
   const select: MessageBlock = {
     kind: 'select',
     action: weekActions.design.id({ weekId: week.id }),
@@ -103,10 +106,13 @@ export async function buildResultsReply(week: Week, page: number, context: WeekC
     options,
   };
   const actions = [
+    ...(findCommonFailure(entries)
+      ? [{ action: weekActions.counterexample.id({ weekId: week.id }), label: 'Most common mistake' }]
+      : []),
     ...((page + 1) * DESIGNS_PER_PAGE < rows.length
       ? [{ action: weekActions.results.id({ weekId: week.id, page: page + 1 }), label: 'More designs' }]
       : []),
-    ...(own?.name === undefined
+    ...(!names.has(context.learner.id)
       ? []
       : [
           {
@@ -117,14 +123,24 @@ export async function buildResultsReply(week: Week, page: number, context: WeekC
   ];
   return privateReply(
     heading(`Results: ${title}`),
-    text(
-      [...(own ? [`**Your design:** ${own.summary}.`] : []), ...lines].join('\n') ||
-        'There are no more designs.',
-    ),
-    footnote(describeRanking(hasLoad)),
-    ...(options.length > 0 ? [select] : []),
+    text(lines.join('\n')),
+    ...(options.length > 0 ? [footnote(describeRanking(hasLoad)), select] : []),
     ...(actions.length > 0 ? [buttons(...actions)] : []),
   );
+}
+
+/** A private solver learns where they would stand among the shown designs, which says nothing about other private ones. */
+function describeOwnResult(entries: readonly WeekEntry[], viewer: number): string[] {
+  const own = entries.find(({ learner }) => learner === viewer);
+  if (!own?.design) return [];
+  const { tiers } = rankEntries(entries.filter((entry) => entry === own || entry.shownAs !== null));
+  const rank = tiers.find((tier) => tier.entries.some(({ learner }) => learner === viewer))?.rank;
+  const result = formatResult(own.design);
+  return [
+    own.shownAs === null
+      ? `**Your private design:** ${result}.${rank ? ` It would have rank ${rank} among those shown.` : ''}`
+      : `**Your design:** ${rank ? `Rank ${rank}` : 'No rank'}, ${result}.`,
+  ];
 }
 
 /** @throws UserError unless the design's author agreed to show it and is still a member. */
@@ -151,9 +167,10 @@ export async function buildDesignReply(week: Week, author: number, context: Week
 /** The steps come from one of the problem's own wrong designs, because a member's would give their design away. */
 export async function buildCounterexampleReply(week: Week, context: WeekContext): Promise<Reply> {
   await assertNotInterviewedOn(week.problem, context);
-  const failure = findMostCommonFailure(await listResultEntries(week, context));
-  if (!failure) throw new UserError('No design was rejected that week.');
-  const introduction = `${formatMembers(failure.memberCount)} ran into this in the ${failure.test} test. ${breakLinks(failure.description)}`;
+  const failure = findCommonFailure(await listResultEntries(week, context));
+  if (!failure)
+    throw new UserError('No mistake was common enough that week to show without giving a member away.');
+  const introduction = `The most common mistake failed the ${failure.test} test. ${breakLinks(failure.description)}`;
   const examples = (await loadJudgedProblem(week.problem))?.designs.filter(
     ({ folder }) => folder === 'rejected',
   );

@@ -12,7 +12,7 @@ import {
   lockRows,
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
-import { markWeekPostsStale, weekTables } from './tables.ts';
+import { markWeekPostsStale, matchPostsAbout, weekTables } from './tables.ts';
 import type { Week } from './weeks.ts';
 
 export type WeekEntry = RowOf<typeof weekTables, 'weekEntries'>;
@@ -20,7 +20,7 @@ export type WeekEntry = RowOf<typeof weekTables, 'weekEntries'>;
 export type WeekEntryRepository = ReturnType<typeof createWeekEntryRepository>;
 
 export function createWeekEntryRepository(database: Database) {
-  const { weekSchedules: schedules, weeks, weekEntries: entries, weekPosts: posts } = weekTables(database);
+  const { weekSchedules: schedules, weeks, weekEntries: entries } = weekTables(database);
   const { inbox } = deliveryTables(database);
   const matchEntry = (week: number, learner: number) =>
     and(eq(entries.week, week), eq(entries.learner, learner));
@@ -51,7 +51,7 @@ export function createWeekEntryRepository(database: Database) {
         if (!change) return;
         const entry = await fetchFirstRowOrThrow(tx.select().from(entries).where(matchEntry(week, learner)));
         await tx.update(entries).set(change(entry)).where(matchEntry(week, learner));
-        await markWeekPostsStale(tx, and(eq(posts.week, week), inArray(posts.kind, ['problem', 'results'])));
+        await markWeekPostsStale(tx, matchPostsAbout(tx, [week]));
       }),
     get: (week: number, learner: number): Promise<WeekEntry | undefined> =>
       database.read((db) => fetchFirstRow(db.select().from(entries).where(matchEntry(week, learner)))),

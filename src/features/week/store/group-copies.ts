@@ -3,12 +3,12 @@ import { and, eq, inArray, isNull, notExists, or, sql } from 'drizzle-orm';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import type { DatabaseConnection, Transaction } from '../../../infra/db/sql/index.ts';
 import { ownProblemTables } from '../../design/store/own-problems.ts';
-import { markWeekPostsStale, weekTables } from './tables.ts';
+import { markWeekPostsStale, matchPostsAbout, weekTables } from './tables.ts';
 
 /** Prepares for an author's erasure. Their running weeks close at the next tick, and every post stops quoting them. */
 export async function withdrawGroupCopies(tx: Transaction, author: number): Promise<void> {
   const { ownProblems } = ownProblemTables(tx);
-  const { weekSchedules, weeks, weekEntries, weekPosts } = weekTables(tx);
+  const { weekSchedules, weeks, weekEntries } = weekTables(tx);
   const problemIds = tx
     .select({ id: ownProblems.id })
     .from(ownProblems)
@@ -24,7 +24,7 @@ export async function withdrawGroupCopies(tx: Transaction, author: number): Prom
     .set({ closesAt: sql`${weeks.opensAt}` })
     .where(and(isAffected, isNull(weeks.closedAt)));
   await tx.update(weekEntries).set({ failures: [] }).where(inArray(weekEntries.week, weekIds));
-  await markWeekPostsStale(tx, inArray(weekPosts.week, weekIds));
+  await markWeekPostsStale(tx, matchPostsAbout(tx, weekIds));
 }
 
 /** Call it before the workspace's schedule is deleted. */

@@ -1,5 +1,5 @@
 /** The tables of the problem of the week. Times are epoch milliseconds. */
-import { and, eq, inArray, isNotNull, isNull, or, type SQL, sql } from 'drizzle-orm';
+import { and, eq, inArray, isNotNull, isNull, or, type SQL, type SQLWrapper, sql } from 'drizzle-orm';
 import type { ChannelRef, Platform } from '../../../chat/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import { defineTables, type Transaction } from '../../../infra/db/sql/index.ts';
@@ -46,7 +46,10 @@ export interface Failure {
   readonly description: string;
 }
 
-/** The kinds sort in the order in which they are posted. */
+/**
+ * A week has a `results` post only if the next week's `problem` post doesn't carry its results. Only earlier versions
+ * sent a `summary`.
+ */
 export type WeekPostKind = 'problem' | 'results' | 'summary';
 
 export const weekTables = defineTables((schema) => {
@@ -150,14 +153,26 @@ export async function markWeekPostsStale(tx: Transaction, condition: SQL | undef
     .where(and(condition, or(isNotNull(weekPosts.messageId), isNotNull(weekPosts.dueAt))));
 }
 
+/** Matches these weeks' own posts, and the problem posts that follow them, which may carry their results. */
+export function matchPostsAbout(tx: Transaction, weekIds: SQLWrapper | number[]): SQL | undefined {
+  const { weekPosts } = weekTables(tx);
+  const followers = sql`(select later.id from weeks later
+    join weeks earlier on earlier.schedule = later.schedule and earlier."closedAt" = later."opensAt"
+    where ${inArray(sql`earlier.id`, weekIds)})`;
+  return or(
+    inArray(weekPosts.week, weekIds),
+    and(eq(weekPosts.kind, 'problem'), inArray(weekPosts.week, followers)),
+  );
+}
+
 /** Has every post that may name or count the learner updated. */
 export async function markLearnerWeeksForRerender(tx: Transaction, learner: number): Promise<void> {
-  const { weekEntries, weekPosts } = weekTables(tx);
+  const { weekEntries } = weekTables(tx);
   const weekIds = tx
     .select({ id: weekEntries.week })
     .from(weekEntries)
     .where(eq(weekEntries.learner, learner));
-  await markWeekPostsStale(tx, inArray(weekPosts.week, weekIds));
+  await markWeekPostsStale(tx, matchPostsAbout(tx, weekIds));
 }
 
 /**

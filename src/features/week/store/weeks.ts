@@ -75,8 +75,27 @@ export function createWeekRepository(database: Database) {
     );
   const selectSchedule = (db: DatabaseConnection, id: number) =>
     fetchFirstRow(db.select().from(schedules).where(eq(schedules.id, id)));
-  const enqueuePosts = (tx: Transaction, week: number, kinds: readonly WeekPostKind[]) =>
-    tx.insert(posts).values(kinds.map((kind) => ({ week, kind, ...UNSENT })));
+  const enqueuePost = (tx: Transaction, week: number, kind: WeekPostKind) =>
+    tx.insert(posts).values({ week, kind, ...UNSENT });
+  const selectRecappedWeek = (db: DatabaseConnection, { id, schedule, opensAt }: Week) => {
+    const ownResults = db
+      .select()
+      .from(posts)
+      .where(and(eq(posts.week, weeks.id), eq(posts.kind, 'results')));
+    return fetchFirstRow(
+      db
+        .select()
+        .from(weeks)
+        .where(
+          and(
+            eq(weeks.schedule, schedule),
+            lt(weeks.id, id),
+            eq(weeks.closedAt, opensAt),
+            notExists(ownResults),
+          ),
+        ),
+    );
+  };
 
   /** Sends the open week's problem, and whatever could not be posted so far, to the schedule's new channel. */
   async function moveWeeks(tx: Transaction, schedule: number, channelRef: ChannelRef): Promise<void> {
@@ -84,18 +103,34 @@ export function createWeekRepository(database: Database) {
       .select({ id: posts.week })
       .from(posts)
       .where(and(eq(posts.kind, 'results'), isNull(posts.messageId), isNotNull(posts.dueAt)));
-    const moved = await tx
-      .update(weeks)
-      .set({ channelRef })
-      .where(and(eq(weeks.schedule, schedule), or(isNull(weeks.closedAt), inArray(weeks.id, unsent))))
-      .returning({ id: weeks.id });
-    for (const { id } of moved) await tx.update(posts).set(UNSENT).where(eq(posts.week, id));
+    const moving = await tx
+      .select()
+      .from(weeks)
+      .where(and(eq(weeks.schedule, schedule), or(isNull(weeks.closedAt), inArray(weeks.id, unsent))));
+    for (const week of moving) await moveWeek(tx, week, channelRef);
+  }
+
+  async function moveWeek(tx: Transaction, week: Week, channelRef: ChannelRef): Promise<void> {
+    const post = await fetchFirstRow(
+      tx
+        .select()
+        .from(posts)
+        .where(matchPost({ week: week.id, kind: 'problem' })),
+    );
+    await tx.update(weeks).set({ channelRef }).where(eq(weeks.id, week.id));
+    await tx.update(posts).set(UNSENT).where(eq(posts.week, week.id));
+    const recapped = await selectRecappedWeek(tx, week);
+    if (!recapped) return;
+    if (!post?.messageId) return moveWeek(tx, recapped, channelRef);
+    // The message that stays behind becomes the earlier week's results, so that a name can still be taken off it.
+    await tx
+      .insert(posts)
+      .values({ ...UNSENT, week: recapped.id, kind: 'results', messageId: post.messageId });
   }
 
   async function closeWeek(tx: Transaction, week: Week, now: number): Promise<void> {
     await tx.update(weeks).set({ closedAt: now }).where(eq(weeks.id, week.id));
     await markWeekPostsStale(tx, eq(posts.week, week.id));
-    await enqueuePosts(tx, week.id, ['results', 'summary']);
   }
 
   return {
@@ -139,6 +174,9 @@ export function createWeekRepository(database: Database) {
       ),
     get: (id: number): Promise<Week | undefined> =>
       database.read((db) => fetchFirstRow(db.select().from(weeks).where(eq(weeks.id, id)))),
+    /** Returns the week whose results this week's problem post carries, if there is one. */
+    findRecappedWeek: (week: Week): Promise<Week | undefined> =>
+      database.read((db) => selectRecappedWeek(db, week)),
     /** Returns a schedule's latest two weeks, newest first. Only the newest can be open. */
     listLatest: (schedule: number): Promise<readonly Week[]> =>
       database.read((db) =>
@@ -165,7 +203,7 @@ export function createWeekRepository(database: Database) {
         hasRows(db.select({ at: inbox.at }).from(inbox).where(lt(inbox.at, at)).limit(1)),
       ),
     /**
-     * Closes the schedule's week if it is over, opens the next one and queues their posts, all in one transaction.
+     * Closes the schedule's week if it is over, opens the next one and queues one post, all in one transaction.
      * It does nothing while a week is running, so every week opens and closes once, however many processes call it.
      */
     advance: (id: number, now: number, planWeek: WeekPlanner): Promise<void> =>
@@ -187,7 +225,10 @@ export function createWeekRepository(database: Database) {
               .where(and(matchPost({ week: open.id, kind: 'problem' }), isNull(posts.messageId))),
           ));
         if (isUnreachable) await tx.update(schedules).set({ isActive: false }).where(eq(schedules.id, id));
-        if (isUnreachable || !schedule.isActive) return;
+        if (isUnreachable || !schedule.isActive) {
+          if (open) await enqueuePost(tx, open.id, 'results');
+          return;
+        }
         const planned = planWeek(
           schedule,
           earlier.map(({ problem }) => problem),
@@ -199,7 +240,7 @@ export function createWeekRepository(database: Database) {
             .returning(),
         );
         await tx.update(schedules).set({ nextProblem: null }).where(eq(schedules.id, id));
-        await enqueuePosts(tx, week.id, ['problem']);
+        await enqueuePost(tx, week.id, 'problem');
       }),
     /** Lists the posts to send or update, of one schedule or of all, in the order in which they should appear. */
     listDuePosts: (now: number, schedule?: number) =>

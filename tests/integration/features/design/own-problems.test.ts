@@ -143,6 +143,8 @@ it('is listed apart in progress, and never counts toward readiness, a plan, poin
       replies.push(await group.perform(ana, line));
     return replies;
   }
+  // Any new design keeps the streak, so the day must already count.
+  await group.earnPoints(ana);
   await readProgress();
   const before = await readProgress();
   await submit(await createProvenProblem(), WRONG_LOCKER_DESIGN);
@@ -271,6 +273,7 @@ describe('as the problem of the week', () => {
     for (const member of [ana, ben]) await submit(copyId, RIGHT_LOCKER_DESIGN, member);
     for (const member of [ana, ben])
       expect(await group.site.store.answers.listByLearner(await group.getLearnerId(member))).toEqual([]);
+    for (const member of [ana, ben]) await group.perform(member, 'week:consent:1:show');
     await group.advanceMinutes(WEEK_MINUTES);
     expect(await group.perform(ben, 'week:results:1')).toMatch(
       /Marzipan lockers.*Your design:\*\* Rank 1.*No rank.*problem’s author/s,
@@ -282,7 +285,7 @@ describe('as the problem of the week', () => {
     await submit(copyId, RIGHT_LOCKER_DESIGN, ben);
     expect(await group.perform(ben, '/week')).toMatch(/Your entry is accepted.*aren’t ranked/s);
     await group.advanceMinutes(WEEK_MINUTES);
-    expect(readPosts()).toContain('**Accepted**: 1 member');
+    expect(readPosts()).toContain('1 member submitted, and 1 solved it');
     expect(await group.perform(ben, 'week:results:1')).not.toContain('$');
   });
 
@@ -306,7 +309,7 @@ describe('as the problem of the week', () => {
     for (const step of ['/privacy erase', 'privacy:erased']) await group.perform(ana, step);
     for (const one of [id, copyId]) expect(await group.site.store.ownProblems.get(one)).toBeUndefined();
     await group.advanceMinutes(1);
-    expect(readPosts()).toContain('Results: A withdrawn problem');
+    expect(readPosts()).toContain('Last week: A withdrawn problem');
     expect(readPosts()).not.toMatch(/marzipan/i);
     expect(await group.perform(ben, '/week')).toMatch(/Problem of the week: (?!A withdrawn)/);
   });

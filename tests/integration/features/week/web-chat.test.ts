@@ -39,9 +39,7 @@ it('runs a week in the web app’s chat', async () => {
   nowMs += 2 * WEEK_MS;
   await week.onTick!(site.services);
   expect(await ben.listBotReplies()).toEqual(
-    ['It closed', 'a month: Ana', 'The week in review', 'Take part'].map((text) =>
-      expect.stringContaining(text),
-    ),
+    [/It closed/, /Ana showed the top design.*Take part/s].map((text) => expect.stringMatching(text)),
   );
   expect(JSON.stringify(await ben.messages())).not.toContain('idempotency');
   expect(site.errors).toEqual([]);

@@ -61,11 +61,14 @@ const readPosts = (title: string, channel = 'general') =>
     .filter(({ channelRef }) => channelRef.channel === channel)
     .map(({ reply, edits }) => toPlainText((edits.at(-1) ?? reply).blocks))
     .filter((post) => post.startsWith(title));
+const readResults = (channel?: string) =>
+  readPosts('', channel).flatMap((post) => /(Last week|Results):.*/s.exec(post)?.[0] ?? []);
 
 it('ranks the designs, and shows only those whose authors agreed', { tags: 'slow' }, async () => {
   await group.earnPoints(cho);
   await group.perform(ben, '/settings public=off');
-  for (const member of [ana, ben]) await submit(member, LOST_CHARGE_DESIGN.replaceAll('payments', 'secret'));
+  for (const member of [ana, ben, organizer])
+    await submit(member, LOST_CHARGE_DESIGN.replaceAll('payments', 'secret'));
   for (const _ of [1, 2, 3]) await submit(dev, 'on buy:\n  return ok');
   await submit(ana, createUnlistedDesign(4));
   await submit(ana, createUnlistedDesign(16));
@@ -80,33 +83,30 @@ it('ranks the designs, and shows only those whose authors agreed', { tags: 'slow
   expect(await openDesign(ben, ana)).toContain('private until the week closes');
 
   await group.advanceMinutes(FIRST_WEEK_MINUTES);
-  expect(readPosts('Results')).toMatchInlineSnapshot(`
+  expect(readPosts('').slice(1)).toMatchInlineSnapshot(`
     [
-      "Results: Payment system (Kindle purchases)
-    4 members submitted, and 3 solved it.
-    - **Rank 1**, $1,747 a month: Ana
-    - **Rank 2**, $3,990 a month: 1 member
-    - **Also accepted**: 1 member
-    **Most common counterexample** (2 members): A sends \`buy\`. The broken requirement: A purchase that is acknowledged is charged, unless the card is declined.
-    What did you try, and what would you change? Discuss it in the thread.
-    [All designs] [See the counterexample]",
+      "Problem of the week: Amazon Locker
+    Design Amazon Locker, which lets a customer have a package delivered to a self-service locker and pick it up with a code.
+    **No one has solved it yet.** Submit in private by 2026-12-28 09:00 UTC.
+    **Last week: Payment system (Kindle purchases)**
+    5 members submitted, and 3 solved it. Ana showed the top design, at $1,747 a month. Ana topped the leaderboard with 160 points. Compare approaches in the thread.
+    [Take part] [Last week’s designs] [Week in review]",
     ]
   `);
-  expect(readPosts('The week in review')).toMatchInlineSnapshot(`
-    [
-      "The week in review
-    **Leaderboard:** Ana (160 points) and Cho (20 points).
-    Earn points with \`/design submit\` or \`/quiz\`, see everyone with \`/leaderboard\`, and plan a session with \`/mock schedule\`.",
-    ]
+  expect(await press(ben, 'week:summary:1')).toMatchInlineSnapshot(`
+    "The week in review
+    Rank · Member · Points
+    1 · Ana · 160
+    2 · Cho · 20"
   `);
   expect(await press(ben, 'week:results:1')).toMatchInlineSnapshot(`
     "Results: Payment system (Kindle purchases)
-    **Your design:** Rank 2, $3,990 a month.
+    5 members submitted, and 3 solved it. Private designs aren’t listed.
+    **Your private design:** $3,990 a month. It would have rank 2 among those shown.
     - Rank 1, $1,747 a month: Ana
-    - Rank 2, $3,990 a month: anonymous
-    - No rank, $2,804 a month (same steps as a published design): anonymous
     Designs are ranked by monthly cost once the judge has right-sized their services and stores, and those within 10% of a rank’s cheapest tie. There is no rank for one that was written after seeing an answer, or that has the same steps as a published design, even by coincidence.
-    (Open a design (counts as seeing the answer): Ana)"
+    (Open a design (counts as seeing the answer): Ana)
+    [Most common mistake]"
   `);
   expect(await openDesign(dev, ana)).toContain('table sales in db');
   expect(await openDesign(dev, ben)).toContain('isn’t shown');
@@ -118,7 +118,7 @@ it('ranks the designs, and shows only those whose authors agreed', { tags: 'slow
   for (const member of [ana, cho]) await group.site.store.learners.erase(await group.getLearnerId(member));
   await group.advanceMinutes(1);
   expect(readPosts('').join()).not.toMatch(/Ana|Ben|Cho|secret/);
-  expect(readPosts('Results')).toHaveLength(1);
+  expect(readResults()).toHaveLength(1);
 });
 
 it('gives no rank for help, or for a copy of a design that an earlier week showed', {
@@ -164,7 +164,7 @@ it('enters a submission whose connection is dropped as soon as it is saved', asy
   ]);
   expect(await group.perform(ana, '/week show')).toContain('your entry costs $1,234 a month');
   await group.advanceMinutes(FIRST_WEEK_MINUTES);
-  expect(readPosts('Results')[0]).toMatch(/1 member submitted.*\$1,234/s);
+  expect(await press(ana, 'week:results:1')).toMatch(/1 member submitted.*\$1,234/s);
 });
 
 it('ranks a design at the next tick if the queue is full, by what its author had seen when they submitted it', async () => {
@@ -234,14 +234,14 @@ it('leaves out a former member, and lets a member hide their design after the cl
   for (const member of [ana, ben, dev]) await group.earnPoints(member);
   expect(await attempt(ana, '/progress group')).toContain('This group has 2');
   await group.advanceMinutes(FIRST_WEEK_MINUTES);
-  expect(readPosts('Results').join()).toMatch(/1 member submitted.*Rank 1\*\*, \$1,747 a month: Ana/s);
+  expect(readResults().join()).toMatch(/1 member submitted.*Ana showed the top design, at \$1,747/s);
   expect(await openDesign(ben, dev)).toContain('isn’t shown');
 
   expect(await press(ana, 'week:results:1')).toContain('[Hide my design for good]');
   expect(await press(ana, 'week:consent:1:hide')).toContain('is hidden');
   expect(await openDesign(ben, ana)).toContain('isn’t shown');
   await group.advanceMinutes(1);
-  expect(readPosts('Results').join()).not.toMatch(/Ana|Dev/);
+  expect(readResults().join()).not.toMatch(/Ana showed|\$|Dev/);
 });
 
 it('says that a problem chosen during a week is for the next one', async () => {
@@ -262,7 +262,7 @@ it('runs empty weeks with new problems until it is stopped', async () => {
   for (const _ of [1, 2]) await group.advanceMinutes(WEEK_MINUTES);
   const titles = readPosts('Problem of the week').map((post) => post.split('\n')[0]);
   expect([titles.length, new Set(titles).size]).toEqual([3, 3]);
-  expect(readPosts('Results')).toEqual(Array(3).fill(expect.stringContaining('No one submitted')));
+  expect(readResults()).toEqual(Array(3).fill(expect.stringContaining('No one submitted')));
   expect(await group.perform(ana, '/week')).toContain('no problem of the week');
 });
 
@@ -287,14 +287,14 @@ it('counts a design that was still in the queue at the close', async () => {
   );
   await persisted;
   await group.advanceMinutes(5);
-  expect(readPosts('Results')).toEqual([]);
+  expect(readResults()).toEqual([]);
   await group.advanceMinutes(15);
-  expect(readPosts('Results')).toEqual([expect.stringContaining('No one submitted')]);
+  expect(readResults()).toEqual([expect.stringContaining('No one submitted')]);
   verdict.resolve();
   await done;
   await submit(ben, RIGHT_DESIGN);
   await group.advanceMinutes(1);
-  expect(readPosts('Results')).toEqual([expect.stringContaining('1 member submitted, and 1 solved it')]);
+  expect(readResults()).toEqual([expect.stringContaining('1 member submitted, and 1 solved it')]);
 });
 
 it('keeps the entries and the consent of a member of two servers apart', async () => {
@@ -310,8 +310,8 @@ it('keeps the entries and the consent of a member of two servers apart', async (
   await press(inServer('Ana', 'a'), 'week:consent:2:show');
   await group.perform(inServer('Ana', 'b'), '/week');
   await group.advanceMinutes(FIRST_WEEK_MINUTES);
-  expect(['a', 'b', 'c'].flatMap((server) => readPosts('Results', server))).toEqual(
-    [/a month: Ana/, /a month: 1 member/, /No one submitted/].map((pattern) =>
+  expect(['a', 'b', 'c'].flatMap((server) => readResults(server))).toEqual(
+    [/Ana showed/, /1 solved it\. Compare/, /No one submitted/].map((pattern) =>
       expect.stringMatching(pattern),
     ),
   );
@@ -328,9 +328,7 @@ it('tells the organizer once about a deleted channel, moves with its entries, an
   const channelCreator = createGroupMember('Ben', organizer.user, inNewChannel);
   expect(await attempt(channelCreator, '/week start')).toContain('ask an administrator');
   await group.perform(createGroupMember('Root', { isManager: true }, inNewChannel), '/week start');
-  expect(readPosts('', 'new').join('\n')).toMatch(
-    /^Results.*1 solved it.*week in review.*Problem of the week/s,
-  );
+  expect(readPosts('', 'new').join('\n')).toMatch(/^Problem of the week.*Last week.*1 solved it/s);
 
   group.platform.blockedChannels.set('new', 'The channel no longer exists.');
   for (const _ of [1, 2]) await group.advanceMinutes(WEEK_MINUTES);
@@ -343,31 +341,51 @@ it('posts once if a response is lost, and nothing while the bot is removed', asy
   platform.post = (...args) => post(...args).then(() => Promise.reject(new Error('timeout')));
   await site.bot.workspaces!.onRemoved(ana.channelRef);
   await group.advanceMinutes(WEEK_MINUTES);
-  expect(readPosts('Results')).toEqual([]);
+  expect(readResults()).toEqual([]);
   await site.bot.workspaces!.onAdded(ana.channelRef);
   await expect(group.advanceMinutes(1)).rejects.toThrow('timeout');
   platform.post = post;
   await group.advanceMinutes(5);
-  expect(['Problem', 'Results', 'The week'].map((title) => readPosts(title).length)).toEqual([2, 1, 1]);
+  expect([readPosts('').length, readResults().length]).toEqual([2, 1]);
 });
 
-it.each(['before', 'after'])(
-  'starts the discussion once if posting is interrupted %s its first message',
-  async (when) => {
-    const { platform } = group;
-    const post = platform.post.bind(platform);
-    await submit(ana, RIGHT_DESIGN);
-    platform.post = async (channelRef, reply) => {
-      if (channelRef.thread === undefined) return post(channelRef, reply);
-      if (when === 'after') await post(channelRef, reply);
-      throw new Error('timeout');
-    };
-    await expect(group.advanceMinutes(FIRST_WEEK_MINUTES)).rejects.toThrow('timeout');
-    platform.post = post;
-    await group.advanceMinutes(5);
-    expect(['Results', 'Which trade-off'].map((title) => readPosts(title).length)).toEqual([1, 1]);
-  },
-);
+it('opens a thread for the discussion, and posts nothing else at the close', async () => {
+  await submit(ana, RIGHT_DESIGN);
+  await group.advanceMinutes(FIRST_WEEK_MINUTES);
+  expect(group.platform.posts.slice(1)).toMatchObject([
+    { reply: { thread: { title: expect.stringContaining('Discuss: Payment') } } },
+  ]);
+});
+
+it('reveals neither the cost nor the mistake of a private solver whom the leaderboard names', async () => {
+  for (const design of [LOST_CHARGE_DESIGN, RIGHT_DESIGN]) await submit(ana, design);
+  for (const member of [ben, cho]) await group.earnPoints(member);
+  await group.advanceMinutes(FIRST_WEEK_MINUTES);
+  const seen = readResults();
+  for (const name of ['results', 'summary', 'counterexample']) seen.push(await press(ben, `week:${name}:1`));
+  expect(seen.join()).toContain('Ana topped the leaderboard with 160 points.');
+  expect(seen.join()).not.toMatch(/\$|requirement|Races/);
+  expect(await press(ana, 'week:results:1')).toMatch(/Your private design.*\$/);
+});
+
+it.each([
+  [4, 'A, B, C, and D'],
+  [7, '7 members'],
+])('names or counts all of %i tied leaders', async (count, leaders) => {
+  for (const name of 'ABCDEFG'.slice(0, count)) await group.earnPoints(createGroupMember(name));
+  await group.advanceMinutes(FIRST_WEEK_MINUTES);
+  expect(readResults()[0]).toContain(`${leaders} topped the leaderboard with 20 points each.`);
+});
+
+it('takes a hidden name off the results that a move left behind', async () => {
+  await group.earnPoints(ana);
+  await group.advanceMinutes(FIRST_WEEK_MINUTES);
+  await group.perform(createGroupMember('Root', { isManager: true }, { channel: 'new' }), '/week start');
+  expect([readResults(), readResults('new')]).toEqual([[expect.stringContaining('Ana')], []]);
+  await group.perform(ana, '/settings public=off');
+  await group.advanceMinutes(1);
+  expect(readPosts('').join()).not.toContain('Ana');
+});
 
 it('says that a week has closed even if the attempt that posted its problem was never recorded', async () => {
   const { platform } = group;
@@ -393,7 +411,7 @@ it('posts once if a rate limit holds a message for longer than its lease', async
   for (let i = 0; i < 20; i++) await waitForIdleStores();
   allowed.resolve();
   await Promise.all(ticks);
-  expect(readPosts('Results')).toHaveLength(1);
+  expect(readResults()).toHaveLength(1);
 });
 
 it('refuses problems that cannot be ranked, and days that are not one day', async () => {
