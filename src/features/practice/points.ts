@@ -21,8 +21,11 @@ export interface DailyPoints {
   readonly quiz: number;
 }
 
-/** Questions are the quickest points, so a whole day of them is worth less than one full interview. */
-export const DAILY_CAPS: DailyPoints = { total: 600, quiz: 200 };
+/**
+ * The total has room for five coding stages of the top level, which one submission can pass. Questions are the quickest
+ * points, so a whole day of them is worth less than one full interview.
+ */
+export const DAILY_CAPS: DailyPoints = { total: 750, quiz: 200 };
 
 /** The log's modes in which a learner can ask for any number of questions. */
 export const QUIZ_MODES: readonly string[] = ['quiz', 'review', 'drill'];

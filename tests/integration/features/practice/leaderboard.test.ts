@@ -71,7 +71,7 @@ describe('the board', () => {
       "- A right answer earns 10 points per difficulty level, or 5 in a due review. A hint or a partial answer halves that.
       - Per level, a puzzle earns up to 15, a coding stage up to 30, a solved design problem 40 and its follow-up 20.
       - A design interview of at least 10 active minutes earns the candidate and each interviewer 5 a minute, up to 225, whatever the score.
-      - You can earn 600 points a day (UTC), with at most 200 from quizzes and reviews.
+      - You can earn 750 points a day (UTC), with at most 200 from quizzes and reviews.
       - Repeats, tutorials, seen or copied answers and an assistant’s work earn nothing in your group. Practice keeps your streak even without points."
     `);
     await group.perform(ana, '/settings public=off');
@@ -114,7 +114,7 @@ describe('the daily cap', () => {
     expect(await group.perform(ana, `quiz:answer:\\d+:0:${CORRECT_CHOICE_KEY}`)).toMatch(
       /\+5 points.*daily cap/s,
     );
-    expect(await award(ana, 500)).toBe(400);
+    expect(await award(ana, 600)).toBe(550);
     await group.perform(ana, '/settings timezone=Pacific/Kiritimati');
     expect(await award(ana, 10)).toBe(0);
     group.now += DAY_MS / 4;
@@ -132,9 +132,9 @@ describe('the daily cap', () => {
     for (const { user } of [ana, elsewhere]) await award({ ...ana, user }, 500);
     const code = /\w{4}-\w{4}/.exec(await group.perform(ana, '/settings link'))![0];
     await new TestUser(() => group.site, 'Ana', 'discord').linkAccount(code);
-    expect(await readPoints()).toEqual({ Ana: 1600 });
+    expect(await readPoints()).toEqual({ Ana: 1750 });
     await store.leaderboards.rebuild();
-    expect(await readPoints()).toEqual({ Ana: 1600 });
+    expect(await readPoints()).toEqual({ Ana: 1750 });
   });
 });
 
