@@ -1,7 +1,6 @@
 import { type GatewayMessageCreateDispatchData, InteractionType } from 'discord.js';
-import { LRUCache } from 'lru-cache';
 import type { UnansweredChatEvent } from '../../src/chat/adapter.ts';
-import { type ChatEvent, reply, text } from '../../src/chat/index.ts';
+import type { ChatEvent } from '../../src/chat/index.ts';
 import { createConversationQueue } from '../../src/chat/ordering.ts';
 import { toRedactedErrorLogFields } from './api.ts';
 import type { DiscordApplication } from './application.ts';
@@ -16,9 +15,6 @@ import { createDiscordMessageHandler } from './mention.ts';
 import { rejectMessageAsBusy } from './overload.ts';
 import { isDiscordCallOutcomeUnknown } from './rest-clients.ts';
 import type { DiscordReplyDestination, DiscordServices } from './services.ts';
-
-const UNREADABLE_MESSAGE_NOTICE =
-  "I can't read this message on Discord. If it's for me or the transcript, mention me in it or use the buttons.";
 
 export interface DiscordEventHandlers {
   onInteraction(raw: DiscordInteraction): Promise<void>;
@@ -54,19 +50,6 @@ export function createDiscordEventHandlers(
     await handleInteraction(raw).finally(() => inFlight.delete(raw.id));
   }
 
-  const warned = new LRUCache<string, true>({ max: 10_000 });
-
-  /**
-   * Warns that the bot cannot read a message, so that the user does not assume it counted. It warns once per
-   * user and thread.
-   */
-  async function warnUnreadable({ id, channel_id, author }: GatewayMessageCreateDispatchData): Promise<void> {
-    const key = `${channel_id} ${author.id}`;
-    if (warned.has(key)) return;
-    warned.set(key, true);
-    await dependencies.outbox.send(channel_id, reply(text(UNREADABLE_MESSAGE_NOTICE)), id, id);
-  }
-
   async function handleMessage(
     raw: GatewayMessageCreateDispatchData,
     guildContext: GuildInfoProvider,
@@ -85,7 +68,7 @@ export function createDiscordEventHandlers(
     if (event.overheard) {
       if (!isListening) return;
       if (event.text === '' && !event.ignoredContent)
-        return intent.canReadMessages ? undefined : warnUnreadable(raw);
+        return intent.canReadMessages ? undefined : acceptMessage(raw, { ...event, ignoredContent: 'text' });
     }
     await acceptMessage(raw, event);
   }

@@ -187,7 +187,7 @@ function decodeUser(raw: DiscordInteraction): ChatUser {
   };
 }
 
-const getDisplayName = (user: APIUser, member?: { readonly nick?: string | null }): string =>
+export const getDisplayName = (user: APIUser, member?: { readonly nick?: string | null }): string =>
   member?.nick ?? user.global_name ?? user.username;
 
 /**

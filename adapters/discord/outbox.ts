@@ -4,6 +4,7 @@ import type { AppLogger, Outbox, PostedMessage } from '../../src/chat/adapter.ts
 import type { ChannelRef, ChatUser, MessageBlock, Reply, ReplyThread } from '../../src/chat/index.ts';
 import { type DiscordApi, hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
 import type { DiscordApplication } from './application.ts';
+import { getDisplayName } from './decode.ts';
 import { encodeDiscordReply, parseDiscordCustomId } from './encode.ts';
 import type { GuildCache } from './guilds.ts';
 import { DISCORD_ERROR_CODES, DISCORD_LIMITS } from './limits.ts';
@@ -106,7 +107,8 @@ export function createDiscordOutbox(
 
   async function edit({ channelRef, messageId }: PostedMessage, reply: Reply): Promise<void> {
     const channelId = getChannelId(channelRef);
-    const dedupeKey = reply.dedupeKey ?? extractDedupeKey(await api.getMessage(channelId, messageId));
+    const dedupeKey =
+      (reply.dedupeKey ?? extractDedupeKey(await api.getMessage(channelId, messageId))) || undefined;
     await editMultipartDiscordPost(
       api,
       { channelId, messageId, authorId: botUserId },
@@ -174,6 +176,10 @@ export function createDiscordOutbox(
     getChannelAccess: (user, channelRef) => fetchChannelAccess(user, channelRef, api),
     isWorkspaceMember: async ({ workspaceId, id }) =>
       (await findGuildMember(workspaceId, id, api)) !== undefined,
+    async findMember(id, { workspaceId }) {
+      const member = /^\d{1,19}$/.test(id) ? await findGuildMember(workspaceId, id, api) : undefined;
+      return member && !member.user.bot ? { id, name: getDisplayName(member.user, member) } : undefined;
+    },
     getChannelUrl: ({ channel, workspaceId }) => channelLink(channel, workspaceId),
     send,
     openThread,

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { webApi } from '@slack/bolt';
 import { LRUCache } from 'lru-cache';
 import type { AppLogger } from '../../src/chat/adapter.ts';
 import type { ChatEvent, ChatUser } from '../../src/chat/index.ts';
@@ -49,7 +50,7 @@ export function createSlackUserDirectory(log: AppLogger, now: () => number): Sla
     { client, workspaceId }: UserLookupContext,
   ): Promise<SlackUserProfile> => {
     const { user: found } = await client.users.info({ user, include_locale: true });
-    const name = found?.profile?.display_name || found?.profile?.real_name || found?.real_name || found?.name;
+    const name = getSlackDisplayName(found);
     // In a shared channel, the user may be an admin of the other workspace.
     const isInWorkspace =
       found?.team_id === workspaceId || found?.enterprise_user?.teams?.includes(workspaceId) === true;
@@ -143,6 +144,9 @@ export function createSlackUserDirectory(log: AppLogger, now: () => number): Sla
     },
   };
 }
+
+export const getSlackDisplayName = (user: webApi.UsersInfoResponse['user']): string | undefined =>
+  user?.profile?.display_name || user?.profile?.real_name || user?.real_name || user?.name;
 
 /** Caches results for a while and shares concurrent lookups. Failures are not cached. */
 function memoizeLookup<T>(

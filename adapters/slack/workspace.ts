@@ -16,7 +16,7 @@ import { createSlackOutbox, type SlackOutbox } from './outbox.ts';
 import { createSlackRateLimiters } from './rate-limiter.ts';
 import { authenticateSlackBot, type SlackBotIdentity } from './register.ts';
 import { createImageUploaderFactory } from './upload.ts';
-import { createSlackUserDirectory } from './users.ts';
+import { createSlackUserDirectory, getSlackDisplayName } from './users.ts';
 
 /**
  * Bundles everything that uses one workspace's token. It is stateless and can be recreated in the middle of a
@@ -183,6 +183,11 @@ export function createMultiWorkspaceOutbox(workspaces: SlackWorkspaceRegistry): 
       const workspace = await workspaces.get(workspaceId);
       if (!workspace) throw new Error(workspaces.notInstalledMessage);
       return (await findActiveUser(id, workspace.api.client)) !== undefined;
+    },
+    async findMember(id, { workspaceId }) {
+      const workspace = await workspaces.get(workspaceId);
+      const user = workspace && (await findActiveUser(id, workspace.api.client));
+      return user && !user.is_bot ? { id, name: getSlackDisplayName(user) ?? id } : undefined;
     },
     // See https://docs.slack.dev/interactivity/deep-linking.
     getChannelUrl: ({ workspaceId, channel }) =>

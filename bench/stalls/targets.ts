@@ -33,6 +33,7 @@ const START_PANEL = [
   'Pat: mock:join:\\d+:interviewer',
   'Sam: mock:join:\\d+:interviewer',
   'mock:begin',
+  'mock:more',
 ];
 
 /**

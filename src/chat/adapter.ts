@@ -7,6 +7,7 @@ import type {
   ChatEvent,
   ChatUser,
   MessageBlock,
+  NamedUser,
   Platform,
   Reply,
   SelectOption,
@@ -271,6 +272,11 @@ export interface Outbox {
    * and it rejects if the platform gives no answer.
    */
   isWorkspaceMember?(user: Pick<ChatUser, 'platform' | 'workspaceId' | 'id'>): Promise<boolean>;
+  /**
+   * Finds a person, but never a bot, by their id or, in the web app, by a name that only one recent poster in the
+   * channel has. It rejects if the platform gives no answer.
+   */
+  findMember?(idOrName: string, channelRef: ChannelRef): Promise<NamedUser | undefined>;
   /** Returns an address that opens the channel from outside the platform, if it has one. */
   getChannelUrl?(channelRef: ChannelRef): string;
 }

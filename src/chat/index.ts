@@ -135,8 +135,9 @@ export type ChatEvent = ChatEventBase &
         /**
          * What the user sent that the bot does not read. `attachment` covers files, voice clips, stickers and
          * forwarded messages. `edit` reports that an earlier message changed, so it is overheard and has no text.
+         * `text` means that the platform withheld the whole message.
          */
-        readonly ignoredContent?: 'attachment' | 'edit';
+        readonly ignoredContent?: 'attachment' | 'edit' | 'text';
       }
     /** The user opened the bot's home screen, which is App Home in Slack. */
     | { readonly kind: 'home' }
@@ -186,7 +187,7 @@ export interface Reply {
   readonly thread?: ReplyThread;
   /**
    * A deduplication key of at most 25 characters. It is stored with the message (as a Discord nonce or Slack
-   * metadata) so that a repeated post can be detected.
+   * metadata) so that a repeated post can be detected. An edit with an empty key removes it.
    */
   readonly dedupeKey?: string;
 }

@@ -69,8 +69,10 @@ export function describeMeetingContract({ name, start }: Pick<AdapterUnderTest, 
         expect(invitation.thread).toBeTruthy();
         await person.press(invitation, 'Check in');
       }
-      const opening = await waitForText(ana, 'which the candidate');
+      const opening = await waitForText(ana, 'This section ends');
       expect(opening.buttons).toContain('Interviewer guide');
+      expect((await waitForText(ana, 'Both partners checked in')).buttons).toEqual([]);
+      expect((await waitForText(ana, 'It is in progress')).thread).toBeUndefined();
       expect(site.errors).toEqual([]);
     }, 120_000);
 

@@ -28,7 +28,7 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
     };
     /** Submits a level for each criterion, then the hiring vote with its justification. */
     const submitScores = async (person: TestChatUser, level: string, hire: string, because: string) => {
-      await person.press(await waitForMatch(person, /can now submit their scores/), 'Score candidate');
+      await person.press(await waitForMatch(person, /I’m waiting for/), 'Score candidate');
       await person.press(await waitForMatch(person, /You are scoring/), 'Enter ratings');
       await person.getOpenForm();
       await person.submit(
@@ -48,12 +48,13 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
         TestChatUser,
       ];
       await ana.command('/mock start panel problem=payments');
-      const lobby = /The interview starts once your interviewers/;
+      const lobby = /started a mock interview/;
+      await waitForMatch(ben, /The interview needs 2/);
       await ben.press(await waitForMatch(ben, lobby), 'Join as interviewer');
-      await waitForMatch(eva, /1 interviewer so far/);
+      await waitForMatch(eva, /It needs 1 more interviewer/);
       await eva.press(await waitForMatch(eva, lobby), 'Join as interviewer');
-      await ina.press(await waitForMatch(ina, lobby), 'Join as observer');
-      await ben.press(await waitForMatch(ben, /2 interviewers so far/), 'Start interview');
+      await ina.press(await waitForMatch(ina, /It is ready to start/), 'Join as observer');
+      await ben.press(await waitForMatch(ben, /is observing/), 'Start interview');
       const opening = await waitForMatch(ana, /is the bar raiser and evaluates the whole interview/);
       const thread = opening.thread ?? '';
       expect(thread).not.toBe('');
@@ -75,10 +76,7 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
 
       await ben.press(await waitForMatch(ben, /is the bar raiser/), 'End interview');
       await submitScores(ben, '2', 'no', 'Requirements: “worse to charge twice”');
-      const waiting = await waitForMatch(
-        ana,
-        /Ben\W* submitted their scores\. Waiting for 1 more interviewer/,
-      );
+      const waiting = await waitForMatch(ana, /waiting for \W*Eva\W* to score/);
       expect([waiting.private, waiting.thread]).toEqual([false, thread]);
       await submitScores(eva, '4', 'yes', '“slow”');
 
@@ -89,6 +87,7 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
           /Ben ✗ no hire, Eva ✓ hire · agreed on 0 of 5[\s\S]*Requirements: 2 of 4.*\(Ben 2, Eva 4\)\. “worse to charge twice”/,
         ),
       ]);
+      await ana.press(await waitForMatch(ana, /end of the interview/), 'More');
       await ana.press(await waitForMatch(ana, /how useful did you find this interview/), '5 (great)');
       expect((await waitForMatch(ana, /5 out of 5/)).private).toBe(true);
       const others = await ina.waitForMessages(() => true);

@@ -78,7 +78,7 @@ export const studyGroupFlows: Readonly<Record<string, (group: TestStudyGroup) =>
   async 'a panel'(group) {
     await performSteps(group, ana, '/mock start panel ticket-sales');
     for (const actor of [ben, cem]) await performSteps(group, actor, 'mock:join:1:interviewer');
-    await performSteps(group, ana, 'mock:begin', ['mock:said', writtenAnswer], 'mock:end');
+    await performSteps(group, ana, 'mock:begin', 'mock:more', ['mock:said', writtenAnswer], 'mock:end');
     for (const actor of [ben, cem])
       await performSteps(group, actor, 'mock:ballot', 'mock:leveled', [
         'mock:voted',

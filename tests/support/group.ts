@@ -82,6 +82,7 @@ export class TestStudyGroup {
   onControlsShown = async (_shown: readonly ShownControl[]) => {};
   #events = 0;
   #read = 0;
+  readonly #readEdits = new Set<Reply>();
 
   static async open(all: readonly Command<FeatureServices>[] = allCommands): Promise<TestStudyGroup> {
     const group = new TestStudyGroup();
@@ -126,6 +127,8 @@ export class TestStudyGroup {
       ...(control ?? { kind: 'message', text: input }),
       ...overrides,
     });
+    // A team's first card is posted once its thread is open. The group does everything in the channel.
+    if (reply?.thread?.firstMessage.length === 0) await reply.thread.onOpened?.(actor.channelRef);
     const blocks = [...(reply?.blocks ?? []), ...(reply?.thread?.firstMessage ?? [])];
     expect(reply?.isRejection, `${input}: ${toPlainText(blocks)} ${this.site.errors}`).toBeUndefined();
     await this.#collectControls(actor, { blocks });
@@ -158,7 +161,11 @@ export class TestStudyGroup {
 
   async #collectControls(actor: GroupMember, reply: Reply): Promise<void> {
     const posted = this.platform.posts.slice(this.#read).map((post) => post.reply);
-    const shown = [...posted, reply]
+    const cardEdits = this.platform.posts
+      .flatMap((post) => (post.reply.dedupeKey?.startsWith('card-') ? post.edits : []))
+      .filter((edit) => !this.#readEdits.has(edit));
+    for (const edit of cardEdits) this.#readEdits.add(edit);
+    const shown = [...cardEdits, ...posted, reply]
       .flatMap(({ blocks }) => blocks.flatMap(listControls))
       .flatMap((control): ShownControl[] => {
         const plan = this.site.bot.getAckMode(this.createEvent(actor, control));

@@ -1,6 +1,7 @@
 /** Reads what interview tests expect from the catalog, so that rewording a problem does not break them. */
 
 import { requireDefined } from '@quorum/util';
+import type { Button, Reply } from '../../src/chat/index.ts';
 import {
   getProblemCatalog,
   INTERVIEW_STAGE_IDS,
@@ -12,7 +13,8 @@ import { OPTION_LETTERS } from '../../src/content/questions/index.ts';
 import { getChoiceQuestion } from '../../src/features/interview/conversation/questions.ts';
 import type { InterviewState } from '../../src/features/interview/interview.ts';
 import { listExpectedPoints } from '../../src/features/interview/stages.ts';
-import type { TestUser } from './test-app.ts';
+import type { FakePlatform } from './daily.ts';
+import { TestUser } from './test-app.ts';
 
 export const getProblem = (id: string): Problem =>
   requireDefined(getProblemCatalog().find(id), `the problem ${id}`);
@@ -57,7 +59,28 @@ export async function startMockInterview(user: TestUser, args: string): Promise<
     ...(direct && { isDirect: direct }),
     thread: user.thread,
   });
-  user.reply = { blocks: thread.firstMessage };
+  user.reply = thread.firstMessage.length > 0 ? { blocks: thread.firstMessage } : getLiveCard(user);
+}
+
+/** Returns the latest card on the app's `FakePlatform`, as it looks now. */
+export function getLiveCard({ site, platform }: TestUser): Reply | undefined {
+  const { posts } = site().services.outbox(platform) as FakePlatform;
+  const card = posts.findLast(({ reply }) => /^(card|round)-/.test(reply.dedupeKey ?? ''));
+  return card && (card.edits.at(-1) ?? card.reply);
+}
+
+/** A user who can also press the live card's buttons, and who looks at the card if a press gets no reply. */
+export class TeamMember extends TestUser {
+  override async sendEvent(fields: object): Promise<string> {
+    await super.sendEvent(fields);
+    if (this.reply?.blocks.length === 0 && this.lastEvent?.kind !== 'message') this.reply = getLiveCard(this);
+    return this.replyText;
+  }
+
+  override button(label: string): Button {
+    if (!this.buttons.some((button) => button.label === label)) this.reply = getLiveCard(this);
+    return super.button(label);
+  }
 }
 
 export const writeInThread = (user: TestUser, text: string): Promise<string> =>

@@ -9,6 +9,8 @@ import { Dictation } from './Dictation.tsx';
 const REPLACED_ACTION = /^mock:(answer|star-answer|draw|brief|kit):/;
 /** The buttons that answer or skip one question. */
 const OPTION_ACTION = /^mock:choose:/;
+/** The buttons of a team's card that observers and onlookers can use too. */
+const VIEWING_ACTION = /^mock:(more|verdict|simulation):/;
 
 interface TranscriptProps extends Required<ConversationRef> {
   /** Whether the user can move the interview along. */
@@ -23,7 +25,7 @@ export const Transcript = memo(function Transcript({ channel, thread, hasControl
       composerTool={Dictation}
       isTranscript
       filterMessages={(messages) => filterMessages(messages, thread)}
-      renderControls={hasControls ? renderControls : undefined}
+      renderControls={(messages) => renderControls(messages, hasControls)}
     />
   );
 });
@@ -64,13 +66,15 @@ function filterMessages(messages: readonly WebChatMessage[], thread: string): We
     .filter(({ id, blocks, typed }) => id !== thread && (blocks.length > 0 || typed));
 }
 
-function renderControls(messages: readonly WebChatMessage[]) {
+function renderControls(messages: readonly WebChatMessage[], hasControls: boolean) {
   const message = messages.findLast(({ blocks }) => blocks.some(isControls));
   const block = message?.blocks.find(isControls);
-  if (!message || !block) return null;
+  if (!message || block?.kind !== 'buttons') return null;
+  const buttons = block.buttons.filter(({ action }) => hasControls || VIEWING_ACTION.test(action));
+  if (buttons.length === 0) return null;
   return (
     <fieldset className="room-controls" aria-label="Interview controls">
-      <MessageBlock block={dropReplacedButtons(block)} message={message} />
+      <MessageBlock block={dropReplacedButtons({ ...block, buttons })} message={message} />
     </fieldset>
   );
 }

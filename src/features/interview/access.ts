@@ -5,6 +5,7 @@ import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../
 import { isGuest } from '../../chat/guest-sessions.ts';
 import type { ChannelRef } from '../../chat/index.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from './actions.ts';
+import { getCardAudience } from './card/posts.ts';
 import { isInterviewOver } from './interview.ts';
 import type { InterviewParticipant } from './participants.ts';
 import type { InterviewContext, InterviewServices } from './services.ts';
@@ -44,7 +45,8 @@ export const enterOpenChannel = (channelRef: ChannelRef, context: InterviewConte
 type ViewerRole = 'candidate' | InterviewParticipant['role'] | 'onlooker';
 
 const NOT_YOURS_MESSAGE = 'This is someone else’s interview. Use `/mock start` to start your own.';
-const NOT_PARTICIPANT_MESSAGE = 'You haven’t joined this interview. Press *Join as observer* first.';
+const NOT_PARTICIPANT_MESSAGE =
+  'You haven’t joined this interview. Press *More*, and then *Join as observer*.';
 
 /**
  * Creates a policy from a function that returns a denial message for a role, or false to allow it. Users who
@@ -65,13 +67,14 @@ const createRolePolicy = (
       interview.learner === context.learner.id
         ? 'candidate'
         : (await findOwnParticipant(interview.id, context))?.role;
+    const audience = getCardAudience(interview.channelRef, interview.state.cardPosts);
     const denialReason =
-      ownRole || isRequestFromChannel(interview.channelRef, context)
+      ownRole || isRequestFromChannel(audience, context)
         ? getDenialReason(ownRole ?? 'onlooker', interview)
         : NOT_YOURS_MESSAGE;
     if (denialReason) throw new UserError(denialReason);
     if (ownRole !== 'candidate' || (isMove && interview.state.format))
-      await assertCanReadChannel(interview.channelRef, context);
+      await assertCanReadChannel(audience, context);
   },
 });
 

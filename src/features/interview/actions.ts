@@ -49,6 +49,10 @@ const ownActions = defineActions('mock', {
   adopt: interviewArgs.extend({ readbackId: z.string() }),
   correct: interviewArgs.extend({ readbackId: z.string() }),
   brief: interviewArgs.extend({ view: z.literal('details').optional() }),
+  /** These show in private what a card leaves out: the status with every control, the last design and the fault run. */
+  more: interviewArgs,
+  verdict: interviewArgs,
+  simulation: interviewArgs,
   hint: interviewArgs,
   next: nextStageArgs,
   reveal: interviewArgs,

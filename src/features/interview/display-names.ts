@@ -1,22 +1,40 @@
-import { disambiguateName, disambiguateNames } from '../../chat/display-names.ts';
+import { disambiguateNames } from '../../chat/display-names.ts';
+import type { ChannelRef } from '../../chat/index.ts';
 import { getProblemCatalog } from '../../content/problems/index.ts';
-import type { InterviewContext } from './services.ts';
+import { getWorkspaceScope } from '../../infra/db/index.ts';
+import type { InterviewServices } from './services.ts';
 import type { InterviewRecord } from './store/interviews.ts';
 
 /** A problem may have been removed since it was used, and then its id stands in for the title. */
 export const getProblemTitle = (id: string): string => getProblemCatalog().find(id)?.title ?? id;
 
-/** Returns unambiguous names for the candidate, the other participants and the user who made the request. */
+/** Gives people the unambiguous names that they use in this workspace, and leaves out anyone who has been erased. */
+export async function loadDisplayNames<Person extends { readonly learner: number }>(
+  people: readonly Person[],
+  channelRef: ChannelRef,
+  { store }: Pick<InterviewServices, 'store'>,
+): Promise<(Person & { readonly name: string })[]> {
+  const names = await store.interviews.listNames(
+    people.map(({ learner }) => learner),
+    getWorkspaceScope(channelRef),
+  );
+  return disambiguateNames(
+    people.flatMap((person) =>
+      names.filter(({ id }) => id === person.learner).map(({ name }) => ({ ...person, name })),
+    ),
+  );
+}
+
+/** Returns unambiguous names for the candidate and the other participants. */
 export async function loadInterviewDisplayNames(
-  { id, learner }: InterviewRecord,
-  { store, learner: requester }: InterviewContext,
+  { id, learner, channelRef }: InterviewRecord,
+  services: Pick<InterviewServices, 'store'>,
 ) {
-  const participants = await store.interviews.listParticipants(id);
-  const name = (await store.learners.get(learner))?.name ?? 'The candidate';
-  const everyone = [{ learner, name }, ...participants];
+  const participants = await services.store.interviews.listParticipants(id);
+  const everyone = await loadDisplayNames([{ learner }, ...participants], channelRef, services);
+  const findName = (learnerId: number) => everyone.find((one) => one.learner === learnerId)?.name;
   return {
-    candidate: disambiguateName({ id: learner, name }, everyone),
-    participants: disambiguateNames(participants, everyone),
-    requester: disambiguateName(requester, everyone),
+    candidate: findName(learner) ?? 'The candidate',
+    participants: participants.map((one) => ({ ...one, name: findName(one.learner) ?? one.name })),
   };
 }

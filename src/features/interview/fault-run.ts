@@ -51,7 +51,8 @@ export async function showFaultRun(
     .trim();
   const updated = await context.store.interviews.applyUpdate(
     id,
-    `${context.eventKey} ran`,
+    // Each member of a team opens the run separately, but the transcript needs it only once.
+    state.format ? `ran to the ${stopAtFault ? 'fault' : 'end'}` : `${context.eventKey} ran`,
     ({ state: latest }) => ({
       state: stopAtFault && isFaultRunHidden(latest) ? storeQuestion(latest, question) : latest,
       lines: [{ speaker: 'interviewer', text: `(Simulation) ${words}`, at: context.now() }],

@@ -12,8 +12,8 @@
  * 5. `design/` takes the candidate's design to the judge and gets the questions about it, and `fault-run.ts` injects a
  *    fault into a protocol. `submissions.ts` has the rules for what a design earns, and `retakes.ts` for what a retake asks.
  * 6. `rubric.ts` and `score.ts` turn verified results into a scorecard, which `scorecard/` draws. `scope.ts` says what it covers.
- * 7. `participants.ts` and `kit.ts` cover pairs and panels, `access.ts` says who may do what, and `scheduling/`
- *    arranges meetings.
+ * 7. `participants.ts` and `kit.ts` cover pairs and panels, and `card/` shows them. `access.ts` says who may do what,
+ *    and `scheduling/` arranges meetings.
  * 8. `commands/` is the chat interface, and `store/` holds interviews and meetings. `commands/endpoints/` serves
  *    the web app's problem pages and interview room, as declared in `api.ts`.
  * 9. `behavioral/` is the Leadership Principles round, which has its own state machine. Start with `round.ts`.

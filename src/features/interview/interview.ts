@@ -11,6 +11,7 @@ import {
 } from '../../content/problems/index.ts';
 import type { TranslationReview } from '../design/index.ts';
 import type { SubmissionResult } from './api.ts';
+import type { CardPosts } from './card/posts.ts';
 import type { DesignFeature } from './design/features.ts';
 import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES } from './stages.ts';
 
@@ -40,6 +41,8 @@ export interface InterviewState {
   readonly isFollowUpTask?: true;
   /** Older interviews have none, so read a finished one's with `loadInterviewScope`. */
   readonly scope?: InterviewScope;
+  /** The messages that show a pair or panel interview. The state machine never reads this. */
+  readonly cardPosts?: CardPosts;
 
   readonly clock: InterviewTimer;
   readonly stage: InterviewStageId;
@@ -97,6 +100,8 @@ export interface InterviewState {
   readonly modelReview?: LlmRubricReview;
   /** The ids of the points that the candidate or a peer confirmed afterward. */
   readonly confirmed?: Readonly<Partial<Record<Reviewer, readonly string[]>>>;
+  /** The stages of a solo interview in which the candidate sent something that the bot couldn't read. */
+  readonly unreadStages?: readonly InterviewStageId[];
   /** The stages that were held before checks existed, which the score leaves out. */
   readonly uncheckedStages?: readonly InterviewStageId[];
 
@@ -159,7 +164,7 @@ export interface InterviewHistory {
  * that had elapsed by then, in milliseconds.
  */
 type InterviewTimer =
-  /** No interviewer has joined yet. */
+  /** People are still joining. */
   | { readonly status: 'waiting'; readonly elapsedMs: number; readonly since: number }
   | { readonly status: 'running'; readonly elapsedMs: number; readonly since: number }
   | { readonly status: 'paused'; readonly elapsedMs: number; readonly since: number }
@@ -198,6 +203,8 @@ export interface InterviewSubmission {
   /** True if the design passed, but earns nothing because the learner already had it. See `design/copies.ts`. */
   readonly isCopy?: true;
   readonly result: SubmissionResult;
+  /** In a pair or panel interview, the stage whose card shows the verdict. */
+  readonly stage?: InterviewStageId;
 }
 
 /** The result of verifying one thing that the candidate did. */
@@ -395,3 +402,6 @@ export const isInterviewOver = ({ clock }: InterviewState): boolean => clock.sta
 /** Checks whether an MCP assistant conducts the interview, which then has no verified score. */
 export const isPractice = ({ conductor }: Pick<InterviewState, 'conductor'>): boolean =>
   conductor === 'assistant';
+
+/** Checks whether the bot read all that the candidate said. People may be on a call, which it has no way to detect. */
+export const isFullyRead = ({ format, unreadStages }: InterviewState): boolean => !format && !unreadStages;

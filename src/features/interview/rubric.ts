@@ -2,6 +2,8 @@
  * The published interview rubric. It has five dimensions with levels from 1 to 4, and level 0 means that too
  * little was said.
  */
+
+import { getElementOrThrow } from '@quorum/util';
 import type { InterviewStageId } from '../../content/problems/index.ts';
 
 export type RubricLevel = 0 | 1 | 2 | 3 | 4;
@@ -124,3 +126,6 @@ export const getDesignCredit = (rejections = 0): number =>
 export const MAX_UNVERIFIED_SHARE = 0.5;
 /** A language model's finding that a point was contradicted deducts this much from its version of the score. */
 export const CONTRADICTION_PENALTY = 3;
+
+export const formatRubricDimensionNames = (dimensions: readonly number[]): string =>
+  dimensions.map((i) => getElementOrThrow(RUBRIC_DIMENSIONS, i).name).join(', ');

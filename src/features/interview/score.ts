@@ -15,6 +15,7 @@ import { countMissedQuestions } from './conversation/next-question.ts';
 import {
   type InterviewCheckResult,
   type InterviewState,
+  isFullyRead,
   isPointChecked,
   isPractice,
   type Reviewer,
@@ -42,6 +43,8 @@ export interface Scorecard {
   readonly score?: number;
   /** Set if an MCP assistant conducted the interview, which therefore has no score either. */
   readonly isPractice?: true;
+  /** Set if answers may be in what the bot couldn't read. A score would count them as missed, so there is none. */
+  readonly isPartlyRead?: true;
   /** How many checks were passed. It is absent from older scorecards, whose score came from matching keywords. */
   readonly checks?: CheckTally;
   /** The score once the points that each reviewer vouches for are added. Nothing else may depend on these. */
@@ -81,13 +84,17 @@ export function scoreInterview(interview: InterviewState, problem: Problem): Sco
     problem: problem.id,
     ...(isPractice(interview)
       ? { isPractice: true }
-      : !interview.format && { score, reviewedScores: computeReviewedScores(score, interview, problem) }),
+      : isPartlyRead(interview, problem)
+        ? { isPartlyRead: true }
+        : !interview.format && { score, reviewedScores: computeReviewedScores(score, interview, problem) }),
     checks: addTallies(stages),
     dimensions: RUBRIC_DIMENSIONS.map((dimension) => {
       const own = stages.filter(({ stage }) => dimension.stages.includes(stage));
       const share = computeWeightedShare(own);
       const wasAssessed =
-        !interview.format && interview.checks.some(({ stage }) => dimension.stages.includes(stage));
+        !interview.format &&
+        !own.some(({ hasUnreadGaps }) => hasUnreadGaps) &&
+        interview.checks.some(({ stage }) => dimension.stages.includes(stage));
       const level = wasAssessed ? (DIMENSION_RATING_THRESHOLDS.find(([min]) => share >= min)?.[1] ?? 1) : 0;
       return { level, checks: addTallies(own) };
     }),
@@ -101,7 +108,12 @@ export function scoreInterview(interview: InterviewState, problem: Problem): Sco
  * reported instead of being left out of the total, because anyone can write a design that exhausts the search.
  */
 export function countUnjudgedPoints(interview: InterviewState, problem: Problem): number {
-  if (interview.format || interview.submissions.at(-1)?.result !== 'not-judged' || hasPassedDesign(interview))
+  if (
+    interview.format ||
+    isPartlyRead(interview, problem) ||
+    interview.submissions.at(-1)?.result !== 'not-judged' ||
+    hasPassedDesign(interview)
+  )
     return 0;
   return (
     computeScore(scoreStages(recordPassedDesign(interview), problem)) -
@@ -114,6 +126,9 @@ const scoreStages = (interview: InterviewState, problem: Problem): StageScore[] 
     scoreStage(interview, problem, stage),
   );
 
+const isPartlyRead = (interview: InterviewState, problem: Problem): boolean =>
+  scoreStages(interview, problem).some(({ hasUnreadGaps }) => hasUnreadGaps);
+
 const computeScore = (stages: readonly StageScore[]): number =>
   Math.round(100 * computeWeightedShare(stages));
 
@@ -121,6 +136,8 @@ interface StageScore extends CheckTally {
   readonly stage: InterviewStageId;
   /** The share of the stage's weight that was earned. It is at most 1, and negative if most answers were wrong. */
   readonly scoreFraction: number;
+  /** True if the stage has checks without an answer, and the candidate sent something that the bot couldn't read. */
+  readonly hasUnreadGaps: boolean;
 }
 
 export function scoreStage(interview: InterviewState, problem: Problem, stage: InterviewStageId): StageScore {
@@ -134,10 +151,13 @@ export function scoreStage(interview: InterviewState, problem: Problem, stage: I
     : stage === 'design' && hasDesignTask(problem);
   const answerCount = answers.length + countMissedQuestions(interview, problem, stage);
   const possible = answerCount + (countsDesign ? DESIGN_WEIGHT : 0);
+  const total = answerCount + Number(countsDesign);
+  const hasUnreadGaps = total > counted.length && interview.unreadStages?.includes(stage) === true;
   return {
     stage,
+    hasUnreadGaps,
     passed: counted.filter(({ outcome, unscoredReason }) => outcome === 'right' && !unscoredReason).length,
-    total: interview.format ? counted.length : answerCount + Number(countsDesign),
+    total: interview.format || hasUnreadGaps ? counted.length : total,
     scoreFraction: sum(counted.map(computeCredit)) / Math.max(1, possible),
   };
 }
@@ -216,7 +236,7 @@ function computeReviewedScores(
   };
 }
 
-/** Recommends what the candidate got wrong, then what they skipped, and then what never came up. */
+/** Recommends what the candidate got wrong, then what they skipped, and then what is known not to have come up. */
 function recommendNextSteps(interview: InterviewState, problem: Problem): RecommendedNextStep[] {
   const { checks, possiblyCoveredPoints } = interview;
   const listWithOutcome = (outcome: InterviewCheckResult['outcome']) =>
@@ -232,9 +252,11 @@ function recommendNextSteps(interview: InterviewState, problem: Problem): Recomm
   );
   const computeImportance = ({ weight, learn }: RubricPoint) =>
     (weight === 'should' ? 0 : 2) + (learn.length > 0 ? 1 : 0);
-  const points = [listWithOutcome('wrong'), listWithOutcome('skipped'), absent].flatMap((group) =>
-    group.toSorted((a, b) => computeImportance(b) - computeImportance(a)),
-  );
+  const points = [
+    listWithOutcome('wrong'),
+    listWithOutcome('skipped'),
+    isFullyRead(interview) ? absent : [],
+  ].flatMap((group) => group.toSorted((a, b) => computeImportance(b) - computeImportance(a)));
   const steps: RecommendedNextStep[] = [];
   for (const { advice, learn } of [...new Set(points)].slice(0, MAX_NEXT_STEPS)) {
     const lesson = learn.find(({ id }) => !steps.some((step) => step.lesson?.id === id));

@@ -105,7 +105,7 @@ export type InterviewControlAction =
 /** Each extension adds this much time to both the stage and the interview. */
 const EXTENSION_MS = 5 * 60_000;
 const WAITING_MESSAGE =
-  'The interview hasn’t started yet. Someone else needs to press *Join as interviewer*.';
+  'The interview hasn’t started yet. Press *Start interview* once the interviewers have joined.';
 const OVER_MESSAGE =
   'This interview is over. Use `/mock history` to see its scorecard or `/mock start` to start another.';
 
@@ -195,7 +195,7 @@ function dispatchMove(
         (move.questionNumber !== interview.askedQuestionKeys.length ||
           !(interview.openQuestion || interview.reminderCount))
       )
-        throw new InvalidInputError('That question is closed. Use `/mock status` to see the current one.');
+        throw new InvalidInputError('That question is closed. Use the buttons on my latest message.');
       return respondToCandidateMessages(
         recordCandidateMessage(resumeIfPaused(interview, now), problem, move, now),
         problem,

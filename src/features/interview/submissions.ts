@@ -73,7 +73,7 @@ export function assertReadbackIsOpen(
 ): void {
   if (readbackId !== undefined && findOpenReadback(interview, problem)?.id !== readbackId)
     throw new InvalidInputError(
-      'That readback is no longer current, so nothing changed. Use `/mock status` to see where we are.',
+      'That readback is no longer current, so nothing changed. Use the buttons on my latest message.',
     );
 }
 
@@ -142,7 +142,10 @@ export function recordSubmission(
   summary: string,
 ): InterviewState {
   const { result } = submission;
-  const interview = { ...before, submissions: [...before.submissions, submission] };
+  const interview = {
+    ...before,
+    submissions: [...before.submissions, { ...submission, ...(before.format && { stage: before.stage }) }],
+  };
   if (submission.isCopy) return hasPassedDesign(before) ? interview : recordCopy(interview);
   if (before.askedQuestionKeys.includes('follow-up') && isPassingResult(result))
     return recordCheck(interview, {

@@ -79,7 +79,7 @@ export async function claimThread(
     await store.threads.assign(channelRef, { command: 'mock', subject, learner, at: now() });
 }
 
-interface InterviewThreadOptions {
+export interface InterviewThreadOptions {
   readonly title: string;
   /** Identifies the interview to the handler of the thread's messages. */
   readonly subject: string;
@@ -165,13 +165,19 @@ export async function shareMoveInThread(
   context: InterviewContext,
   guide: readonly MessageBlock[],
 ): Promise<Reply> {
+  if (response.private) return privateReply(...response.blocks, ...(context.chatEvent.private ? guide : []));
   if (!context.chatEvent.private && isSameConversation(record.channelRef, context.channelRef))
     return response;
   const dedupeKey = `move-${createHash('sha256').update(context.eventKey).digest('hex').slice(0, 12)}`;
-  if (!(await postInInterviewThread(record, { ...response, dedupeKey }, context)))
+  if (
+    response.blocks.length > 0 &&
+    !(await postInInterviewThread(record, { ...response, dedupeKey }, context))
+  )
     return privateReply(
       text('I can’t post in the interview’s thread, so please pass this update on to the others:'),
       ...response.blocks,
     );
   return privateReply(footnote('Done. Everyone can see the update in the interview’s thread.'), ...guide);
 }
+
+export const UNREAD_TEXT_NOTICE = 'I can’t read this message. Mention me in it, or press *Answer*.';

@@ -5,6 +5,8 @@ import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { reply, text } from '../../chat/index.ts';
 import { getProblemCatalog } from '../../content/problems/index.ts';
+import { createInterviewCardSource } from './card/interview-card.ts';
+import { syncCard } from './card/live-card.ts';
 import { isInterviewOver } from './interview.ts';
 import { applyUpdateAndCredit } from './points.ts';
 import { scoreInterview } from './score.ts';
@@ -30,8 +32,9 @@ export async function tickActiveInterviews(services: InterviewServices): Promise
 
 async function tickInterview(
   { id, channelRef }: InterviewRecord,
-  { store, outbox, now }: InterviewServices,
+  services: InterviewServices,
 ): Promise<void> {
+  const { store, outbox, now } = services;
   const at = now();
   const updated = await applyUpdateAndCredit(store, id, `minute ${at}`, ({ state }) => {
     const { interview, effects } = applyInterviewTick(state, at);
@@ -43,10 +46,20 @@ async function tickInterview(
     };
   });
   const replyText = updated?.lines[0]?.text;
-  if (!updated || replyText === undefined) return;
+  if (!updated) return;
   const { record } = updated;
   if (isInterviewOver(record.state)) await store.threads.release(channelRef);
   const platformOutbox = outbox(channelRef.platform);
+  if (record.state.format) {
+    if (replyText === undefined && record.state.clock.status !== 'running') return;
+    // This also repairs a card after a failed post, and gives one to an interview that an earlier version started.
+    const unposted = await syncCard(createInterviewCardSource(id, services), services);
+    if (unposted.length === 0 || replyText === undefined || isInterviewOver(record.state)) return;
+    const reason = await platformOutbox?.checkCanPost(channelRef);
+    if (platformOutbox && reason) await pauseUnreachableInterview(record, reason, platformOutbox, services);
+    return;
+  }
+  if (replyText === undefined) return;
   const announcement = isInterviewOver(record.state)
     ? reply(...buildInterviewEndBlocks(record, replyText))
     : reply(text(replyText), buildTimeAlertButtons(record));
@@ -62,7 +75,7 @@ async function tickInterview(
  * Pauses the interview and offers to continue it in a direct message. `reason` explains why the bot cannot
  * post.
  *
- * A candidate who blocks direct messages can find the interview with `/mock status`. If abandoned, it ends
+ * A candidate who blocks direct messages can find the interview with `/mock history`. If abandoned, it ends
  * automatically and its transcript is kept.
  */
 async function pauseUnreachableInterview(

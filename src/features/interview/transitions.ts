@@ -129,7 +129,7 @@ function openStage(interview: InterviewState, problem: Problem): InterviewTransi
 }
 
 /** Lists the requirements and the figures that the candidate needs and has not been told. */
-function formatGivens(clarified: InterviewState, problem: Problem): string[] {
+export function formatGivens(clarified: InterviewState, problem: Problem): string[] {
   const { facts, figures } = problem.factSheet;
   const { format, statedFacts = [] } = clarified;
   // A point's facts mostly say the same in other words, so one of them is enough.

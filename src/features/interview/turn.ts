@@ -27,6 +27,8 @@ import {
   interviewTimerControlPolicy,
   loadInterview,
 } from './access.ts';
+import { createInterviewCardSource } from './card/interview-card.ts';
+import { syncCard } from './card/live-card.ts';
 import { getRemainingReplyDelayMs } from './conversation/debounce.ts';
 import { saveEnteredDesign } from './design/draft.ts';
 import {
@@ -63,8 +65,13 @@ import {
   toReplyLines,
 } from './store/interviews.ts';
 import { assertCanEnterDesign, assertReadbackIsOpen, canEnterDesign } from './submissions.ts';
+import { UNREAD_TEXT_NOTICE } from './thread.ts';
 import type { InterviewTransition } from './transitions.ts';
-import { buildInterviewEndBlocks, buildInterviewStatusBlocks } from './views/interview.ts';
+import {
+  buildInterviewEndBlocks,
+  buildInterviewStatusBlocks,
+  createDesignButton,
+} from './views/interview.ts';
 
 /** A move as the user makes it, before their message has been read or their design has been judged. */
 export type RequestedInterviewMove =
@@ -98,7 +105,8 @@ export async function handleInterviewMove(
   const echoBlocks = result.candidateMessage
     ? [text(formatBlockquote(truncateAtWord(result.candidateMessage.trim(), MAX_ECHO_LENGTH)))]
     : [];
-  return reply(...echoBlocks, ...(await buildReplyBlocks(result, context)));
+  const response = await presentMove(result, context);
+  return { ...response, blocks: [...echoBlocks, ...response.blocks] };
 }
 
 /**
@@ -148,22 +156,46 @@ async function submitPastedDesign(
   return result;
 }
 
-async function buildReplyBlocks(
-  result: InterviewMoveResult,
-  context: InterviewContext,
-): Promise<MessageBlock[]> {
-  if (isInterviewOver(result.record.state))
-    return buildInterviewEndBlocks(result.record, formatReplyText(result.effects));
+async function presentMove(result: InterviewMoveResult, context: InterviewContext): Promise<Reply> {
+  const { id, learner, state } = result.record;
+  const problem = requireInterviewProblem(result.record);
+  if (canEnterDesign(state, problem) && !isInterviewOver(state)) {
+    // The design form opens from memory.
+    await findRevealedTask(state, problem);
+    await refreshFormDraft(learner, getInterviewDraftName(id), context);
+  }
+  if (state.format) return presentTeamMove(result, context);
+  if (isInterviewOver(state))
+    return reply(...buildInterviewEndBlocks(result.record, formatReplyText(result.effects)));
   const { blocks, record } = await buildReplyContent(result, context);
-  const problem = requireInterviewProblem(record);
-  if (canEnterDesign(record.state, problem))
-    await refreshFormDraft(record.learner, getInterviewDraftName(record.id), context);
-  return [...blocks, ...buildInterviewStatusBlocks(record, problem, context.now())];
+  return reply(...blocks, ...buildInterviewStatusBlocks(record, problem, context.now()));
+}
+
+/** The card shows a team what a move did. A move that has nothing to show there is answered in private. */
+async function presentTeamMove(result: InterviewMoveResult, context: InterviewContext): Promise<Reply> {
+  const { record, effects, moveType } = result;
+  const unposted = await syncCard(createInterviewCardSource(record.id, context), context);
+  const isStalePress =
+    moveType === 'next' &&
+    !isInterviewOver(record.state) &&
+    !effects.some(({ type }) => type === 'start-stage');
+  const isDraft =
+    moveType === 'enter-design' && !(await context.store.designSubmissions.findByEvent(context.eventKey));
+  if (!isStalePress && !isDraft && moveType !== 'translate') return reply(...unposted);
+  return privateReply(
+    ...(await buildReplyContent(result, context)).blocks,
+    ...(isDraft ? [buttons(createDesignButton(record, requireInterviewProblem(record)))] : []),
+  );
 }
 
 /** Builds a reply without its clock and controls. Showing a simulation changes the record, so the latest is returned. */
 export async function buildReplyContent(
-  { record, effects, textBeforeVerdict, buildDesignBlocks }: Omit<InterviewMoveResult, 'candidateMessage'>,
+  {
+    record,
+    effects,
+    textBeforeVerdict,
+    buildDesignBlocks,
+  }: Omit<InterviewMoveResult, 'candidateMessage' | 'moveType'>,
   context: InterviewContext,
 ): Promise<ReplyContent> {
   const { blocks, record: latest } = await showEffects(record, effects, context);
@@ -237,6 +269,7 @@ async function showExhibit(
 interface InterviewMoveResult {
   readonly record: InterviewRecord;
   readonly effects: readonly InterviewEffect[];
+  readonly moveType: InterviewMove['type'];
   readonly candidateMessage: string | undefined;
   /** The reply to the last prediction, if the design was judged right after it. */
   readonly textBeforeVerdict?: string;
@@ -413,6 +446,7 @@ async function applyOneMove(
   const ownLineCount = move.type === 'interviewer-message' ? 1 : 0;
   return {
     record,
+    moveType: move.type,
     buildDesignBlocks,
     effects: listReplyEffects(lines.filter(({ speaker }) => speaker === 'interviewer').slice(ownLineCount)),
     candidateMessage: lines.find(({ speaker }) => speaker === 'candidate')?.text,
@@ -533,14 +567,31 @@ export async function handleInterviewThreadMessage(
   if (!isCandidate && !(before.state.format && (await findOwnParticipant(before.id, context))))
     return undefined;
   if (!ignoredContent) return handleParticipantText(before, threadMessage, context);
+  // People read each other's messages, so a team loses nothing when the bot can't.
+  const notice = before.state.format ? [] : await recordUnreadContent(before, ignoredContent, context);
   const response = message === '' ? EMPTY_REPLY : await handleParticipantText(before, threadMessage, context);
-  // Only the candidate's words are scored, so nobody else loses anything when the bot skips something.
-  return isCandidate ? reply(text(UNREAD_NOTICES[ignoredContent]), ...response.blocks) : response;
+  return { ...response, blocks: [...notice, ...response.blocks] };
+}
+
+/** Keeps the scorecard from holding unread content against the candidate, and returns what to tell them. */
+async function recordUnreadContent(
+  { id, state: before }: InterviewRecord,
+  content: keyof typeof UNREAD_NOTICES,
+  { store, chatEvent }: InterviewContext,
+): Promise<MessageBlock[]> {
+  if (content !== 'edit' && !isInterviewOver(before))
+    await store.interviews.applyUpdate(id, 'unread', ({ state }) => ({
+      state: { ...state, unreadStages: [...new Set([...(state.unreadStages ?? []), state.stage])] },
+      lines: [],
+    }));
+  const wasTold = before.unreadStages?.includes(before.stage) && !chatEvent.crashedAttemptCount;
+  return content === 'text' && wasTold ? [] : [text(UNREAD_NOTICES[content])];
 }
 
 const UNREAD_NOTICES: Readonly<Record<NonNullable<ThreadMessage['ignoredContent']>, string>> = {
   attachment:
     'I can’t read attachments, so that one isn’t in your transcript or your automatic score. Describe it in a message, or paste its text.',
+  text: UNREAD_TEXT_NOTICE,
   edit: 'I don’t read edits, so your transcript keeps what you first sent. Send the correction as a new message.',
 };
 
@@ -569,7 +620,9 @@ async function handleParticipantText(
   const move: RequestedInterviewMove = isCandidate
     ? { type: 'partial-answer', message, debounceKey: eventKey }
     : { type: 'interviewer-message', message };
-  await applyAndSaveMove(before.id, move, context);
+  const result = await applyAndSaveMove(before.id, move, context);
+  // A message resumes a paused interview.
+  if (before.state.clock.status === 'paused') return presentMove(result, context);
   // When people conduct the interview the bot stays silent, except to acknowledge a mention in someone's
   // first message.
   return isMention && (await isFirstMessage(before.id, context))
@@ -594,7 +647,7 @@ async function recordAndDebounceReply(
 }
 
 const toReply = async (result: InterviewMoveResult, context: InterviewContext): Promise<Reply> =>
-  result.effects.length === 0 ? EMPTY_REPLY : reply(...(await buildReplyBlocks(result, context)));
+  result.effects.length === 0 ? EMPTY_REPLY : presentMove(result, context);
 
 async function isFirstMessage(id: number, { store, learner }: InterviewContext): Promise<boolean> {
   const ownLines = (await store.interviews.getTranscript(id)).filter((line) => line.learner === learner.id);

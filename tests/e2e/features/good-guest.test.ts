@@ -174,8 +174,9 @@ describe.each(platforms)('on %s', (_name, start) => {
   it('keeps the interviewer’s guide in one message', async () => {
     const { ana, ben } = await open(start);
     await ana.command('/mock start format=pair problem=chat');
-    await ben.press(await see(ben, 'eight sections'), 'Join as interviewer');
-    await ben.press(await see(ben, 'joined as the interviewer'), 'Interviewer guide');
+    await ben.press(await see(ben, 'The interview needs'), 'Join as interviewer');
+    await ben.press(await see(ben, 'The interview is ready'), 'Start interview');
+    await ben.press(await see(ben, 'This section ends'), 'Interviewer guide');
     await ben.press(await see(ben, '(1 of'), 'More ▶');
     await ben.press(await see(ben, '(2 of'), 'Refresh guide');
     await ben.press(await see(ben, '(2 of'), 'Next section');

@@ -288,6 +288,7 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   expect(await auditView(interviewer, 'interviews')).toEqual([]);
   await interviewer.getByRole('link', { name: 'Ben is the candidate' }).click();
   await getButton(interviewer, 'Join as interviewer').click();
+  await getButton(interviewer, 'Start interview').click();
   await waitForText(interviewer, requirement.answer);
   expect(await candidate.getByText(requirement.answer).count()).toBe(0);
   for (const stage of ['Capacity estimation', 'API', 'Data model', 'High-level design']) {

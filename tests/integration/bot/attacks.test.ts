@@ -181,7 +181,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['mock', 'confirm', '1:clarify=none'],
     ['mock', 'adopt correct', '1:readback'],
     ['mock', 'rate', '1:1'],
-    ['mock', 'star-answer star-guide star-refresh star-feedback star-summary star-assess', '1'],
+    ['mock', 'star-answer star-more star-guide star-refresh star-feedback star-summary star-assess', '1'],
     ['mock', 'star-move star-steer', '1:0:end'],
     ['quiz', 'answer skip order hint show correct undo again next more share back', '1:0'],
     ['quiz', 'write written added think mark marked report reported', '1:0'],
@@ -350,6 +350,7 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
   await group.perform(ana, '/mock start pair ticket-sales');
   await group.perform(fay, 'mock:join:1:observer');
   await group.perform(ben, 'mock:join:1:interviewer');
+  for (const step of ['mock:begin', 'mock:more']) await group.perform(ana, step);
   await group.perform(ana, 'mock:said', words);
   for (const name of [
     draft.name,

@@ -242,6 +242,7 @@ it('does not grant one role in an interview or meeting the rights of another [AU
     expect(await getRefusalText(ben, `mock:${verb}:1`)).toContain('can do that. Use `/mock pair`');
   await group.perform(ana, '/mock start pair');
   await group.perform(ben, 'mock:join:1:interviewer');
+  await group.perform(ben, 'mock:begin');
   for (const user of [ana, bystander])
     expect(await getRefusalText(user, 'mock:reference:1')).toMatch(
       /Only interviewers and observers|haven’t joined/,
@@ -266,10 +267,12 @@ it.each<[string, string | [GroupMember, string][], GroupMember, string[]]>([
     [
       [ana, '/mock start pair'],
       [ben, 'mock:join:1:interviewer'],
+      [ben, 'mock:begin'],
     ],
     ben,
     [
       'mock:kit:1',
+      'mock:more:1',
       'mock:guide:1:0',
       'mock:reference:1',
       'mock:transcript:1',
@@ -283,6 +286,7 @@ it.each<[string, string | [GroupMember, string][], GroupMember, string[]]>([
     [
       [ana, '/mock start pair'],
       [ben, 'mock:join:1:interviewer'],
+      [ben, 'mock:begin'],
     ],
     ana,
     ['mock:said:1', 'mock:next:1'],
@@ -294,7 +298,7 @@ it.each<[string, string | [GroupMember, string][], GroupMember, string[]]>([
       [ben, 'mock:star-join'],
     ],
     ben,
-    ['mock:star-guide:1', 'mock:star-move:1:0:next'],
+    ['mock:star-guide:1', 'mock:star-more:1', 'mock:star-move:1:0:next'],
   ],
   [
     'a player',

@@ -109,10 +109,10 @@ it('distinguishes users with the same name in leaderboards, results, interviews 
   expectBothNumbered(getLastPost());
 
   await group.perform(ana, '/mock start pair');
-  expect(await group.perform(lookalike, 'mock:join:1:interviewer')).toContain(
-    '#2** joined as the interviewer',
-  );
-  for (const step of ['mock:end', 'mock:ballot', 'mock:leveled']) await group.perform(lookalike, step);
+  await group.perform(lookalike, 'mock:join:1:interviewer');
+  expectBothNumbered(getLastPost());
+  for (const step of ['mock:begin', 'mock:end', 'mock:ballot', 'mock:leveled'])
+    await group.perform(lookalike, step);
   await group.perform(lookalike, 'mock:voted', { fields: { because: 'So.' } });
   expectBothNumbered(getLastPost());
 

@@ -18,7 +18,7 @@ export async function requireStressTarget(
   const { store, learner, now } = context;
   if (await store.interviews.isInScoredInterview(learner.id))
     throw new UserError(
-      'The stress test is unavailable during a scored interview. It comes back once you finish or run `/mock end`.',
+      'The stress test is unavailable during a scored interview. It comes back once you finish, or end the interview from `/mock history`.',
     );
   if (await store.exams.isTakingExam(learner.id, now()))
     throw new UserError(

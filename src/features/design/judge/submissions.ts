@@ -67,7 +67,7 @@ export async function requireUnlockedTarget(
     // A copy of the interview's problem would give verdicts that the interview doesn't count.
     if (await context.store.interviews.isInScoredInterview(context.learner.id))
       throw new UserError(
-        'Problems that users wrote are unavailable during a scored interview. They come back once you finish or run `/mock end`.',
+        'Problems that users wrote are unavailable during a scored interview. They come back once you finish, or end the interview from `/mock history`.',
       );
     return target;
   }
@@ -89,7 +89,7 @@ export async function assertNotInterviewedOn(
 ): Promise<void> {
   if ((await store.interviews.findActive(learner.id))?.state.problem === problemId)
     throw new UserError(
-      'You’re being interviewed on this problem, so work on it there. You can practice it again once you finish or run `/mock end`.',
+      'You’re being interviewed on this problem, so work on it there. You can practice it again once you finish, or end the interview from `/mock history`.',
     );
 }
 

@@ -2,6 +2,7 @@
 
 import { assertCanReadChannel, isRequestFromChannel } from '../../../bot/access.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../bot/command.ts';
+import { getCardAudience } from '../card/posts.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 
@@ -32,7 +33,9 @@ export function getRoundRole(
 ): BehavioralRoundRole | undefined {
   if (round.learner === context.learner.id) return 'candidate';
   if (round.partner?.learner === context.learner.id) return 'partner';
-  return isRequestFromChannel(round.channelRef, context) ? 'onlooker' : undefined;
+  return isRequestFromChannel(getCardAudience(round.channelRef, round.state.cardPosts), context)
+    ? 'onlooker'
+    : undefined;
 }
 
 /**

@@ -17,6 +17,8 @@ export const behavioralActionSchemas = {
   }),
   'star-move': moveArgs,
   'star-join': roundArgs,
+  /** Shows the round's status and every control in private. */
+  'star-more': roundArgs,
   /** `star-guide` opens the partner guide. `star-refresh` and `star-steer` are its own buttons, and update it in place. */
   'star-guide': roundArgs,
   'star-refresh': roundArgs,

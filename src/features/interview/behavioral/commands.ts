@@ -12,9 +12,20 @@ import {
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
+import {
+  type ChannelRef,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  reply,
+  type SelectOption,
+  text,
+} from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
+import { buildInvitationReply, confirmJoin, resolveNamedPeople } from '../card/invitation.ts';
+import { syncCard } from '../card/live-card.ts';
+import { createRoundCardSource } from '../card/round-card.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
@@ -62,7 +73,6 @@ import {
   buildOpeningBlocks,
   buildPartnerGuide,
   buildRoundButtons,
-  createSelfAssessmentButton,
   MAX_STORY_ANSWER_LENGTH,
 } from './views.ts';
 
@@ -72,6 +82,7 @@ interface BehavioralStartOptions {
   readonly format?: string | undefined;
   readonly problem?: string | undefined;
   readonly principle?: string | undefined;
+  readonly with?: string | undefined;
   readonly level?: number | undefined;
 }
 
@@ -94,16 +105,15 @@ export async function startBehavioralRound(
     (channelRef.isDirect || channelRef.thread !== undefined) &&
     isSameConversation(interview.channelRef, channelRef)
   )
-    throw new UserError(
-      'Your system design interview is still running here. Use `/mock end` to end it first.',
-    );
+    throw new UserError('Your system design interview is still running here. Press *End interview* first.');
 
+  const [partner] = await resolveNamedPeople(options.with, 1, context);
   const listeningLimit = await findListeningLimit(context);
   const now = context.now();
   const past = await listPastRounds(context);
   const level = INTERVIEW_LEVELS.find((one) => one === options.level) ?? INTERVIEW_LEVELS[0];
   const pastRounds = past.map(({ state }) => state);
-  const modelNotice = context.interviewerModel?.notice;
+  const modelNotice = partner === undefined ? context.interviewerModel?.notice : undefined;
   const daysUntilInterview = learner.interviewDate
     ? countDaysBetween(getLearnerStudyDate(learner, now), learner.interviewDate)
     : undefined;
@@ -112,34 +122,48 @@ export async function startBehavioralRound(
     eventKey,
     now,
   );
+  const cardPosts = channelRef.isDirect
+    ? undefined
+    : { opening: buildOpeningBlocks({ state, channelRef }, listeningLimit, partner !== undefined) };
   const round = await store.transaction(async () => {
     const created = await store.behavioralRounds.create(
-      { learner: learner.id, channelRef, state, at: now },
+      { learner: learner.id, channelRef, state: { ...state, cardPosts }, at: now },
       eventKey,
     );
     await claimThread(created, context, formatThreadSubject(created.id));
+    if (partner !== undefined) await store.behavioralRounds.addPartner(created.id, partner, now);
     return created;
   });
-  const subject = formatThreadSubject(round.id);
-  const hasEndedAnother = past.some((other) => other.id !== round.id && !isRoundOver(other.state, now));
+  const previous = past.find((other) => other.id !== round.id);
+  if (previous?.state.cardPosts) await syncCard(createRoundCardSource(previous.id, context), context);
+  const notice =
+    previous && !isRoundOver(previous.state, now)
+      ? [text('The previous one has ended, and you can assess its stories in `/mock history`.')]
+      : [];
+  const thread = {
+    title: 'Behavioral round',
+    subject: formatThreadSubject(round.id),
+    saveChannel: (opened: ChannelRef) => store.behavioralRounds.setChannel(round.id, opened),
+  };
+  if (cardPosts) {
+    const invitation = await buildInvitationReply(createRoundCardSource(round.id, context), thread, context);
+    return { ...invitation, blocks: invitation.blocks.toSpliced(1, 0, ...notice) };
+  }
   return {
-    ...reply(
-      text(
-        `**${formatRequesterName(context)}** started a behavioral round.${hasEndedAnother ? ' The previous one has ended, and you can assess its stories in `/mock history`.' : ''}`,
-      ),
-    ),
+    ...reply(text(`**${formatRequesterName(context)}** started a behavioral round.`), ...notice),
     thread: createInterviewThread(context, {
-      title: 'Behavioral round',
-      subject,
+      ...thread,
       listeningLimit,
-      buildOpening: (openingLimit) => [
-        ...buildOpeningBlocks(round, openingLimit),
-        ...buildBrowserBlocks(`interviews/${formatBehavioralRoomId(round.id)}`, context),
-      ],
-      saveChannel: (thread) => store.behavioralRounds.setChannel(round.id, thread),
+      buildOpening: (limit) => [...buildOpeningBlocks(round, limit), ...buildPromptBlocks(round, context)],
     }),
   };
 }
+
+const buildPromptBlocks = (round: BehavioralRound, context: InterviewContext): MessageBlock[] => [
+  text(formatCurrentPrompt(round.state)),
+  ...buildRoundButtons(round),
+  ...buildBrowserBlocks(`interviews/${formatBehavioralRoomId(round.id)}`, context),
+];
 
 const formatRequesterName = ({ learner }: InterviewContext): string =>
   escapeDisplayName(disambiguateName(learner));
@@ -183,14 +207,16 @@ async function findCurrentRound(context: InterviewContext): Promise<BehavioralRo
 /** Returns undefined if `/mock status` does not refer to a behavioral round. */
 export async function showBehavioralStatus(context: InterviewContext): Promise<Reply | undefined> {
   const round = await findCurrentRound(context);
-  if (!round) return undefined;
-  return privateReply(
-    text('Your behavioral round is in progress. It has no time limit.'),
-    text(formatCurrentPrompt(round.state)),
-    ...buildRoundButtons(round),
-    ...buildBrowserBlocks(`interviews/${formatBehavioralRoomId(round.id)}`, context),
-  );
+  return round && showRoundStatus(round, context);
 }
+
+const showRoundStatus = (round: BehavioralRound, context: InterviewContext): Reply =>
+  isRoundOver(round.state, context.now())
+    ? privateReply(text('This round is over.'), ...buildEndBlocks(round))
+    : privateReply(
+        text('Your behavioral round is in progress. It has no time limit.'),
+        ...buildPromptBlocks(round, context),
+      );
 
 /** Returns undefined if `/mock end` does not refer to a behavioral round. */
 export async function endBehavioralRound(context: InterviewContext): Promise<Reply | undefined> {
@@ -217,13 +243,7 @@ async function joinRound({ id, state, partner }: BehavioralRound, context: Inter
   await store.behavioralRounds.addPartner(id, learner.id, now());
   const round = await store.behavioralRounds.get(id);
   if (round?.partner?.learner !== learner.id) throw new UserError('This round already has a partner.');
-  return reply(
-    text(
-      `**${formatRequesterName(context)}** joined as the partner and will ask the follow-ups, using the private *Partner guide*. I’ll stay quiet and take notes.`,
-    ),
-    text(formatCurrentPrompt(round.state)),
-    ...buildRoundButtons(round),
-  );
+  return confirmJoin(createRoundCardSource(id, context), round.channelRef, context);
 }
 
 export const behavioralHandlers: ActionHandlers<typeof behavioralActions, InterviewServices> = {
@@ -245,6 +265,11 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
     ackMode: 'reply',
     run: async (interaction, context) => joinRound(await loadRound(interaction, context), context),
   },
+  'star-more': {
+    policy: roundControlPolicy,
+    ackMode: 'private',
+    run: async (interaction, context) => showRoundStatus(await loadRound(interaction, context), context),
+  },
   'star-guide': { policy: roundPartnerPolicy, ackMode: 'private', run: showPartnerGuide },
   'star-refresh': { policy: roundPartnerPolicy, ackMode: 'update', run: showPartnerGuide },
   'star-steer': { policy: roundPartnerPolicy, ackMode: 'update', run: handleControl },
@@ -263,7 +288,6 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
         text(
           `**${formatRequesterName(context)}** left feedback. It is in the candidate’s private self-assessment.`,
         ),
-        buttons(createSelfAssessmentButton(roundId)),
       );
     },
   },

@@ -1,7 +1,7 @@
 /** Lists a candidate's past rounds, and the Leadership Principles that they have a story for. */
 
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
-import { formatTimeTag, type MessageBlock, text } from '../../../chat/index.ts';
+import { buttons, formatTimeTag, type MessageBlock, text } from '../../../chat/index.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { behavioralActions } from './actions.ts';
@@ -37,14 +37,20 @@ export function formatStoryCoverage(rounds: readonly BehavioralRound[]): string 
 }
 
 /** Describes a round for a list of rounds. */
-export function summarizeRound({ id, at, state }: BehavioralRound, now: number) {
+export function summarizeRound({ id, at, state, partner }: BehavioralRound, now: number) {
   const stories = listToldStories(state);
   const principles = stories.flatMap(({ questionId }) => findQuestion(questionId)?.principle.name ?? []);
+  // A partner may have heard stories that the bot didn't.
+  const result = partner
+    ? 'with a partner'
+    : state.hasUnreadText
+      ? 'partly read'
+      : formatCountWithNoun(stories.length, 'story', 'stories');
   return {
     id,
     at,
     title: [...new Set(principles)].join(' · ') || 'Behavioral round',
-    status: isRoundOver(state, now) ? formatCountWithNoun(stories.length, 'story', 'stories') : 'in progress',
+    status: isRoundOver(state, now) ? result : 'in progress',
   };
 }
 
@@ -58,6 +64,14 @@ export async function buildBehavioralHistoryBlocks(context: InterviewContext): P
     .map(({ at, title, status }) => `${formatTimeTag(at)} **${title}** ${status}`);
   return [
     text(['**Behavioral rounds**', ...lines].join('\n')),
+    ...past
+      .filter(({ state }) => !isRoundOver(state, context.now()))
+      .map(({ id }) =>
+        buttons({
+          action: behavioralActions['star-more'].id({ roundId: id }),
+          label: 'Continue or end round',
+        }),
+      ),
     text(formatStoryCoverage(past)),
     {
       kind: 'select',

@@ -5,6 +5,7 @@ import { sortBy } from 'es-toolkit/array';
 import { UserError } from '../../../chat/user-error.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
+import type { CardPosts } from '../card/posts.ts';
 import { type FollowUpId, findFollowUpPrompt } from './follow-ups.ts';
 import { type BehavioralQuestion, findQuestion, getPrinciples, type Principle } from './question-bank.ts';
 
@@ -66,6 +67,10 @@ export interface BehavioralRoundState {
   /** Set once the candidate has chosen to continue without their partner. */
   readonly isSolo?: true;
   readonly isEnded?: true;
+  /** Set once the candidate has been told that the bot can't read their messages. */
+  readonly hasUnreadText?: true;
+  /** The messages that show a round in a channel. The state machine never reads this. */
+  readonly cardPosts?: CardPosts;
 }
 
 export const isRoundOver = ({ isEnded, activeAt }: BehavioralRoundState, now: number): boolean =>
@@ -135,7 +140,7 @@ export function getStoryStatus(
 export function requireQuestion({ questionId }: BehavioralStory): BehavioralQuestion {
   const question = findQuestion(questionId);
   if (question) return question;
-  throw new UserError('This question is no longer available. Use `/mock end` to end the round.');
+  throw new UserError('This question is no longer available. Press *End round*.');
 }
 
 export const createStory = (questionId: string, number: number): BehavioralStory => ({

@@ -58,7 +58,7 @@ export function buildSelfAssessmentBlocks(round: BehavioralRound, page: number):
   const story = listToldStories(state)[page];
   const blocks = story
     ? buildStoryBlocks(id, story, page, state.level)
-    : [text('You didn’t write any stories in this round, so there is nothing to assess.')];
+    : [text('I have no written stories from this round, so there is nothing to assess.')];
   if (partner?.feedback && page === 0) {
     const name = escapeDisplayName(disambiguateName({ id: partner.learner, name: partner.name }));
     blocks.unshift(
@@ -88,7 +88,7 @@ function buildStoryBlocks(
   const transcript = listExchanges(story, level).map(({ question, answer }, index) => {
     const limit = index === 0 ? MAX_STORY_QUOTE_LENGTH : MAX_FOLLOW_UP_QUOTE_LENGTH;
     const quote = escapeDisplayName(truncateAtWord(answer.replace(/\s+/g, ' '), limit));
-    return `${truncateAtWord(question, limit)}\n${answer === '' ? '*Not answered.*' : formatBlockquote(quote)}`;
+    return `${truncateAtWord(question, limit)}\n${answer === '' ? '*I have no written answer.*' : formatBlockquote(quote)}`;
   });
   const opening = [
     heading(`Story ${page + 1}${principle ? `: ${principle.name}` : ''}`),

@@ -180,9 +180,10 @@ function findNextFollowUp(state: BehavioralRoundState): FollowUpId | undefined {
 
 function requestFollowUp(
   state: BehavioralRoundState,
-  { hasModel, eventKey }: BehavioralInputContext,
+  { hasModel, hasPartner, eventKey }: BehavioralInputContext,
 ): BehavioralRoundTransition {
-  if (getCurrentStory(state).messages.length === 0)
+  // A partner may have heard the story on a call.
+  if (!hasPartner && getCurrentStory(state).messages.length === 0)
     throw new UserError('There is no story to follow up on yet. The question needs an answer first.');
   return hasModel && findNextFollowUp(state)
     ? { state: { ...state, pendingKey: eventKey }, replyText: '' }

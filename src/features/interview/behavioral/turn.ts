@@ -3,14 +3,21 @@
 import { type ThreadMessage, UserError } from '../../../bot/command.ts';
 import { EMPTY_REPLY, type MessageBlock, type Reply, reply, text } from '../../../chat/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
+import { syncCard } from '../card/live-card.ts';
+import { createRoundCardSource } from '../card/round-card.ts';
 import { creditBehavioralMove } from '../points.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
-import { shareMoveInThread } from '../thread.ts';
+import { shareMoveInThread, UNREAD_TEXT_NOTICE } from '../thread.ts';
 import { createRoundNotFoundError, getRoundRole } from './access.ts';
 import { requestModelFollowUp } from './model-follow-up.ts';
 import { isRoundOver, parseThreadSubject } from './round.ts';
-import { applyRoundMove, type BehavioralRoundInput, type RoundControl } from './state-machine.ts';
+import {
+  applyRoundMove,
+  type BehavioralRoundInput,
+  formatCurrentPrompt,
+  type RoundControl,
+} from './state-machine.ts';
 import { buildEndBlocks, buildPartnerGuide, buildRoundButtons } from './views.ts';
 
 /** How long the bot waits for another message before it responds to a typed one. */
@@ -86,10 +93,19 @@ async function saveMoveAndRespond(
   return saveMove(id, { type: 'model-turn', messageKey: eventKey, text }, context, turnKey);
 }
 
-const buildReplyBlocks = (round: BehavioralRound, replyText: string): MessageBlock[] => [
-  ...(replyText === '' ? [] : [text(replyText)]),
-  ...(round.state.isEnded ? buildEndBlocks(round) : buildRoundButtons(round)),
-];
+/** Updates the card and the invitation, and returns what is left to say. With a partner, the card has the question. */
+async function presentMove(
+  round: BehavioralRound,
+  replyText: string,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  const { id, state, partner } = round;
+  const unposted =
+    partner || state.cardPosts ? await syncCard(createRoundCardSource(id, context), context) : [];
+  const words = replyText === '' ? [] : [text(replyText)];
+  if (!partner) return [...words, ...(state.isEnded ? buildEndBlocks(round) : buildRoundButtons(round))];
+  return state.isEnded || replyText === formatCurrentPrompt(state) ? unposted : [...words, ...unposted];
+}
 
 /** Applies a move and shows its result to everyone in the round. */
 export async function playRoundMove(
@@ -102,7 +118,7 @@ export async function playRoundMove(
   const { round, replyText } = await saveMoveAndRespond(before.id, move, context);
   // A form's contents are visible only to the sender, so the reply repeats them.
   const echo = move.type === 'answer' ? [text(formatBlockquote(move.text.trim()))] : [];
-  const response = reply(...echo, ...buildReplyBlocks(round, replyText));
+  const response = reply(...echo, ...(await presentMove(round, replyText, context)));
   if (!before.partner) return response;
   const guide = isPartner && !round.state.isEnded ? buildPartnerGuide(round) : [];
   return shareMoveInThread(round, response, context, guide);
@@ -110,6 +126,7 @@ export async function playRoundMove(
 
 const UNREAD_NOTICES: Readonly<Record<NonNullable<ThreadMessage['ignoredContent']>, string>> = {
   attachment: 'I can’t read attachments, so that one isn’t part of your story. Paste its text instead.',
+  text: UNREAD_TEXT_NOTICE,
   edit: 'I don’t read edits, so your story keeps what you first sent. Send the correction as a new message.',
 };
 
@@ -134,9 +151,15 @@ export async function handleBehavioralThreadMessage(
     );
   }
   const response = message === '' ? EMPTY_REPLY : await handleText(round, message, context);
-  return ignoredContent && role === 'candidate'
-    ? reply(text(UNREAD_NOTICES[ignoredContent]), ...response.blocks)
-    : response;
+  // A partner reads what the bot can't, so only a candidate who is alone needs to know.
+  if (!ignoredContent || round.partner) return response;
+  if (ignoredContent === 'text') {
+    if (round.state.hasUnreadText && !context.chatEvent.crashedAttemptCount) return response;
+    await store.behavioralRounds.update(round.id, ({ state }) => ({
+      state: { ...state, hasUnreadText: true as const },
+    }));
+  }
+  return reply(text(UNREAD_NOTICES[ignoredContent]), ...response.blocks);
 }
 
 async function handleText(
@@ -160,5 +183,5 @@ async function handleText(
     context,
     `${eventKey} answered`,
   );
-  return replyText === '' ? EMPTY_REPLY : reply(...buildReplyBlocks(updated, replyText));
+  return replyText === '' ? EMPTY_REPLY : reply(...(await presentMove(updated, replyText, context)));
 }

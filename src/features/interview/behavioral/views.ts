@@ -26,7 +26,7 @@ import {
   requireQuestion,
   STORIES_PER_ROUND,
 } from './round.ts';
-import { formatCurrentPrompt, type RoundControl } from './state-machine.ts';
+import type { RoundControl } from './state-machine.ts';
 
 export const MAX_STORY_ANSWER_LENGTH = 10_000;
 export const MAX_OPTION_LABEL_LENGTH = 75;
@@ -37,13 +37,15 @@ export const formatList = (items: readonly string[]): string => items.map((item)
 const formatPrincipleAdvice = ({ name, listenFor, pitfalls }: Principle): string =>
   `**A strong answer for ${name} includes:**\n${formatList(listenFor)}\n\n**Common pitfalls:**\n${formatList(pitfalls)}`;
 
+/** Builds what comes before the first question. */
 export function buildOpeningBlocks(
-  round: BehavioralRound,
+  round: Pick<BehavioralRound, 'state' | 'channelRef'>,
   limit: ListeningLimit | undefined,
+  hasPartner = false,
 ): MessageBlock[] {
   const { modelNotice } = round.state;
   const isShared = !round.channelRef.isDirect;
-  return [
+  const introduction = [
     heading('Behavioral round'),
     text(
       `I’ll ask for ${STORIES_PER_ROUND} true stories from your work. For each, describe the **situation**, your **task**, the **actions** you took and the **result** (STAR). ${EXPECTED_SCOPE[round.state.level]}`,
@@ -51,17 +53,19 @@ export function buildOpeningBlocks(
     ...(isShared
       ? [
           text(
-            '**Anyone in this channel can read your stories.** Leave out names and confidential details, or start the round in a direct message. To practice with a partner, have them press *Join as partner* before you answer.',
+            `**Anyone in this channel can read your stories.** Leave out names and confidential details${hasPartner ? '.' : ', or start the round in a direct message. A partner can join until you answer.'}`,
           ),
         ]
       : []),
+  ];
+  if (hasPartner) return [...introduction, footnote(`Talk here or on a call. ${limit?.reason ?? ''}`.trim())];
+  return [
+    ...introduction,
     ...(modelNotice ? [text(modelNotice)] : []),
-    text(formatCurrentPrompt(round.state)),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
     footnote(
       `${modelNotice ? '' : 'I can’t understand a story, so I ask the follow-ups that interviewers commonly do. Skip any that you have answered. '}There is no score. At the end, you assess each story against a strong example.`,
     ),
-    ...buildRoundButtons(round),
   ];
 }
 
@@ -85,11 +89,9 @@ const createGuideButton = ({ id }: BehavioralRound, label: string): Button => ({
   label,
 });
 
-export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
-  const { id: roundId, state, partner, channelRef } = round;
+function createAnswerButton({ id: roundId, state }: BehavioralRound): Button {
   const story = getCurrentStory(state);
-  const control = (name: RoundControl, label: string) => createControlButton(round, name, label);
-  const answer: Button = {
+  return {
     action: behavioralActions['star-answer'].id({
       roundId,
       storyIndex: state.stories.length - 1,
@@ -99,6 +101,29 @@ export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
     }),
     label: 'Answer',
   };
+}
+
+export const createJoinButton = (roundId: number): Button => ({
+  action: behavioralActions['star-join'].id({ roundId }),
+  label: 'Join as partner',
+});
+
+/** Lists the controls of a round with a partner, the most useful first. */
+export const listPartnerControls = (round: BehavioralRound): Button[] => [
+  { ...createNextButton(round), style: 'primary' },
+  createGuideButton(round, 'Partner guide'),
+  createAnswerButton(round),
+  createControlButton(round, 'end', 'End round'),
+  createControlButton(round, 'rephrase', 'Rephrase'),
+  createControlButton(round, 'solo', 'Continue alone'),
+];
+
+export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
+  const { id, state, partner, channelRef } = round;
+  if (partner) return [buttons(...listPartnerControls(round))];
+  const story = getCurrentStory(state);
+  const control = (name: RoundControl, label: string) => createControlButton(round, name, label);
+  const answer = createAnswerButton(round);
   const [rephrase, end] = [control('rephrase', 'Rephrase'), control('end', 'End round')];
   const another = control('another', 'Another question');
   const soloButtons: Record<typeof story.phase, [Button, ...Button[]]> = {
@@ -112,16 +137,12 @@ export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
     ],
     finished: [createNextButton(round), answer],
   };
-  const [primary, ...others] = partner
-    ? [answer, rephrase, createGuideButton(round, 'Partner guide'), control('solo', 'Continue alone')]
-    : soloButtons[story.phase];
+  const [primary, ...others] = soloButtons[story.phase];
   const row = buttons({ ...primary, style: 'primary' }, ...others, end);
-  return partner || channelRef.isDirect || !canPartnerJoin(state)
-    ? [row]
-    : [row, buttons({ action: behavioralActions['star-join'].id({ roundId }), label: 'Join as partner' })];
+  return channelRef.isDirect || !canPartnerJoin(state) ? [row] : [row, buttons(createJoinButton(id))];
 }
 
-export const createSelfAssessmentButton = (roundId: number): Button => ({
+const createSelfAssessmentButton = (roundId: number): Button => ({
   action: behavioralActions['star-summary'].id({ roundId }),
   label: 'Assess my stories',
   style: 'primary',

@@ -6,11 +6,11 @@ import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
 import type { RubricLevelsByDimension } from '../participants.ts';
-import { RUBRIC_DIMENSIONS } from '../rubric.ts';
+import { formatRubricDimensionNames, RUBRIC_DIMENSIONS } from '../rubric.ts';
 import type { InterviewContext } from '../services.ts';
 import { buildBallotQuoteTemplate, buildRubricRatingFormFields, parseBallotQuotes } from '../views/levels.ts';
 import { acknowledgeBallotAndPostStatus } from './debrief.ts';
-import { formatRubricDimensionNames, requireOwnParticipant } from './participants.ts';
+import { requireOwnParticipant } from './participants.ts';
 
 const ALREADY_VOTED_MESSAGE =
   'You have already submitted your scores. They can’t be changed, because others may have seen them.';

@@ -1,6 +1,6 @@
 /** Posts the interviewers' combined assessment once all of them have voted. */
 
-import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
+import { truncateAtWord } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -17,6 +17,8 @@ import {
 import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
+import { createInterviewCardSource } from '../card/interview-card.ts';
+import { syncCard } from '../card/live-card.ts';
 import { getProblemTitle, loadInterviewDisplayNames } from '../display-names.ts';
 import {
   formatHireDecision,
@@ -33,7 +35,7 @@ import { renderScorecardImage } from '../views/scorecard-image.ts';
 import { requireOwnParticipant } from './participants.ts';
 
 /**
- * Confirms a ballot to its rater, and posts either the number of outstanding ballots or the final debrief.
+ * Confirms a ballot to its rater, updates the card, and posts the debrief if this was the last one.
  */
 export async function acknowledgeBallotAndPostStatus(
   record: InterviewRecord,
@@ -46,51 +48,23 @@ export async function acknowledgeBallotAndPostStatus(
         'Your practice scores are saved and don’t affect the result. Compare them with the panel’s scores.',
       ),
     );
-  const { participants, requester } = await loadInterviewDisplayNames(record, context);
-  const pendingRaters = listPendingVoters(participants);
-  const announcement =
-    pendingRaters.length > 0
-      ? buildWaitingBlocks(record, pendingRaters.length, requester, getVotingDeadline(participants))
-      : await buildDebriefBlocks(record, context);
-  const dedupeKey = `mock-${record.id}-${pendingRaters.length}`;
-  const wasPosted = await postInInterviewThread(record, { blocks: announcement, dedupeKey }, context);
-  return wasPosted
+  const pending = listPendingVoters(await context.store.interviews.listParticipants(record.id));
+  const unposted = await syncCard(createInterviewCardSource(record.id, context), context);
+  if (pending.length > 0) return privateReply(text('Your scores were submitted.'), ...unposted);
+  const blocks = await buildDebriefBlocks(record, context);
+  return (await postInInterviewThread(record, { blocks, dedupeKey: `mock-${record.id}-0` }, context))
     ? privateReply(
         text(
-          pendingRaters.length > 0
-            ? 'Your scores were submitted.'
-            : 'Your scores were submitted. Everyone has finished scoring, so the debrief is now in the interview thread.',
+          'Your scores were submitted. Everyone has finished scoring, so the debrief is now in the interview thread.',
         ),
       )
     : privateReply(
         text(
           'Your scores were submitted. I can no longer post in the interview thread, so here is the update:',
         ),
-        ...announcement,
+        ...blocks,
       );
 }
-
-const buildWaitingBlocks = (
-  { id }: InterviewRecord,
-  pendingCount: number,
-  name: string,
-  deadline: number,
-): MessageBlock[] => [
-  text(
-    `**${escapeDisplayName(name)}** submitted their scores. Waiting for ${formatCountWithNoun(pendingCount, 'more interviewer')}.`,
-  ),
-  footnote(
-    `From ${formatTimeTag(deadline)}, anyone who has voted can show the debrief without the missing votes.`,
-  ),
-  buttons(
-    {
-      action: mockInterviewActions.ballot.id({ interviewId: id }),
-      label: 'Score candidate',
-      style: 'primary',
-    },
-    { action: mockInterviewActions.debrief.id({ interviewId: id }), label: 'Show debrief now' },
-  ),
-];
 
 /**
  * Posts the debrief without the missing votes. Anyone who has not voted becomes an observer, because a vote cast
@@ -109,11 +83,14 @@ export async function debriefWithoutRemainingVotes(
   const { participants } = await loadInterviewDisplayNames(record, context);
   const pending = listPendingVoters(participants);
   // The debrief has already been posted, unless this request was interrupted before it could do so.
-  if (pending.length === 0)
+  const cardSource = createInterviewCardSource(record.id, context);
+  if (pending.length === 0) {
+    await syncCard(cardSource, context);
     return {
       blocks: await buildDebriefBlocks(record, context),
       private: !context.chatEvent.crashedAttemptCount,
     };
+  }
   const names = pending.map(({ name }) => `**${escapeDisplayName(name)}**`).join(' and ');
   const deadline = getVotingDeadline(participants);
   if (context.now() < deadline)
@@ -124,6 +101,7 @@ export async function debriefWithoutRemainingVotes(
     record.id,
     pending.map((participant) => ({ ...participant, role: 'observer' })),
   );
+  await syncCard(cardSource, context);
   return reply(
     ...(await buildDebriefBlocks(record, context)),
     footnote(`This result doesn’t include ${names}, who didn’t vote in time.`),
@@ -144,7 +122,7 @@ async function buildDebriefBlocks(
   const quotes = participants.flatMap(({ name, role, ballot }) =>
     ballot
       ? [
-          `**${escapeDisplayName(name)}**${role === 'observer' ? ' (observer)' : ''}: ${ballot.hire ? 'hire' : 'no hire'}. ${truncateAtWord(ballot.evidence.replace(/\s+/g, ' '), 180)} (${describeQuotedMessages(ballot, candidateMessages)})`,
+          `**${escapeDisplayName(name)}**${role === 'observer' ? ' (observer)' : ''}: ${ballot.hire ? 'hire' : 'no hire'}. ${truncateAtWord(ballot.evidence.replace(/\s+/g, ' '), 180)}${describeQuotedMessages(ballot, candidateMessages)}`,
         ]
       : [],
   );
@@ -152,10 +130,6 @@ async function buildDebriefBlocks(
     heading(formatHireDecision(summarizeBallots(participants))),
     await renderScorecardImage({ candidate, title, participants }, context),
     text(quotes.join('\n')),
-    buttons(
-      { action: mockInterviewActions.card.id({ interviewId: id }), label: 'My scorecard' },
-      { action: mockInterviewActions.share.id({ interviewId: id }), label: 'Share scorecard' },
-      { action: mockInterviewActions.transcript.id({ interviewId: id }), label: 'Transcript' },
-    ),
+    buttons({ action: mockInterviewActions.transcript.id({ interviewId: id }), label: 'Transcript' }),
   ];
 }

@@ -15,6 +15,7 @@ import {
   interviewRoomPolicy,
   interviewTimerControlPolicy,
   joinInterviewPolicy,
+  loadInterview,
   referenceAnswerPolicy,
   scorecardOwnerPolicy,
   transcriptAccessPolicy,
@@ -40,7 +41,11 @@ import type { InterviewServices } from '../services.ts';
 import { LEVEL_NAMES } from '../stages.ts';
 import type { InterviewControlAction } from '../state-machine.ts';
 import { tickActiveInterviews } from '../timekeeper.ts';
-import { handleInterviewThreadMessage, MAX_INTERVIEW_ANSWER_LENGTH } from '../turn.ts';
+import {
+  handleInterviewThreadMessage,
+  MAX_INTERVIEW_ANSWER_LENGTH,
+  requireActiveInterview,
+} from '../turn.ts';
 import { buildRubricBlocks } from '../views/rubric.ts';
 import {
   buildBallotRubricScoresForm,
@@ -49,6 +54,7 @@ import {
   handleHireVote,
   showBallotIntro,
 } from './ballots.ts';
+import { showLatestVerdict, showTeamSimulation } from './card-details.ts';
 import { debriefWithoutRemainingVotes } from './debrief.ts';
 import { assistantInterviewerEndpoint } from './endpoints/assistant.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
@@ -70,7 +76,7 @@ import {
 } from './model-answer.ts';
 import { endCurrentInterview, leaveStage, playMove } from './moves.ts';
 import { runRecommendedScenario } from './next-steps.ts';
-import { handleJoinInterview, showInterviewerGuide, startPanelInterview } from './participants.ts';
+import { handleJoinInterview, showInterviewerGuide, startTeamInterview } from './participants.ts';
 import { confirmPoints, showStageReview } from './review.ts';
 import { buildScorecardBlocks, exportInterviewTranscript } from './scorecard.ts';
 import { requireProblem, startInterview } from './start.ts';
@@ -135,6 +141,12 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
           .optional()
           .describe('The Leadership Principle for a behavioral round (default: ones you haven’t practiced)')
           .meta({ hasAutocomplete: true, takesFollowingWords: true }),
+        with: z
+          .string()
+          .max(400)
+          .optional()
+          .describe('Your interviewers, such as @Ben @Eva')
+          .meta({ takesFollowingWords: true }),
       }),
       run: (input, context) =>
         (isBehavioralStart(input) ? startBehavioralRound : startInterview)(input, context),
@@ -170,7 +182,9 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: async (_input, context) => (await showBehavioralStatus(context)) ?? showInterviewStatus(context),
+      run: async (_input, context) =>
+        (await showBehavioralStatus(context)) ??
+        showInterviewStatus(await requireActiveInterview(context), context),
     }),
     end: defineSubcommand({
       summary: 'End your interview and get your scorecard',
@@ -270,6 +284,14 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
         playMove(interviewId, { type: 'translate', prompt: CORRECTION_PROMPT, readbackId }, context),
     },
     brief: { policy: interviewRoomPolicy, ackMode: 'private', run: showDesignBrief },
+    more: {
+      policy: interviewRoomPolicy,
+      ackMode: 'private',
+      run: async ({ args }, context) =>
+        showInterviewStatus(await loadInterview(args.interviewId, context), context),
+    },
+    verdict: { policy: interviewRoomPolicy, ackMode: 'private', run: showLatestVerdict },
+    simulation: { policy: interviewRoomPolicy, ackMode: 'private', run: showTeamSimulation },
     hint: createMoveHandler('hint'),
     next: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: leaveStage },
     reveal: createMoveHandler('reveal'),
@@ -297,7 +319,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     transcript: { policy: transcriptAccessPolicy, ackMode: 'private', run: exportInterviewTranscript },
     run: { policy: allowAll, ackMode: 'private', run: runRecommendedScenario },
     join: { policy: joinInterviewPolicy, ackMode: 'reply', run: handleJoinInterview },
-    begin: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: startPanelInterview },
+    begin: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: startTeamInterview },
     kit: { policy: interviewerKitPolicy, ackMode: 'private', run: showInterviewerGuide },
     guide: { policy: interviewerKitPolicy, ackMode: 'update', run: showInterviewerGuide },
     advance: { policy: interviewTimerControlPolicy, ackMode: 'update', run: leaveStage },

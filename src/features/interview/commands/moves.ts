@@ -3,7 +3,7 @@
 import { canReadChannel } from '../../../bot/access.ts';
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, type ChannelRef, type Reply, reply, text } from '../../../chat/index.ts';
+import { buttons, type ChannelRef, type Reply, text } from '../../../chat/index.ts';
 import { findOwnParticipant, loadInterview } from '../access.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { endBehavioralRound } from '../behavioral/commands.ts';
@@ -26,8 +26,11 @@ export async function playMove(
   move: RequestedInterviewMove,
   context: InterviewContext,
 ): Promise<Reply> {
-  const { blocks } = await handleInterviewMove(id, move, context);
-  const response = reply(...blocks, ...(await advanceMeetingAfterInterview(id, context)));
+  const result = await handleInterviewMove(id, move, context);
+  const response = {
+    ...result,
+    blocks: [...result.blocks, ...(await advanceMeetingAfterInterview(id, context))],
+  };
   const record = await loadInterview(id, context);
   // A design can come from a private copy of the form's button, but its result continues the interview.
   const isPrivateDesign = move.type === 'enter-design' && context.chatEvent.private;
@@ -59,7 +62,8 @@ export async function endCurrentInterview(context: InterviewContext): Promise<Re
 /** The command can be typed outside the interview's thread, where the full closing message would intrude. */
 async function endInterview({ id }: InterviewRecord, context: InterviewContext): Promise<Reply> {
   const response = await playMove(id, { type: 'end' }, context);
-  if (response.private || context.channelRef.thread !== undefined) return response;
+  if (response.private || response.blocks.length === 0 || context.channelRef.thread !== undefined)
+    return response;
   return {
     ...response,
     summary: [

@@ -3,10 +3,9 @@
  * candidate cannot see. In a panel, the interviewers divide the rubric dimensions among themselves.
  */
 
-import { formatCountWithNoun, getElementOrThrow, truncateAtWord } from '@quorum/util';
+import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { clamp } from 'es-toolkit';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type Button,
   buttons,
@@ -15,14 +14,14 @@ import {
   type MessageBlock,
   privateReply,
   type Reply,
-  reply,
   text,
 } from '../../../chat/index.ts';
 import { createInterviewNotFoundError, findOwnParticipant, loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
 import type { InterviewerKit } from '../api.ts';
-import { loadInterviewDisplayNames } from '../display-names.ts';
+import { createInterviewCardSource, describeVacancies, loadTeamInterview } from '../card/interview-card.ts';
+import { confirmJoin } from '../card/invitation.ts';
 import { isInterviewOver } from '../interview.ts';
 import { buildInterviewerKit } from '../kit.ts';
 import {
@@ -31,11 +30,11 @@ import {
   type InterviewParticipant,
   type RoleAssignment,
 } from '../participants.ts';
-import { RUBRIC_DIMENSIONS } from '../rubric.ts';
 import type { InterviewContext } from '../services.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { handleInterviewMove, listLinesOfEarlierAttempt, requireInterviewProblem } from '../turn.ts';
+import { shareMoveInThread } from '../thread.ts';
+import { handleInterviewMove, requireInterviewProblem } from '../turn.ts';
 import { formatInterviewTimeLeft } from '../views/interview.ts';
 
 /** Role rotation considers this many of each person's past interviews. */
@@ -43,22 +42,6 @@ const ROLE_HISTORY_LENGTH = 20;
 const MAX_OBSERVERS = 20;
 /** This leaves room for the heading and footnotes in one Discord message, which holds 2,000 characters. */
 const MAX_GUIDE_PAGE_LENGTH = 1600;
-
-export const buildInterviewLobbyButtons = ({ id, state }: InterviewRecord): MessageBlock =>
-  buttons(
-    {
-      action: mockInterviewActions.join.id({ interviewId: id, role: 'interviewer' }),
-      label: 'Join as interviewer',
-      style: 'primary',
-    },
-    {
-      action: mockInterviewActions.join.id({ interviewId: id, role: 'observer' }),
-      label: 'Join as observer',
-    },
-    ...(state.format === 'panel'
-      ? [{ action: mockInterviewActions.begin.id({ interviewId: id }), label: 'Start interview' }]
-      : []),
-  );
 
 export async function handleJoinInterview(
   interaction: ActionInteraction<MockInterviewActionArgs<'join'>>,
@@ -90,83 +73,58 @@ export async function handleJoinInterview(
     throw new UserError(
       `You already joined as an ${role === 'observer' ? 'interviewer' : 'observer'}, and you can’t change roles during an interview.`,
     );
-  const displayName = escapeDisplayName((await loadInterviewDisplayNames(record, context)).requester);
-  if (role === 'observer') {
+  // A panel divides the dimensions when it starts. Until then, and in every other role, a person has them all.
+  if (participant.dimensions.length === 0)
     await interviews.saveAssignments(record.id, assignInterviewRoles([participant], record.id));
-    return reply(text(`**${displayName}** joined as an observer.`), buildKitButton(record));
-  }
-  if (format === 'pair') {
-    await interviews.saveAssignments(
-      record.id,
-      assignInterviewRoles(await interviews.listParticipants(record.id), record.id),
-    );
-    const wasStartedByAnotherRequest =
-      record.state.clock.status !== 'waiting' &&
-      (await listLinesOfEarlierAttempt(record.id, context)).length === 0;
-    if (wasStartedByAnotherRequest)
-      return reply(text(`**${displayName}** joined as an interviewer.`), buildKitButton(record));
-    const response = await handleInterviewMove(record.id, { type: 'begin' }, context);
-    return {
-      ...response,
-      blocks: [
-        text(`**${displayName}** joined as the interviewer. The candidate can’t see the interviewer guide.`),
-        ...response.blocks,
-      ],
-    };
-  }
-  const count = (await interviews.listParticipants(record.id)).filter(
-    (participant) => participant.role === 'interviewer',
-  ).length;
-  return reply(
-    text(
-      `**${displayName}** joined as an interviewer. The panel has ${formatCountWithNoun(count, 'interviewer')} so far and needs ${INTERVIEWER_COUNT_LIMITS.panel.min} to ${INTERVIEWER_COUNT_LIMITS.panel.max}.`,
-    ),
-    buildInterviewLobbyButtons(record),
+  return confirmJoin(createInterviewCardSource(record.id, context), record.channelRef, context);
+}
+
+/** Adds interviewers who were named or matched, and so don't have to join. */
+export async function seatInterviewers(
+  id: number,
+  learners: readonly number[],
+  { store: { interviews }, now }: InterviewContext,
+): Promise<void> {
+  for (const learner of learners)
+    await interviews.addParticipant(id, learner, 'interviewer', learners.length, now());
+  const unassigned = (await interviews.listParticipants(id)).filter(
+    ({ dimensions }) => dimensions.length === 0,
+  );
+  await interviews.saveAssignments(
+    id,
+    unassigned.flatMap((one) => assignInterviewRoles([one], id)),
   );
 }
 
-/** Assigns the dimensions, picks a bar raiser and starts the timer. */
-export async function startPanelInterview(
+/** Assigns the dimensions, picks a panel's bar raiser and starts the timer. */
+export async function startTeamInterview(
   interaction: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(interaction.args.interviewId, context);
   const { interviews } = context.store;
-  const { participants } = await loadInterviewDisplayNames(record, context);
-  if (participants.filter(({ role }) => role !== 'observer').length < INTERVIEWER_COUNT_LIMITS.panel.min)
-    throw new UserError(
-      `A panel needs at least ${INTERVIEWER_COUNT_LIMITS.panel.min} interviewers. Ask others to press *Join as interviewer*.`,
+  if (record.state.clock.status === 'waiting') {
+    const team = await loadTeamInterview(record, requireInterviewProblem(record), context);
+    const vacancies = describeVacancies(team);
+    if (vacancies) throw new UserError(`The interview ${vacancies} before it can start.`);
+    const pastAssignments = new Map<number, readonly RoleAssignment[]>();
+    for (const { learner } of team.interviewers)
+      pastAssignments.set(
+        learner,
+        await interviews.listPastAssignments(learner, record.id, ROLE_HISTORY_LENGTH),
+      );
+    await interviews.saveAssignments(
+      record.id,
+      assignInterviewRoles(team.interviewers, record.id, pastAssignments),
     );
-  const pastAssignments = new Map<number, readonly RoleAssignment[]>();
-  for (const { learner } of participants)
-    pastAssignments.set(
-      learner,
-      await interviews.listPastAssignments(learner, record.id, ROLE_HISTORY_LENGTH),
-    );
-  const assigned =
-    record.state.clock.status === 'waiting'
-      ? assignInterviewRoles(participants, record.id, pastAssignments)
-      : participants;
-  await interviews.saveAssignments(record.id, assigned);
-  const response = await handleInterviewMove(record.id, { type: 'begin' }, context);
-  const lines = assigned
-    .filter(({ role }) => role !== 'observer')
-    .map(
-      ({ name, role, dimensions }) =>
-        `**${escapeDisplayName(name)}** ${role === 'bar-raiser' ? 'is the bar raiser and evaluates the whole interview' : `covers ${formatRubricDimensionNames(dimensions)}`}.`,
-    );
-  return { ...response, blocks: [text(lines.join('\n')), ...response.blocks] };
+  }
+  return shareMoveInThread(
+    record,
+    await handleInterviewMove(record.id, { type: 'begin' }, context),
+    context,
+    [],
+  );
 }
-
-export const formatRubricDimensionNames = (dimensions: readonly number[]): string =>
-  dimensions.map((i) => getElementOrThrow(RUBRIC_DIMENSIONS, i).name).join(', ');
-
-const buildKitButton = ({ id }: InterviewRecord): MessageBlock =>
-  buttons({
-    action: mockInterviewActions.kit.id({ interviewId: id }),
-    label: 'Interviewer guide',
-    style: 'primary',
-  });
 
 export async function requireOwnParticipant(
   { id }: InterviewRecord,

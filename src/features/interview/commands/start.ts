@@ -3,6 +3,7 @@ import { buildBrowserBlocks } from '../../../bot/links.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
+  type ChannelRef,
   footnote,
   heading,
   type MessageBlock,
@@ -14,8 +15,10 @@ import {
 } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { getProblemCatalog, INTERVIEW_LEVELS, loadRubric } from '../../../content/problems/index.ts';
+import { buildTeamOpening, createInterviewCardSource } from '../card/interview-card.ts';
+import { buildInvitationReply, resolveNamedPeople } from '../card/invitation.ts';
 import { createInterviewState, type InterviewState } from '../interview.ts';
-import { INTERVIEW_FORMATS } from '../participants.ts';
+import { INTERVIEW_FORMATS, INTERVIEWER_COUNT_LIMITS } from '../participants.ts';
 import { warmUpMatching } from '../reading/index.ts';
 import { planSoloInterview, requiresNewDesign } from '../retakes.ts';
 import { formatScope, loadProblemScope } from '../scope.ts';
@@ -32,7 +35,8 @@ import {
 } from '../thread.ts';
 import { requireInterviewProblem } from '../turn.ts';
 import { buildInterviewControls, formatInterviewTimeLeft } from '../views/interview.ts';
-import { buildInterviewLobbyButtons } from './participants.ts';
+import { buildTeamStatusBlocks } from './card-details.ts';
+import { seatInterviewers } from './participants.ts';
 
 /** Seeds are small because the Answer button carries one. */
 const SEED_COUNT = 10_000;
@@ -43,6 +47,8 @@ export interface StartInterviewOptions {
   readonly format?: string;
   readonly problem?: string;
   readonly level?: number;
+  /** The interviewers, as mentions or names. */
+  readonly with?: string;
   /** The scheduled meeting that this interview is part of. */
   readonly meetingId?: number;
   /** True if an MCP assistant conducts the interview. */
@@ -50,21 +56,36 @@ export interface StartInterviewOptions {
 }
 
 export async function startInterview(
-  options: StartInterviewOptions,
+  request: StartInterviewOptions,
   context: InterviewContext,
 ): Promise<Reply> {
   const { store, learner } = context;
-  const chosenProblem = await chooseInterviewProblem(options, context);
+  const chosenProblem = await chooseInterviewProblem(request, context);
   await assertThreadIsFree(learner.id, context);
-  if (options.meetingId === undefined) await assertThreadIsNotReserved(context);
+  if (request.meetingId === undefined) await assertThreadIsNotReserved(context);
   const listeningLimit = await findListeningLimit(context);
-  const record = await createInterview(chosenProblem, options, context);
+  const namedFormat = parseHumanFormat(request);
+  const maxCount =
+    request.format?.toLowerCase() === 'solo' ? 0 : INTERVIEWER_COUNT_LIMITS[namedFormat ?? 'panel'].max;
+  const interviewers = await resolveNamedPeople(request.with, maxCount, context);
+  const format = namedFormat ?? INTERVIEW_FORMATS[Math.min(interviewers.length, 2)];
+  const record = await createInterview(
+    chosenProblem,
+    { ...request, format, interviewers, listeningLimit },
+    context,
+  );
   if (!record) return buildAlreadyRunningReply(context);
   // A repeated request gets the interview of its first attempt, which may have drawn another problem.
   const problem = requireInterviewProblem(record);
-  const { format } = record.state;
   await loadRubric(problem);
   warmUpMatching(problem, context);
+  const thread = {
+    title: problem.title,
+    subject: String(record.id),
+    saveChannel: (opened: ChannelRef) => store.interviews.setChannel(record.id, opened),
+  };
+  if (record.state.format)
+    return buildInvitationReply(createInterviewCardSource(record.id, context), thread, context);
   const buildOpening = (openingLimit: ListeningLimit | undefined) => [
     ...buildOpeningBlocks(record, problem, openingLimit, context),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
@@ -72,23 +93,20 @@ export async function startInterview(
   return {
     ...reply(
       text(
-        `**${escapeDisplayName(disambiguateName(learner))}** started a mock interview: *${problem.title}*.${format ? INVITATIONS[format] : ''}`,
+        `**${escapeDisplayName(disambiguateName(learner))}** started a mock interview: *${problem.title}*.`,
       ),
     ),
-    thread: createInterviewThread(context, {
-      title: problem.title,
-      subject: String(record.id),
-      listeningLimit,
-      buildOpening,
-      saveChannel: (thread) => store.interviews.setChannel(record.id, thread),
-    }),
+    thread: createInterviewThread(context, { ...thread, listeningLimit, buildOpening }),
   };
 }
 
 /** Returns undefined if the learner already has an interview in progress. */
 async function createInterview(
   problem: Problem,
-  options: StartInterviewOptions,
+  options: StartInterviewOptions & {
+    readonly interviewers: readonly number[];
+    readonly listeningLimit: ListeningLimit | undefined;
+  },
   context: InterviewContext,
 ): Promise<InterviewRecord | undefined> {
   const { store, learner, channelRef, eventKey } = context;
@@ -108,20 +126,31 @@ async function createInterview(
       {
         learner: learner.id,
         channelRef,
-        state: { ...state, scope, ...chooseConductor(options, context) },
+        state: {
+          ...state,
+          scope,
+          ...chooseConductor(options, context),
+          ...(format && { cardPosts: { opening: buildTeamOpening(state, problem, options.listeningLimit) } }),
+        },
         at: now,
       },
       eventKey,
-      [{ speaker: 'interviewer', text: `${problem.prompt}\n\n${getOpeningText(state)}`, at: now }],
+      [
+        {
+          speaker: 'interviewer',
+          text: format ? problem.prompt : `${problem.prompt}\n\n${OPENING_QUESTION}`,
+          at: now,
+        },
+      ],
     );
     // The next request in this thread can be handled before `onOpened` is called. An assistant relays messages itself.
     if (record && !options.isPractice) await claimThread(record, context);
+    if (record && format) await seatInterviewers(record.id, options.interviewers, context);
     return record;
   });
 }
 
-const getOpeningText = ({ format }: InterviewState): string =>
-  format ? WAITING_MESSAGE : INTERVIEW_STAGES.clarify.openingPrompts[0];
+const OPENING_QUESTION = INTERVIEW_STAGES.clarify.openingPrompts[0];
 
 /** Without a target level, the interview is held at the level at which the problem is usually asked. */
 export const chooseInterviewSetup = (
@@ -160,16 +189,16 @@ function buildOpeningBlocks(
     text(problem.prompt),
     text(formatScope(record.state.scope)),
     ...(requiresNewDesign(record.state) ? [text(NEW_DESIGN_NOTE)] : []),
-    text(getOpeningText(record.state)),
+    text(OPENING_QUESTION),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
     footnote(
-      `This ${LEVEL_NAMES[record.state.level]} interview takes ${INTERVIEW_DURATION_MS / 60_000} minutes and has eight sections. ${record.state.format ? VOTES_ARE_PUBLIC_NOTE : describeSoloMode(record.state)}${privacyNote}`,
+      `This ${LEVEL_NAMES[record.state.level]} interview takes ${INTERVIEW_DURATION_MS / 60_000} minutes and has eight sections. ${describeSoloMode(record.state)}${privacyNote}`,
     ),
     ...(interviewerModel && record.state.conductor === 'model'
       ? [text(`${interviewerModel.notice} Your scorecard shows its assessment apart from the score.`)]
       : []),
     markChatOnly(footnote(formatInterviewTimeLeft(record.state, now()))),
-    record.state.format ? buildInterviewLobbyButtons(record) : buildInterviewControls(record, problem),
+    buildInterviewControls(record, problem),
   ];
 }
 
@@ -191,15 +220,8 @@ function describeSoloMode({ isDesignLed, history, isFollowUpTask, conductor }: I
   ].join(' ');
 }
 
-const VOTES_ARE_PUBLIC_NOTE =
-  'Afterward, the interviewers’ votes are posted here. Your automatic feedback is private unless you share it.';
 const NEW_DESIGN_NOTE =
   'From the third attempt on, only a new design earns credit. A copy of an earlier solution or a listed answer earns nothing, even with other names or sizes.';
-const WAITING_MESSAGE = 'The interview starts once your interviewers press *Join as interviewer*.';
-const INVITATIONS = {
-  pair: ' Who wants to be the interviewer? You’ll get a guide with questions and hints.',
-  panel: ' The panel needs two to five interviewers. Everyone else is welcome to observe.',
-};
 
 /**
  * Returns undefined for a solo interview, and when the first argument is really a problem, as in `/mock start
@@ -211,17 +233,19 @@ function parseHumanFormat({ format }: StartInterviewOptions): 'pair' | 'panel' |
 }
 
 /** A learner can have only one interview at a time. */
-async function buildAlreadyRunningReply({ store, learner, now }: InterviewContext): Promise<Reply> {
+async function buildAlreadyRunningReply(context: InterviewContext): Promise<Reply> {
+  const { store, learner, now } = context;
   const active = await store.interviews.findActive(learner.id);
   const problem = active && getProblemCatalog().find(active.state.problem);
   if (!active || !problem)
-    throw new UserError('You already have an interview in progress. Use `/mock end` to end it.');
+    throw new UserError('You already have an interview in progress. You can end it from `/mock history`.');
   return privateReply(
     text(
       `You already have an interview in progress: *${problem.title}*. Continue it, or end it before starting another.`,
     ),
-    footnote(formatInterviewTimeLeft(active.state, now())),
-    buildInterviewControls(active, problem),
+    ...(active.state.format
+      ? await buildTeamStatusBlocks(active, context)
+      : [footnote(formatInterviewTimeLeft(active.state, now())), buildInterviewControls(active, problem)]),
   );
 }
 

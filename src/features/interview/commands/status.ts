@@ -4,20 +4,28 @@ import { mockInterviewActions } from '../actions.ts';
 import { buildBehavioralHistoryBlocks } from '../behavioral/history.ts';
 import { formatOpenQuestion } from '../conversation/questions.ts';
 import { getProblemTitle } from '../display-names.ts';
+import { isInterviewOver } from '../interview.ts';
 import { formatScore } from '../scorecard/view.ts';
 import type { InterviewContext } from '../services.ts';
-import { requireActiveInterview, requireInterviewProblem } from '../turn.ts';
-import { buildInterviewStatusBlocks } from '../views/interview.ts';
+import { assertCanMove } from '../state-machine.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { requireInterviewProblem } from '../turn.ts';
+import { buildInterviewStatusBlocks, createButtonFactory } from '../views/interview.ts';
+import { buildTeamStatusBlocks } from './card-details.ts';
 
 const MAX_SELECT_OPTIONS = 25;
 const MAX_HISTORY_LINES = 10;
 
-export async function showInterviewStatus(context: InterviewContext): Promise<Reply> {
-  const record = await requireActiveInterview(context);
+export async function showInterviewStatus(
+  record: InterviewRecord,
+  context: InterviewContext,
+): Promise<Reply> {
+  if (record.state.format) return privateReply(...(await buildTeamStatusBlocks(record, context)));
+  assertCanMove(record.state, 'end');
   const problem = requireInterviewProblem(record);
   return privateReply(
     text(`Your *${problem.title}* interview started ${formatTimeTag(record.at)}.`),
-    ...(record.state.format ? [] : [text(formatOpenQuestion(record.state, problem))]),
+    text(formatOpenQuestion(record.state, problem)),
     ...buildInterviewStatusBlocks(record, problem, context.now()),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
   );
@@ -48,6 +56,9 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
         )
         .join('\n'),
     ),
+    ...records
+      .filter(({ state }) => !isInterviewOver(state))
+      .map(({ id }) => buttons(createButtonFactory(id)('more', 'Continue or end interview'))),
     ...(scored.length > 0
       ? [
           {

@@ -274,7 +274,7 @@ const buildMistakeBlocks = (designText: string, mistakes: readonly NotationError
   buttons(NOTATION_BUTTON),
 ];
 
-const buildJudgedDesignBlocks = async (
+export const buildJudgedDesignBlocks = async (
   { id, text: designText, verdict, origin }: DesignSubmission,
   context: InterviewContext,
 ): Promise<MessageBlock[]> => [

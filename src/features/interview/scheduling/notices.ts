@@ -271,6 +271,7 @@ export function buildSwapRolesPrompt(meeting: Meeting): MessageBlock[] {
   const [first, second] = meeting.guests;
   if (!first || !second) return [];
   return [
+    mention(second.user, first.user),
     text(
       `**Time to switch.** Now **${formatMeetingAttendeeName(second, meeting)}** is the candidate, and **${formatMeetingAttendeeName(first, meeting)}** is the interviewer.`,
     ),

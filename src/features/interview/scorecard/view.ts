@@ -65,7 +65,7 @@ function buildAutomaticScoreView({
   const hints = scorecard.hints > 0 ? `, ${formatCountWithNoun(scorecard.hints, 'hint')} used` : '';
   return {
     headline: `${title}: ${formatScore(scorecard)}`,
-    subtitle: `${candidate}${scorecard.checks ? ` · ${formatCheckTally(scorecard.checks)}` : ''}${hints}`,
+    subtitle: `${candidate}${scorecard.checks?.total ? ` · ${formatCheckTally(scorecard.checks)}` : ''}${hints}`,
     rows: RUBRIC_DIMENSIONS.map(({ name }, i) => {
       const { level = 0, checks } = scorecard.dimensions[i] ?? {};
       return {
@@ -86,7 +86,8 @@ const AUTOMATIC_ANCHORS = DIMENSION_RATING_THRESHOLDS.toReversed().map(
   ([min], i, all) => `${100 * min}–${100 * (all[i + 1]?.[0] ?? 1)}% of the credit`,
 );
 
-export function formatScore({ score, checks, isPractice }: Scorecard): string {
+export function formatScore({ score, checks, isPractice, isPartlyRead }: Scorecard): string {
+  if (isPartlyRead) return 'partly read, not scored';
   if (isPractice) return 'practice, not scored';
   if (score === undefined) return 'scored by the interviewers';
   return `${score} out of 100 ${checks ? '(judged parts only)' : '(keyword estimate)'}`;

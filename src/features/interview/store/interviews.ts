@@ -1,6 +1,6 @@
 /** Storage for mock interviews, including their state, transcript and final scorecard. */
 
-import { and, desc, eq, isNull, lt, max, sql } from 'drizzle-orm';
+import { and, desc, eq, inArray, isNull, lt, max, sql } from 'drizzle-orm';
 import { omit } from 'es-toolkit';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { upgradeChannelRef } from '../../../chat/legacy-events.ts';
@@ -8,6 +8,7 @@ import {
   defineLearnerForeignKey,
   learnerTables,
   lockLearners,
+  selectNameInWorkspace,
 } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
@@ -158,7 +159,11 @@ export const interviewTables = defineTables((schema) => {
 
 type InterviewRow = RowOf<typeof interviewTables, 'interviews'>;
 
-const toInterview = ({ isOver: _over, ...row }: InterviewRow): InterviewRecord => omitNulls(row);
+/** Earlier versions advised a team's candidate on every point that the bot had not read. */
+const toInterview = ({ isOver: _over, ...row }: InterviewRow): InterviewRecord =>
+  omitNulls(
+    row.state.format && row.scorecard ? { ...row, scorecard: { ...row.scorecard, nextSteps: [] } } : row,
+  );
 
 /** Leaves out of an exported interview the answers to the questions that its candidate may still be asked. */
 export function omitAnswerKeys(row: object): object {
@@ -359,6 +364,14 @@ export function createInterviewRepository(database: Database) {
     /** Returns everyone except the candidate, in the order they joined. */
     listParticipants: async (id: number): Promise<readonly InterviewParticipant[]> =>
       (await database.read((db) => selectParticipants(db, { id }))).map(omitNulls),
+    /** Returns the learners' names in the workspace with this scope. See `getWorkspaceScope`. */
+    listNames: (ids: readonly number[], scope: string): Promise<readonly { id: number; name: string }[]> =>
+      database.read((db) =>
+        db
+          .select({ id: learners.id, name: selectNameInWorkspace(scope) })
+          .from(learners)
+          .where(inArray(learners.id, [...ids])),
+      ),
     /** Returns the learner's assignments in interviews before the given interview id, newest first. */
     listPastAssignments: (
       learner: number,

@@ -10,7 +10,7 @@ import {
   type RubricPoint,
 } from '../../../content/problems/index.ts';
 import { findQuote } from '../conversation/next-question.ts';
-import { getQuestionKey, type InterviewCheckResult, type InterviewState } from '../interview.ts';
+import { getQuestionKey, type InterviewCheckResult, type InterviewState, isFullyRead } from '../interview.ts';
 import { listFalseClaims, listUncheckedPoints, type Scorecard, scoreStage } from '../score.ts';
 import { formatCheckTally } from '../scorecard/view.ts';
 import { findRubricPoint, INTERVIEW_STAGES, LEVEL_NAMES, listExpectedPoints } from '../stages.ts';
@@ -62,8 +62,7 @@ function summarizeStage(interview: InterviewState, problem: Problem, stage: Inte
       OUTCOME_LABELS[outcome],
       checks.filter((check) => check.outcome === outcome).map(({ title }) => title),
     );
-  return [
-    `**${INTERVIEW_STAGES[stage].title}**${isScored ? ` · ${formatCheckTally(tally)}` : ''}`,
+  const lines = [
     ...Object.entries(
       groupBy(
         checks.filter(({ outcome }) => outcome === 'right'),
@@ -88,6 +87,11 @@ function summarizeStage(interview: InterviewState, problem: Problem, stage: Inte
     ),
     ...(stage === 'design' ? describeMissingVerdict(interview, problem) : []),
     ...describeUnverifiedPoints(interview, problem, stage),
+  ];
+  if (lines.length === 0 && !isFullyRead(interview)) return '';
+  return [
+    `**${INTERVIEW_STAGES[stage].title}**${isScored ? ` · ${formatCheckTally(tally)}` : ''}`,
+    ...lines,
   ].join('\n');
 }
 
@@ -109,7 +113,7 @@ function describeUnverifiedPoints(
   });
   const listTerms = (points: readonly RubricPoint[] = []) => points.map(({ term }) => term);
   // A retake doesn't record which requirements the candidate asks about.
-  const missed = history && stage === 'clarify' ? [] : (groups.missed ?? []);
+  const missed = !isFullyRead(interview) || (history && stage === 'clarify') ? [] : (groups.missed ?? []);
   // A design can make a point that no message mentions, so this must not say that the candidate missed it.
   const mayBeInDesign = designFeatures !== undefined && !['clarify', 'estimate', 'wrap'].includes(stage);
   return [
@@ -126,7 +130,7 @@ function describeMissingVerdict(interview: InterviewState, problem: Problem): st
     return [
       '? The judge couldn’t decide your last design, so that submission neither earned nor cost anything.',
     ];
-  if (checks.some(({ kind }) => kind === 'design')) return [];
+  if (checks.some(({ kind }) => kind === 'design') || interview.format) return [];
   if (interview.isVerdictHeld) return ['– You left before the verdict, so your design wasn’t judged.'];
   return [
     hasDesignTask(problem)
@@ -231,28 +235,29 @@ export function formatStageFeedback(
   ].map((lines) => lines.filter(Boolean).join('\n'));
 }
 
-function describeUncheckedPoint(
-  { confirmed, modelReview, mentions }: InterviewState,
-  { id }: RubricPoint,
-): string {
+function describeUncheckedPoint(interview: InterviewState, { id }: RubricPoint): string {
+  const { confirmed, modelReview, mentions } = interview;
   if (confirmed?.peer?.includes(id)) return '○ Confirmed by a peer';
   if (confirmed?.candidate?.includes(id)) return '○ Confirmed by the candidate';
   const judgment = modelReview?.judgments.find(({ point }) => point === id);
   if (judgment) return `○ Judged as ${judgment.verdict} by the language model`;
-  return mentions.some(({ point }) => point === id) ? '○ Mentioned, not verified' : '· Not detected';
+  if (mentions.some(({ point }) => point === id)) return '○ Mentioned, not verified';
+  return isFullyRead(interview) ? '· Not detected' : '· Not assessed';
 }
 
 /** Says what the score is based on, and how mentions were detected. */
 function describeScoring(
   { format, level, matcher, history }: InterviewState,
-  { checks, isPractice }: Scorecard,
+  { checks, isPractice, isPartlyRead }: Scorecard,
 ): string {
+  if (isPartlyRead)
+    return 'I couldn’t read some of what you sent, so this interview has no score, and only what I read is listed.';
   if (isPractice)
     return 'Your assistant conducted this interview and could see the rubric, so it has no verified score.';
   if (!checks)
     return 'This interview was scored by an earlier method that only matched keywords, so don’t rely on the score.';
   const method = matcher === 'embeddings' ? 'by meaning with a local model' : 'by keywords';
-  return `${format ? 'The interviewers’ votes are the result of this interview.' : `The score counts only verified answers, at the ${LEVEL_NAMES[level]} level. It doesn’t measure communication.${history ? ' This was a retake, so it leaves out the requirements and the questions that you had seen.' : ''}`} Mentions were matched ${method}, which can miss or mistake one.`;
+  return `${format ? 'The interviewers’ votes are the result of this interview. I list only what I could read, so nothing said on a call is here.' : `The score counts only verified answers, at the ${LEVEL_NAMES[level]} level. It doesn’t measure communication.${history ? ' This was a retake, so it leaves out the requirements and the questions that you had seen.' : ''}`} Mentions were matched ${method}, which can miss or mistake one.`;
 }
 
 /** Adds the mark of a translated design to the account of how an interview was scored. */

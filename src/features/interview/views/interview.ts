@@ -25,9 +25,9 @@ import {
   type OpenInterviewQuestion,
 } from '../interview.ts';
 import { INTERVIEW_STAGES } from '../stages.ts';
+import type { InterviewControlAction } from '../state-machine.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { canEnterDesign, findOpenReadback, isOnFollowUp } from '../submissions.ts';
-import { isFaultRunHidden } from '../transitions.ts';
 
 /** Builds the buttons for the open question's options, the time left, and the buttons for every other move. */
 export function buildInterviewStatusBlocks(
@@ -53,7 +53,7 @@ export function buildReadbackButtons({ id, state }: InterviewRecord, problem: Pr
 }
 
 function buildOptionButtons({ id, state }: InterviewRecord, problem: Problem): MessageBlock[] {
-  if (state.format || state.clock.status !== 'running') return [];
+  if (state.clock.status !== 'running') return [];
   const { openQuestion } = state;
   const question =
     openQuestion?.kind === 'estimate' ? openQuestion.unclearAnswer : getChoiceQuestion(state, problem);
@@ -129,7 +129,7 @@ export function decodeQuestionSubject(subject: string, problem: Problem | undefi
 /** Formats a status such as `High-level design · 7 minutes left in this section, 31 min overall`. */
 export function formatInterviewTimeLeft(interview: InterviewState, now: number): string {
   const { title } = INTERVIEW_STAGES[interview.stage];
-  if (interview.clock.status === 'waiting') return `${title} · The timer starts when an interviewer joins`;
+  if (interview.clock.status === 'waiting') return `${title} · The timer hasn’t started`;
   if (interview.clock.status === 'paused') return `${title} · Paused`;
   const timeLeft = getInterviewTimeLeft(interview, now);
   const stageMinutes = Math.ceil(timeLeft.stageMs / MINUTE_MS);
@@ -138,16 +138,30 @@ export function formatInterviewTimeLeft(interview: InterviewState, now: number):
   return `${title} · ${stageMinutes > 0 ? formatCountWithNoun(stageMinutes, 'minute') : 'No time'} left in this section, ${totalMinutes} min overall`;
 }
 
-type MoveButtonName = 'hint' | 'kit' | 'brief' | 'reveal' | 'pause' | 'resume' | 'extend' | 'forgive' | 'end';
+/** The actions that need only an interview's id. */
+type ButtonName =
+  | InterviewControlAction
+  | 'kit'
+  | 'brief'
+  | 'more'
+  | 'verdict'
+  | 'simulation'
+  | 'ballot'
+  | 'debrief'
+  | 'review'
+  | 'card'
+  | 'share'
+  | 'reference'
+  | 'transcript';
 
-const createButtonFactory =
+export const createButtonFactory =
   (interviewId: number) =>
-  (name: MoveButtonName, label: string): Button => ({
+  (name: ButtonName, label: string): Button => ({
     action: mockInterviewActions[name].id({ interviewId }),
     label,
   });
 
-const createNextButton = (interviewId: number, { stage }: InterviewState): Button => ({
+export const createNextButton = (interviewId: number, { stage }: InterviewState): Button => ({
   action: mockInterviewActions.next.id({ interviewId, stage }),
   label: 'Next section',
 });
@@ -159,32 +173,40 @@ export const buildInterviewControls = (record: InterviewRecord, problem: Problem
   buttons: buildInterviewButtons(record, problem),
 });
 
-export function buildInterviewButtons({ id, state }: InterviewRecord, problem: Problem): Button[] {
+export const createDesignButton = ({ id, state }: InterviewRecord, problem: Problem): Button => ({
+  action: mockInterviewActions.draw.id({
+    interviewId: id,
+    unused: '-',
+    designId: state.designId ?? '-',
+    problemId: state.design === undefined || isOnFollowUp(state) ? getTaskId(state, problem) : undefined,
+  }),
+  label: state.design === undefined ? 'Enter design' : 'Edit design',
+});
+
+export const createAnswerButton = ({ id, state }: InterviewRecord, problem: Problem): Button => ({
+  action: mockInterviewActions.answer.id({
+    interviewId: id,
+    problemId: problem.id,
+    subject: encodeQuestionSubject(state, problem),
+  }),
+  label: 'Answer',
+});
+
+export function buildInterviewButtons(record: InterviewRecord, problem: Problem): Button[] {
+  const { id, state } = record;
   const createButton = createButtonFactory(id);
   if (state.clock.status === 'paused')
     return [{ ...createButton('resume', 'Resume'), style: 'primary' }, createButton('end', 'End interview')];
-  const subject = encodeQuestionSubject(state, problem);
-  const designButton: Button = {
-    action: mockInterviewActions.draw.id({
-      interviewId: id,
-      unused: '-',
-      designId: state.designId ?? '-',
-      problemId: state.design === undefined || isOnFollowUp(state) ? getTaskId(state, problem) : undefined,
-    }),
-    label: state.design === undefined ? 'Enter design' : 'Edit design',
-  };
   const needsDesign = asksForDesign(state.openQuestion);
   return [
     {
-      action: mockInterviewActions.answer.id({ interviewId: id, problemId: problem.id, subject }),
-      label: 'Answer',
+      ...createAnswerButton(record, problem),
       ...(!needsDesign && !getChoiceQuestion(state, problem) && { style: 'primary' }),
     },
-    state.format ? createButton('kit', 'Interviewer guide') : createButton('hint', 'Hint'),
-    ...(state.format && isFaultRunHidden(state) ? [createButton('reveal', 'Show result')] : []),
+    createButton('hint', 'Hint'),
     ...(canEnterDesign(state, problem)
       ? [
-          { ...designButton, ...(needsDesign && { style: 'primary' as const }) },
+          { ...createDesignButton(record, problem), ...(needsDesign && { style: 'primary' as const }) },
           createButton('brief', 'Design brief'),
         ]
       : []),
@@ -214,24 +236,17 @@ export const buildInterviewEndBlocks = (
   replyText: string,
 ): MessageBlock[] => [
   text(replyText),
-  footnote(
-    state.format
-      ? 'Interviewers and observers can now submit their scores. Scores stay hidden until every interviewer has finished.'
-      : 'Your scorecard is private unless you share it.',
-  ),
+  footnote('Your scorecard is private unless you share it.'),
   buttons(
-    ...(state.format
-      ? [
-          { action: mockInterviewActions.ballot.id({ interviewId: id }), label: 'Score candidate' },
-          { action: mockInterviewActions.review.id({ interviewId: id }), label: 'Review answers' },
-        ]
-      : []),
     { action: mockInterviewActions.card.id({ interviewId: id }), label: 'My scorecard', style: 'primary' },
     { action: mockInterviewActions.share.id({ interviewId: id }), label: 'Share scorecard' },
     { action: mockInterviewActions.reference.id({ interviewId: id }), label: 'Model answer' },
     { action: mockInterviewActions.again.id({ problemId: state.problem }), label: 'Retry this problem' },
   ),
-  ...buildRatingPrompt('As the candidate, how useful did you find this interview?', (stars) =>
-    mockInterviewActions.rate.id({ interviewId: id, stars }),
-  ),
+  ...buildInterviewRatingPrompt(id),
 ];
+
+export const buildInterviewRatingPrompt = (interviewId: number): MessageBlock[] =>
+  buildRatingPrompt('As the candidate, how useful did you find this interview?', (stars) =>
+    mockInterviewActions.rate.id({ interviewId, stars }),
+  );

@@ -61,8 +61,8 @@ export function parseBallotQuotes(input: string): Pick<InterviewerBallot, 'evide
 const normalizeText = (text: string): string => splitIntoLowercaseWords(text).join(' ');
 
 /**
- * Describes which of the candidate's messages a ballot quotes. A quote that is not found is reported rather
- * than rejected, because people may have spoken aloud.
+ * Returns a suffix such as ` (message 3)` for the messages that a ballot quotes. It says nothing about a quote that
+ * is not found, because people may have spoken aloud.
  */
 export function describeQuotedMessages(
   { evidence, quotes }: InterviewerBallot,
@@ -75,7 +75,6 @@ export function describeQuotedMessages(
       (text) => 1 + normalizedMessages.findIndex((one) => one.includes(normalizeText(text) || text)),
     ),
   );
-  const hasUnmatched = messageNumbers.delete(0);
-  if (messageNumbers.size === 0) return 'quote not found in the transcript';
-  return `message ${[...messageNumbers].join(', ')}${hasUnmatched ? '; other quotes not found in the transcript' : ''}`;
+  messageNumbers.delete(0);
+  return messageNumbers.size === 0 ? '' : ` (message ${[...messageNumbers].join(', ')})`;
 }

@@ -48,7 +48,7 @@ it('reads plain messages while it has the Message Content intent, then reconnect
       .toEqual(['How many people come?', 'Are seats numbered?']);
     await adapter.post(channelRef, reply(text('Still here.')));
     const seen = await ana.waitForMessages((all) => all.some((m) => m.text.includes('Still here.')));
-    expect(seen.filter((m) => m.text.includes("can't read this message"))).toHaveLength(1);
+    expect(seen.filter((m) => m.text.includes('can’t read this message'))).toHaveLength(1);
     expect(site.errors).toEqual([]);
   } finally {
     await adapter.close();

@@ -4,6 +4,7 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { FakePlatform } from '../../../support/daily.ts';
+import { getLiveCard, TeamMember } from '../../../support/interviews.ts';
 import {
   createFakeInterviewerModel,
   type ScriptedTurn,
@@ -38,7 +39,7 @@ beforeEach(async () => {
     () => now,
     () => platform,
   );
-  [ana, ben] = [new TestUser(() => site, 'Ana', 'slack'), new TestUser(() => site, 'Ben', 'slack')];
+  [ana, ben] = [new TeamMember(() => site, 'Ana', 'slack'), new TeamMember(() => site, 'Ben', 'slack')];
 });
 afterEach(async () => {
   await site.store.close();
@@ -50,7 +51,8 @@ async function startRound(line = START): Promise<string> {
   await ana.runCommand(line);
   const { onOpened, firstMessage } = ana.reply!.thread!;
   await onOpened?.({ ...ana.lastEvent!.channelRef, thread: 't' });
-  for (const user of [ana, ben]) Object.assign(user, { thread: 't', reply: { blocks: firstMessage } });
+  for (const user of [ana, ben])
+    Object.assign(user, { thread: 't', reply: ana.direct ? { blocks: firstMessage } : getLiveCard(user) });
   return ana.replyText;
 }
 const write = (user: TestUser, text: string) => user.sendEvent({ kind: 'message', text, overheard: true });
@@ -237,6 +239,7 @@ it('takes over when the partner disappears', async () => {
   await startRound();
   await ben.press('Join as partner');
   await write(ana, TEAM_STORY);
+  await ben.press('More');
   const { action } = ben.button('Continue alone');
   await ben.press('Continue alone');
   expectRejection(ben.reply, 'candidate');
@@ -320,6 +323,7 @@ it('explains bad options, and neither warns nor invites a partner in a direct me
 it.each(Object.keys(platformStarters))('plays and assesses a story on %s', { tags: 'slow' }, async (name) => {
   const chat = await platformStarters[name]!(site.bot);
   onTestFinished(() => chat.close());
+  Object.assign(site.services, { outbox: () => chat.adapter });
   const ada = chat.person('Ada');
   const waitFor = async (words: string) => {
     const seen = await ada.waitForMessages((all) => all.some(({ text }) => text.includes(words)));

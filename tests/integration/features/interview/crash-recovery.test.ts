@@ -127,6 +127,7 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
     await startMockInterview(ana, 'pair payments');
     Object.assign(ben, { thread: ana.thread, reply: ana.reply });
     await ben.press('Join as interviewer');
+    await ben.press('Start interview');
     await writeInThread(ben, 'What would you like to know?');
     await writeInThread(ben, 'end');
   },

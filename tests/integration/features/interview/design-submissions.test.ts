@@ -263,14 +263,18 @@ it('shows the brief and the verdict to everyone in a pair interview, without a s
   await startMockInterview(ana, `pair ${PROBLEM_ID}`);
   const ben = Object.assign(new TestUser(() => site, 'Ben'), { reply: ana.reply, thread: ana.thread });
   await ben.press('Join as interviewer');
+  await ben.press('Start interview');
   ana.reply = ben.reply;
-  expect(await skipToStage(ana, 'design')).toContain(brief.always[0]);
-  const verdict = await enterDesign(REJECTED);
-  expect(verdict).toMatch(/Rejected by.*1 submission has been rejected/s);
-  expect(verdict).not.toContain('credit');
+  expect(await skipToStage(ana, 'design')).not.toContain(brief.always[0]);
   ben.reply = ana.reply;
   expect(await ben.press('Design brief')).toContain(brief.always[0]);
+  await enterDesign('on nothing at all:');
+  expect(ana.reply?.private).toBe(true);
+  expect(await enterDesign(REJECTED)).toContain('Rejected by');
   ben.reply = ana.reply;
+  const verdict = await ben.press('Design and verdict');
+  expect(verdict).toMatch(/Rejected by.*1 submission has been rejected/s);
+  expect(verdict).not.toContain('credit');
   expect(await ben.fill('Dispute', { note: '' })).toContain('isn’t yours');
 });
 

@@ -1,6 +1,5 @@
 /** Tests the endpoints of the problem pages and the interview room. */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import type { AccountApi } from '../../../../src/features/account/api.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
@@ -8,6 +7,7 @@ import settings from '../../../../src/features/account/commands/settings/index.t
 import type { InterviewApi } from '../../../../src/features/interview/api.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getInterviewDraftName } from '../../../../src/lib/drafts.ts';
+import { FakePlatform } from '../../../support/daily.ts';
 import {
   finishPredictions,
   getListedDesign,
@@ -16,19 +16,19 @@ import {
   loadOwnInterview,
   skipToStage,
   startMockInterview,
+  TeamMember,
 } from '../../../support/interviews.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { createTestApp, type TestApp, type TestUser } from '../../../support/test-app.ts';
 import { joinWebAppOverHttp } from '../../../support/web-http-user.ts';
 import { startTestWebApp } from '../../../support/web-server.ts';
 
 let site: TestApp;
 let now: number;
-let posts: Reply[];
+let outbox: FakePlatform;
 let ana: TestUser;
 beforeEach(async () => {
   now = 1_800_000_000_000;
-  posts = [];
-  const outbox = { post: async (_place: unknown, reply: Reply) => posts.push(reply) } as unknown as Outbox;
+  outbox = new FakePlatform(() => now);
   site = await createTestApp(
     'file::memory:',
     [mock, privacy, settings],
@@ -42,7 +42,8 @@ afterEach(async () => {
   expect(site.errors).toEqual([]);
 });
 
-const createUser = (name: string, platform?: 'discord') => new TestUser(() => site, name, platform);
+const createUser = (name: string, platform?: 'discord') => new TeamMember(() => site, name, platform);
+const listPosts = () => outbox.posts.map(({ reply }) => reply);
 const ROOM = { interviewId: 1 };
 const DESIGN = await getListedDesign('payments', 'rejected');
 
@@ -215,7 +216,7 @@ it('accepts a design, and reveals the brief, only from the data model stage on',
   await call(ana, 'mock/submit-design', { ...ROOM, text: 'Nonsense' });
   expect((await call(ana, 'mock/room', ROOM)).submission).toBeUndefined();
   await call(ana, 'mock/submit-design', { ...ROOM, text: DESIGN });
-  expect(toPlainText(posts.at(-1)?.blocks ?? [])).toContain('Before you see the verdict');
+  expect(toPlainText(listPosts().at(-1)?.blocks ?? [])).toContain('Before you see the verdict');
   expect(await call(ana, 'mock/room', ROOM)).toMatchObject({ acceptsDesign: false, submission: undefined });
   expect(await ana.runCommand('/mock status')).toContain('Does your design meet');
   expect(await finishPredictions(ana)).toContain('Rejected by');
@@ -286,7 +287,7 @@ it('opens the room of a Discord interview for a linked account, and exports and 
   await saveDraft(ana, 'my unfinished draft');
   expect(onDiscord.form('Enter design').fields[0]?.value).toBe('my unfinished draft');
   expect((await call(ana, 'mock/submit-design', { ...ROOM, text: DESIGN })).message).toContain('thread');
-  expect(posts).toHaveLength(1);
+  expect(listPosts()).toHaveLength(1);
   await ana.runCommand('/privacy export');
   expect(ana.file('.json')).toContain('my unfinished draft');
   await ana.runCommand('/privacy erase');
@@ -297,6 +298,7 @@ it('opens the room of a Discord interview for a linked account, and exports and 
 it('opens no room for an interview in a thread under a private message [AUTH-4]', async () => {
   const page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
   onTestFinished(page.close);
+  outbox.post = page.post;
   const author = await joinWebAppOverHttp(new URL(page.url).origin, 'Ana', 'general');
   await author.sendOnce('/mock history');
   const root = await vi.waitUntil(async () => (await author.messages()).find(({ from }) => from.bot), 30_000);

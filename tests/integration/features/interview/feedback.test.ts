@@ -120,7 +120,9 @@ it('lets a partner confirm points, which gives the interview no automatic score'
   await startMockInterview(ana, `pair ${problem.id}`);
   Object.assign(ben, { reply: ana.reply, thread: ana.thread });
   await ben.press('Join as interviewer');
+  await ben.press('Start interview');
   await ben.press('End interview');
+  await ben.press('More');
   await ben.press('Review answers');
   await ben.choose(STAGE_SELECT, 'dive');
   const { id, term } = listExpectedPoints(problem, 'dive', problem.level)[0]!;

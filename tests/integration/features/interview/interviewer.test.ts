@@ -318,6 +318,8 @@ describe('an interview that a language model conducts', () => {
     await Object.assign(new TestUser(ana.site, 'Ben'), { reply: ana.reply, thread: ana.thread }).press(
       'Join as interviewer',
     );
+    await ana.runCommand('/mock status');
+    await ana.press('Start interview');
     await writeInThread(ana, CLAIM);
     expect([(await loadState(ana)).messageCount, server.requests]).toEqual([1, []]);
   });

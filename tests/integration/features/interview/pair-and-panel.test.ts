@@ -1,21 +1,21 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Outbox } from '../../../../src/chat/adapter.ts';
-import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
+import { toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
-import { getRequirement, writeInThread } from '../../../support/interviews.ts';
+import { FakePlatform } from '../../../support/daily.ts';
+import { getLiveCard, getRequirement, TeamMember, writeInThread } from '../../../support/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 let site: TestApp;
 let now: number;
-/** The public messages that the bot posts in the thread on its own. */
-let posts: Reply[];
+let outbox: FakePlatform;
+const listDebriefs = () =>
+  outbox.posts.map(({ reply }) => reply).filter(({ dedupeKey }) => dedupeKey?.startsWith('mock-'));
 beforeEach(async () => {
   now = Date.parse('2026-12-17T18:00:00Z');
-  posts = [];
-  const outbox = { post: async (_place: unknown, reply: Reply) => posts.push(reply) } as unknown as Outbox;
+  outbox = new FakePlatform(() => now);
   site = await createTestApp(
     'file::memory:',
     [mock, quiz, review],
@@ -30,7 +30,7 @@ afterEach(async () => {
 
 /** Ana starts an interview, and everyone joins her thread and sees its first message. */
 async function gatherInThread(line: string, ...names: string[]): Promise<TestUser[]> {
-  const users = ['Ana', ...names].map((name) => new TestUser(() => site, name));
+  const users = ['Ana', ...names].map((name) => new TeamMember(() => site, name));
   const [ana] = users as [TestUser];
   await ana.runCommand(line);
   const thread = ana.reply?.thread;
@@ -44,12 +44,12 @@ async function gatherInThread(line: string, ...names: string[]): Promise<TestUse
   for (const user of users) {
     user.thread = 't';
     user.lastEvent = ana.lastEvent;
-    user.reply = { blocks: thread!.firstMessage };
+    user.reply = getLiveCard(user);
   }
   return users;
 }
 
-/** Submits levels, a vote and a supporting quote, and returns the latest public message. */
+/** Submits levels, a vote and a supporting quote, and returns the debrief or else the card. */
 async function submitScores(
   user: TestUser,
   endMessageViewer: TestUser,
@@ -62,7 +62,7 @@ async function submitScores(
   const { fields } = user.form('Enter ratings');
   await user.fill('Enter ratings', Object.fromEntries(fields.map(({ name }) => [name, level])));
   expect(await user.fill('Vote', { hire, because })).not.toMatch(/hire/);
-  return toPlainText(posts.at(-1)?.blocks ?? []);
+  return toPlainText((listDebriefs().at(-1) ?? getLiveCard(user))!.blocks);
 }
 
 it("gives a pair's interviewer a kit that the candidate cannot see, while the bot stays silent", async () => {
@@ -73,9 +73,9 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   ];
   await ana.press('Join as interviewer');
   expectRejection(ana.reply, 'candidate');
-  expect(await ben.press('Join as interviewer')).toMatch(
-    inOrder('Ben', 'interviewer', '5 minutes', '45 min'),
-  );
+  expect(await ben.press('Join as interviewer')).toMatch(inOrder('@Ana @Ben', 'Ben', 'interviewing', 'Ana'));
+  expect((await site.store.interviews.get(1))?.state.clock.status).toBe('waiting');
+  expect(await ben.press('Start interview')).toMatch(inOrder('Requirements', '2026-12-17 18:05 UTC'));
   await eva.press('Join as interviewer');
   expectRejection(eva.reply, 'full');
 
@@ -97,7 +97,7 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
     expect(kit).toContain(line);
 
   await ben.press('Next section');
-  expect(ben.replyText).toMatch(/^\*\*Capacity estimation\*\* · 4 minutes/);
+  expect(ben.replyText).toMatch(/^\*\*Capacity estimation\*\*.*18:04 UTC/s);
   await ben.press('End interview');
   ana.reply = ben.reply;
   await ana.press('Score candidate');
@@ -108,7 +108,6 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   );
   // The automatic feedback is public only if the candidate shares it.
   expect(result).not.toMatch(/checks? passed|Next steps/);
-  ben.reply = ana.reply = posts.at(-1);
   await ben.press('Share scorecard');
   expectRejection(ben.reply, 'someone else');
   expect(await ana.press('Share scorecard')).toMatch(/scored by the interviewers.*checks? passed/s);
@@ -129,9 +128,8 @@ it('assigns panel members their areas and a bar raiser, and reveals scores once 
     'Ina',
   )) as [TestUser, TestUser, TestUser, TestUser, TestUser];
   await ben.press('Join as interviewer');
-  await ben.press('Start interview');
-  expectRejection(ben.reply, 2, 'interviewers');
-  ben.reply = eva.reply;
+  await ben.sendEvent({ kind: 'press', action: 'mock:begin:1' });
+  expectRejection(ben.reply, '1 more interviewer');
   for (const user of [eva, tom]) await user.press('Join as interviewer');
   await ina.press('Join as observer');
   const startReply = await ben.press('Start interview');
@@ -143,13 +141,15 @@ it('assigns panel members their areas and a bar raiser, and reveals scores once 
   await ben.press('End interview');
   const endMessageViewer = new TestUser(() => site, 'the thread');
   endMessageViewer.reply = ben.reply;
-  expect(await submitScores(ben, endMessageViewer, '2', 'no', 'x')).toMatch(inOrder('Ben', '2 more'));
-  expect(toPlainText(posts[0]!.blocks)).not.toMatch(/of 4|no hire/);
+  expect(await submitScores(ben, endMessageViewer, '2', 'no', 'x')).toMatch(
+    inOrder('waiting for', 'Eva', 'Tom'),
+  );
+  expect(toPlainText(getLiveCard(ben)!.blocks)).not.toMatch(/of 4|no hire/);
   ben.reply = endMessageViewer.reply;
   await ben.press('Score candidate');
   expectRejection(ben.reply, 'already');
   await submitScores(ina, endMessageViewer, '1', 'no', 'for practice');
-  expect(posts).toHaveLength(1);
+  expect(listDebriefs()).toEqual([]);
   await submitScores(
     eva,
     endMessageViewer,
@@ -160,7 +160,7 @@ it('assigns panel members their areas and a bar raiser, and reveals scores once 
   const result = await submitScores(tom, endMessageViewer, '4', 'yes', 'z');
   expect(result).toMatch(/^Hire, 2 to 1\n/);
   expect(result).toMatch(/agreed on 3 of 5[\s\S]*Estimation: 2 of 4.*\(Ben 2, Eva 4\)/);
-  expect(result).toMatch(/\*\*Ina\*\* \(observer\): no hire.*\(quote not found in the transcript\)/);
+  expect(result).toMatch(/\*\*Ina\*\* \(observer\): no hire\. for practice$/m);
   expect(result).not.toMatch(/Ina 1/);
 });
 
@@ -177,21 +177,21 @@ it('reveals scores without a missing interviewer only after a waiting period, an
   endMessageViewer.reply = ben.reply;
   now += 3_600_000;
   expect(await submitScores(ben, endMessageViewer, '3', 'yes', 'x')).toContain('From 2026-12-17 19:15 UTC');
-  eva.reply = posts.at(-1);
+  const waitingCard = getLiveCard(eva);
   await eva.press('Show debrief now');
   expectRejection(eva.reply, 'own scores');
-  ben.reply = posts.at(-1);
+  ben.reply = waitingCard;
   now += 14 * 60_000;
   await ben.press('Show debrief now');
   expectRejection(ben.reply, 'Eva', '2026-12-17 19:15 UTC');
   now += 60_000;
   for (const isRepeat of [false, true]) {
-    ben.reply = posts.at(-1);
+    ben.reply = waitingCard;
     expect(await ben.press('Show debrief now')).toMatch(/^Hire, 1 to 0\n/);
     expect(ben.reply?.private ?? false).toBe(isRepeat);
   }
   expect(await submitScores(eva, endMessageViewer, '1', 'no', 'late')).not.toMatch(/No hire/);
-  expect(posts).toHaveLength(1);
+  expect(listDebriefs()).toEqual([]);
 });
 
 it('lets candidates rate the interview and score themselves privately, and adds missed points to their reviews', async () => {
@@ -200,10 +200,11 @@ it('lets candidates rate the interview and score themselves privately, and adds 
     TestUser,
   ];
   await ben.press('Join as interviewer');
-  ana.reply = ben.reply;
+  await ben.press('Start interview');
   await ana.press('End interview');
   const endReply = ana.reply;
-  ben.reply = endReply;
+  await ana.press('More');
+  ben.reply = ana.reply;
   await ben.press('4');
   expectRejection(ben.reply, 'someone else');
   expect(await ana.press('4')).toContain('4 out of 5');
@@ -226,7 +227,8 @@ it('lets candidates rate the interview and score themselves privately, and adds 
   expect(await ana.runCommand('/review')).toContain('nothing to review yet');
   const question = site.learning.bank.filter({})[0]!.id;
   await interviews.applyUpdate(record!.id, 'a question that this bank has', ({ state, scorecard }) => ({
-    state,
+    // Only a solo interview has missed points.
+    state: { ...state, format: undefined },
     scorecard: { ...scorecard!, nextSteps: [{ point: 'x', question }] },
     lines: [],
   }));
@@ -256,6 +258,8 @@ it('lets a late observer score every area but not end the interview or change ro
     TestUser,
   ];
   await ben.press('Join as interviewer');
+  await ben.press('Start interview');
+  await ina.press('More');
   await ina.press('Join as observer');
   ina.reply = ana.reply;
   await ina.press('Join as interviewer');

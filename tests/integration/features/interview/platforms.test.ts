@@ -1,5 +1,6 @@
 /** Tests what an interview promises against the real Discord and Slack clients. */
 import { ChannelType, PermissionFlagsBits } from 'discord.js';
+import { sum, sumBy } from 'es-toolkit/math';
 import ICAL from 'ical.js';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
@@ -7,11 +8,12 @@ import { serializeBlocks } from '../../../../src/bot/reply-serialization.ts';
 import type { PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { buttons, type ChannelRef, type ChatUser, reply, text } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
+import { INTERVIEW_STAGES } from '../../../../src/features/interview/stages.ts';
 import type { TestChatUser, TestUpload, VisibleMessage } from '../../../contracts/adapter.ts';
 import { createRecordingLog } from '../../../support/daily.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
 import { signInAsGuest } from '../../../support/guests.ts';
-import { getRequirement } from '../../../support/interviews.ts';
+import { getListedDesign, getRequirement } from '../../../support/interviews.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { manifestScopes, startSlackOverSocket } from '../../../support/slack/start.ts';
 import { createTestApp } from '../../../support/test-app.ts';
@@ -185,14 +187,15 @@ describe.each([
     await ada.command(`${START} format=pair`);
     const lobby = await waitForMatch(bo, OPENING);
     await bo.press(lobby, 'Join as interviewer');
-    await bo.press(await waitForMatch(bo, /joined as the interviewer/), 'Interviewer guide');
+    await bo.press(await waitForMatch(bo, /The interview is ready/), 'Start interview');
+    await bo.press(await waitForMatch(bo, /This section ends/), 'Interviewer guide');
     // The guide is longer than one Discord message, and its buttons are on the last.
     await bo.press(await waitForMatch(bo, /marks the points that seem to have come up/), 'Next section');
     expect((await waitForMatch(bo, /Interviewer guide: Capacity estimation/)).private).toBe(true);
     const inThread = { private: false, thread: lobby.thread };
     expect(await waitForMatch(ada, /Capacity estimation/)).toMatchObject(inThread);
     await ada.command('/mock end');
-    expect(await waitForMatch(bo, /can now submit their scores/)).toMatchObject(inThread);
+    expect(await waitForMatch(bo, /waiting for \W*Bo/)).toMatchObject(inThread);
   });
 
   it('shows an interview in a private thread or channel only to those who are in it now [AUTH-4]', {
@@ -205,7 +208,7 @@ describe.each([
     const cy = platform.person('Cy');
     await place.runCommand('Ada', `${START} format=panel`);
     await cy.press(await waitForMatch(cy, OPENING), 'Join as observer');
-    await waitForMatch(cy, /joined as an observer/);
+    await waitForMatch(cy, /is observing/);
     const { channelRef, learner, at } = (await interviews.get(1))!;
     const content = serializeBlocks([text('The details.')]);
     await savedReplies.save(
@@ -281,6 +284,112 @@ describe.each([
     await tick();
     await waitForMatch(platform.person('Bo'), /Cy\W* can’t make it/);
     expect(platform.readCalendarFiles().at(-1)).toContain('METHOD:CANCEL');
+  });
+});
+
+describe.each([
+  ['Discord without Message Content', () => startOnDiscord(false), false],
+  ['Slack', () => startOnSlack(), true],
+] as const)('a team on %s', (_, start, canRead) => {
+  it('gets at most 500 public words and 5 buttons in a panel, and misses nothing that was not read', {
+    tags: 'slow',
+    timeout: 240_000,
+  }, async () => {
+    const platform = await start();
+    const [ada, bo, cy] = [platform.person('Ada'), platform.person('Bo'), platform.person('Cy')];
+    /** A card shrinks when it is retired, so each message counts at its longest. */
+    const longest = new Map<string, number>();
+    const countButtons = (all: readonly VisibleMessage[]) => sumBy(all, ({ buttons }) => buttons.length);
+    const reader = platform.person('Reader');
+    const see = async (pattern: RegExp) => {
+      const message = await waitForMatch(reader, pattern);
+      const all = await reader.waitForMessages((seen) => countButtons(seen) <= 5);
+      expect(countButtons(all)).toBeLessThanOrEqual(5);
+      for (const { id, text } of all.filter(({ text }) => !text.includes('Working on it')))
+        longest.set(id, Math.max(longest.get(id) ?? 0, text.split(/\s+/).length));
+      console.log('ZZ', message.text, message.buttons.join('|'));
+      return message;
+    };
+
+    await ada.command(`${START} format=panel`);
+    const { thread = '' } = await see(OPENING);
+    await bo.press(await see(/It needs 2 interviewers/), 'Join as interviewer');
+    await cy.press(await see(/It needs 1 more/), 'Join as interviewer');
+    const lobby = await see(/The interview is ready/);
+    for (const name of ['Ada', 'Bo', 'Cy']) expect(lobby.text).toContain(platform.getId(name));
+    expect((await platform.site.store.interviews.get(1))?.state.clock.status).toBe('waiting');
+    await ada.press(lobby, 'Start interview');
+    await see(/It is in progress/);
+    await bo.writeInThread('What would you like to know?', thread);
+    await ada.writeInThread('How many seats and how many fans?', thread);
+    await ada.writeInThread('Can a seat ever be sold twice? How long is a hold?', thread);
+    await ada.writeInThread('', thread, DIAGRAM);
+    await expect
+      .poll(() => loadCandidateMessages(platform), { timeout: 30_000 })
+      .toHaveLength(canRead ? 2 : 0);
+    for (const [stage, { title }] of Object.entries(INTERVIEW_STAGES)) {
+      let card = await see(new RegExp(`^\\W*${title}.*This section ends`, 's'));
+      if (stage === 'design') {
+        await ada.press(card, 'Enter design');
+        await ada.getOpenForm();
+        await ada.submit({ text: await getListedDesign('ticket-sales', 'rejected'), next: 'submit' });
+        card = await see(/Rejected by/);
+      }
+      await bo.press(card, stage === 'wrap' ? 'Finish' : 'Next section');
+    }
+    for (const rater of [bo, cy]) {
+      await rater.press(await see(/I’m waiting for/), 'Score candidate');
+      await rater.press(await waitForMatch(rater, /You are scoring/), 'Enter ratings');
+      await rater.getOpenForm();
+      await rater.submit({ 0: '3', 1: '3', 2: '3', 3: '3', 4: '3' });
+      await rater.press(await waitForMatch(rater, /The last step/), 'Vote');
+      await rater.getOpenForm();
+      await rater.submit({
+        hire: 'yes',
+        because: 'She asked whether a seat can be sold twice before designing.',
+      });
+      await waitForMatch(rater, /Your scores were submitted/);
+    }
+    await see(/Hire, 2 to 0/);
+    expect((await see(/It has ended/)).buttons).toEqual([]);
+    const all = await reader.waitForMessages(() => true);
+    console.log(
+      'ZZ FINAL',
+      sum([...longest.values()]),
+      sumBy(all, (m) => m.text.split(/\s+/).length),
+      all.length,
+      countButtons(all),
+      all.map((m) => m.text.slice(-60)),
+    );
+    expect(sum([...longest.values()])).toBeLessThanOrEqual(500);
+    expect(all.filter(({ text }) => /can’t read|ref `|not found/.test(text))).toEqual([]);
+
+    await ada.press(await see(/end of the interview/), 'My scorecard');
+    await waitForMatch(ada, /nothing said on a call/);
+    const seen = (await ada.waitForMessages(() => true)).map(({ text }) => text).join('\n');
+    console.log('ZZ', seen.slice(seen.indexOf('scored by the')));
+    expect(seen).not.toMatch(/Missed|Next steps|also discusses/);
+    expect(seen.includes('3 of 3')).toBe(canRead);
+  });
+
+  it('seats and mentions the people who are named at the start', { tags: 'slow' }, async () => {
+    const platform = await start();
+    const [ada, bo] = [platform.person('Ada'), platform.person('Bo')];
+    const ids = ['Bo', 'Cy'].map(platform.getId);
+    // Slack's adapter reduces a mention to its id.
+    const [first, second] = ids.map((id) => (platform.main.platform === 'slack' ? id : `<@${id}>`));
+    await ada.command(`${START} with=nobody`);
+    expect((await waitForMatch(ada, /can’t find \W*nobody/)).private).toBe(true);
+    await ada.command(`${START} with="${first} ${second}"`);
+    const lobby = await waitForMatch(bo, /The interview is ready/);
+    for (const id of ids) expect(lobby.text).toContain(id);
+    await bo.press(lobby, 'Start interview');
+    await waitForMatch(ada, /(Bo|Cy)\W* is the bar raiser/);
+
+    await bo.command(`/mock start format=behavioral with=${second}`);
+    const story = await waitForMatch(bo, /Story 1 of 3.*Cy\W* is interviewing/s);
+    console.log('ZZ', story.text);
+    expect(story.text).toContain(ids[1]);
   });
 });
 

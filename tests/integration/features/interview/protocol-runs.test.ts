@@ -46,11 +46,17 @@ it('lets a human interviewer decide when to reveal the outcome', async () => {
   await startMockInterview(ana, `pair ${PROBLEM_ID}`);
   const ben = Object.assign(new TestUser(() => site, 'Ben'), { reply: ana.reply, thread: ana.thread });
   await ben.press('Join as interviewer');
+  await ben.press('Start interview');
   ana.reply = ben.reply;
-  expect(await skipToStage(ana, 'failure')).toContain('Here is a run of a protocol');
-  expect(await ana.fill('Answer', { words: 'Nobody can order.' })).not.toContain('Here is what happened');
+  expect(await skipToStage(ana, 'failure')).toContain('predict what its fault does');
+  await ana.press('More');
+  await ana.fill('Answer', { words: 'Nobody can order.' });
   ben.reply = ana.reply;
-  expect(await ben.press('Show result')).toContain('Here is what happened');
+  expect(await ana.press('Simulation')).not.toContain('Step through the run');
+  const { solution } = (await loadOwnInterview(ana)).state.faultRun!.question!;
+  expect(await ben.press('Show result')).toContain('shows what happened');
+  ana.reply = ben.reply;
+  expect(await ana.press('Simulation')).toContain(`**${solution}**\n[Step through the run]`);
   await ben.press('Next section');
   expect(await ben.press('Interviewer guide')).toContain(
     getProblem(PROBLEM_ID).rubric.principles[0]!.question,

@@ -3,8 +3,9 @@ import type { AppServices } from '../../../../src/app/services.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { FakePlatform } from '../../../support/daily.ts';
+import { TeamMember } from '../../../support/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/replies.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { createTestApp, type TestApp, type TestUser } from '../../../support/test-app.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -63,7 +64,7 @@ function openLastThreadMessage(...people: TestUser[]): string {
   return toPlainText(last?.reply.blocks ?? []);
 }
 async function requestPartner(name: string, zone: string, hours: Record<string, string[]>, level = '4') {
-  const user = new TestUser(() => site, name);
+  const user = new TeamMember(() => site, name);
   await user.runCommand('/mock pair');
   if (user.replyText.includes('What time is it')) await user.choose('Select your local time', zone);
   await user.fill('Set availability', { ...hours, level });
@@ -103,18 +104,18 @@ it('matches two people, reminds them, opens a thread and swaps their roles halfw
   expect(openLastDirectMessage(ben)).toMatch(inOrder('Reminder', 'Ana', '2026-12-18 19:00 UTC'));
   await advanceTo(START + 25 * HOUR_MS);
   expect(openLastThreadMessage(ana, ben)).toMatch(inOrder('@Ana @Ben\n', '[Check in]'));
-  const eva = Object.assign(new TestUser(() => site, 'Eva'), { thread: ana.thread });
+  const eva = Object.assign(new TeamMember(() => site, 'Eva'), { thread: ana.thread });
   await eva.runCommand('/mock start');
   expectRejection(eva.reply, 'reserved');
   expect(await ana.press('Check in')).toMatch(inOrder('Ana', 'Ben'));
   expect(await ben.press('Check in')).toMatch(
-    inOrder('Ana', 'candidate', 'Ben', 'interviewer', 'Requirements', '[Interviewer guide]'),
+    inOrder('Requirements', '@Ana @Ben', '**Ben** is interviewing **Ana**', '[Interviewer guide]'),
   );
   expect(await ben.press('Interviewer guide')).toContain('Interviewer guide:');
 
   await ana.runCommand('/mock end');
   expect(ana.replyText).toMatch(inOrder('Ben', 'candidate', '[Swap roles]'));
-  expect(await ana.press('Swap roles')).toMatch(inOrder('Ben', 'candidate', 'Ana', 'interviewer'));
+  expect(await ana.press('Swap roles')).toContain('**Ana** is interviewing **Ben**');
   await ben.runCommand('/mock end');
   expect(ben.replyText).toContain('Both interviews are complete');
   expect(await recoverLastEvent(ben)).toBe(ben.replyText);
@@ -189,7 +190,7 @@ it('apologizes for a meeting missed during downtime and resumes after a short ou
   expect(openLastThreadMessage(ana, ben)).toContain('offline');
   await ana.press('Check in');
   await advanceTo(now + 5 * MINUTE_MS, MINUTE_MS);
-  expect(await ben.press('Check in')).toContain('**Ana** is the candidate');
+  expect(await ben.press('Check in')).toContain('is interviewing **Ana**');
 });
 
 it('keeps the agreed wall-clock time when UTC offsets change', async () => {
@@ -230,7 +231,7 @@ it('handles a deleted channel, an erased partner and blocked direct messages', a
 });
 
 it('lets a team schedule an interview, collect RSVPs and choose roles in the thread', async () => {
-  const [ana, ben, eva] = ['Ana', 'Ben', 'Eva'].map((name) => new TestUser(() => site, name)) as [
+  const [ana, ben, eva] = ['Ana', 'Ben', 'Eva'].map((name) => new TeamMember(() => site, name)) as [
     TestUser,
     TestUser,
     TestUser,
@@ -254,7 +255,7 @@ it('lets a team schedule an interview, collect RSVPs and choose roles in the thr
   await advanceTo(Date.parse('2026-12-18T09:30:00Z'));
   expect(openLastThreadMessage(ana, ben, eva)).toMatch(inOrder('@Ana @Ben\n', '[Join as candidate]'));
   await ben.press('Join as candidate');
-  expect(ben.replyText).toMatch(/^\*\*Ben\*\* started a mock interview: \*.*payments?.*\*/i);
+  expect(ben.replyText).toMatch(/payment.*@Ben.*needs 2 interviewers/is);
   await eva.press('Join as candidate');
   expectRejection(eva.reply, 'candidate');
 });

@@ -2,12 +2,15 @@
 
 import { requireDefined } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
-import { footnote, heading, type MessageBlock, type Reply, reply, text } from '../../../../chat/index.ts';
+import { EMPTY_REPLY, type MessageBlock, type Reply, reply, text } from '../../../../chat/index.ts';
 import type { MeetingIdArgs } from '../../actions.ts';
+import { buildTeamOpening, createInterviewCardSource } from '../../card/interview-card.ts';
+import { addInvitation } from '../../card/invitation.ts';
+import { syncCard } from '../../card/live-card.ts';
+import { seatInterviewers } from '../../commands/participants.ts';
 import { chooseInterviewProblem, chooseInterviewSetup, startInterview } from '../../commands/start.ts';
 import { formatReplyText } from '../../effects.ts';
 import { createInterviewState, isInterviewOver } from '../../interview.ts';
-import { assignInterviewRoles } from '../../participants.ts';
 import type { InterviewContext } from '../../services.ts';
 import { applyInterviewMove } from '../../state-machine.ts';
 import type { Meeting, MeetingAttendee } from '../../store/meetings.ts';
@@ -15,12 +18,9 @@ import {
   assertThreadIsFree,
   claimThread,
   findListeningLimit,
-  formatHowToAnswer,
   isSameConversation,
   NO_THREAD_LIMIT,
 } from '../../thread.ts';
-import { requireInterviewProblem } from '../../turn.ts';
-import { buildInterviewStatusBlocks } from '../../views/interview.ts';
 import { buildMeetingChannelNotice, buildSwapRolesPrompt, formatMeetingAttendeeName } from '../notices.ts';
 import { findOwnMeetingAttendee, loadMeetingById } from './access.ts';
 import { assertMeetingNotOver } from './cancel.ts';
@@ -88,40 +88,58 @@ async function startPairInterview(
     { type: 'begin' },
     at,
   );
+  const limit = channelRef.thread === undefined ? NO_THREAD_LIMIT : await findListeningLimit(context);
+  const cardPosts = { opening: buildTeamOpening(interview, chosenProblem, limit) };
   const record = await store.interviews.create(
-    { learner: learner.id, channelRef, state: interview, at },
+    { learner: learner.id, channelRef, state: { ...interview, cardPosts }, at },
     eventKey,
     [{ speaker: 'interviewer', text: `${chosenProblem.prompt}\n\n${formatReplyText(effects)}`, at }],
   );
   if (!record) {
     const active = await store.interviews.findActive(learner.id);
     // Both partners pressed the button at the same time, and the first press started the interview.
-    if (active && isSameConversation(active.channelRef, channelRef))
-      return [footnote('The interview has already started.')];
+    if (active && isSameConversation(active.channelRef, channelRef)) return [];
     throw new UserError(
-      `${formatMeetingAttendeeName(candidate, meeting)} has another interview in progress. They need to end it with \`/mock end\`, and then you can try again.`,
+      `${formatMeetingAttendeeName(candidate, meeting)} has another interview in progress. They need to end it from \`/mock history\`, and then you can try again.`,
     );
   }
-  await store.interviews.addParticipant(record.id, interviewer.learner, 'interviewer', 1, at);
-  await store.interviews.saveAssignments(
-    record.id,
-    assignInterviewRoles(await store.interviews.listParticipants(record.id), record.id),
-  );
+  await seatInterviewers(record.id, [interviewer.learner], context);
   await claimThread(record, context);
   await store.meetings.update(meeting.id, at, ({ interviewIds }) =>
     interviewIds.includes(record.id) ? undefined : { interviewIds: [...interviewIds, record.id] },
   );
-  const problem = requireInterviewProblem(record);
-  const limit = channelRef.thread === undefined ? NO_THREAD_LIMIT : await findListeningLimit(context);
-  return [
-    text(
-      `**${formatMeetingAttendeeName(candidate, meeting)}** is the candidate, and **${formatMeetingAttendeeName(interviewer, meeting)}** is the interviewer. The questions are in the *Interviewer guide*, which the candidate can’t open.`,
-    ),
-    heading(problem.title),
-    text(problem.prompt),
-    ...(limit ? [text(formatHowToAnswer(limit))] : []),
-    ...buildInterviewStatusBlocks(record, problem, at),
-  ];
+  const unposted = await showMeetingCard(
+    record.id,
+    meeting,
+    index === 0 ? 'Both partners checked in.' : 'The partners swapped roles.',
+    context,
+  );
+  return unposted.length > 0 ? [...(record.state.cardPosts?.opening ?? []), ...unposted] : [];
+}
+
+/**
+ * Posts an interview's first card, and has it take over the meeting's messages. The post in the channel becomes the
+ * invitation, and the message whose button started the interview is replaced by `summary`.
+ */
+function showMeetingCard(
+  interviewId: number,
+  { thread }: Meeting,
+  summary: string,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  const { chatEvent, channelRef } = context;
+  const messageId = chatEvent.kind === 'press' && !chatEvent.private ? chatEvent.message : undefined;
+  return syncCard(createInterviewCardSource(interviewId, context), context, (posts) =>
+    thread && isSameConversation(thread, channelRef)
+      ? {
+          ...addInvitation(posts, thread),
+          retiring: [
+            ...(posts.retiring ?? []),
+            ...(messageId ? [{ channelRef, messageId, summary: [text(summary)] }] : []),
+          ],
+        }
+      : posts,
+  );
 }
 
 /**
@@ -172,9 +190,11 @@ export async function handleVolunteerAsCandidate(
   );
   const record = await store.interviews.findActive(learner.id);
   // A private reply means that the volunteer is already in another interview, so none was started.
-  if (record && !response.private)
-    await store.meetings.update(meeting.id, now(), ({ interviewIds }) =>
-      interviewIds.includes(record.id) ? undefined : { interviewIds: [...interviewIds, record.id] },
-    );
-  return response;
+  if (!record || response.private) return response;
+  await store.meetings.update(meeting.id, now(), ({ interviewIds }) =>
+    interviewIds.includes(record.id) ? undefined : { interviewIds: [...interviewIds, record.id] },
+  );
+  if (context.channelRef.thread === undefined) return response;
+  const unposted = await showMeetingCard(record.id, meeting, 'The session has a candidate.', context);
+  return unposted.length > 0 ? response : EMPTY_REPLY;
 }

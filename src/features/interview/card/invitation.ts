@@ -1,0 +1,148 @@
+/** Starts a card's thread under an invitation, and finds the people that they mention. */
+
+import { listUserIds } from '../../../bot/access.ts';
+import { UserError } from '../../../bot/command.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
+import {
+  type ChannelRef,
+  EMPTY_REPLY,
+  type MessageBlock,
+  markChatOnly,
+  mention,
+  type NamedUser,
+  privateReply,
+  type Reply,
+  reply,
+  text,
+} from '../../../chat/index.ts';
+import { retryOnDatabaseOutage } from '../../../chat/outage.ts';
+import { createInterviewNotFoundError } from '../access.ts';
+import { INTERVIEWER_COUNT_LIMITS } from '../participants.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
+import {
+  formatHowToAnswer,
+  type InterviewThreadOptions,
+  isSameConversation,
+  NO_THREAD_LIMIT,
+  postInInterviewThread,
+} from '../thread.ts';
+import { type CardSource, hashBlocks, listCardBlocks, syncCard } from './live-card.ts';
+import type { CardPosts } from './posts.ts';
+
+/** Makes the message that a thread hangs from its invitation. On every platform, a thread has the id of that message. */
+export const addInvitation = (
+  posts: CardPosts,
+  { thread, ...channelRef }: ChannelRef,
+  contentHash?: string,
+): CardPosts =>
+  thread === undefined || channelRef.isPrivateThread
+    ? posts
+    : { ...posts, invitation: { channelRef, messageId: thread, contentHash } };
+
+/** Builds the reply that starts an interview: the invitation, with a thread that gets the first card. */
+export async function buildInvitationReply(
+  source: CardSource,
+  { title, subject, saveChannel }: Pick<InterviewThreadOptions, 'title' | 'subject' | 'saveChannel'>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { channelRef } = context;
+  const snapshot = await source.load();
+  if (!snapshot) throw createInterviewNotFoundError();
+  const { invitation, card, posts } = snapshot;
+  const outbox = context.outbox(channelRef.platform);
+  const canPost = outbox && !channelRef.isBotAbsent && !(await outbox.checkCanPost(channelRef));
+  const firstCard = [...(posts.opening ?? []), ...listCardBlocks(card)];
+  const thread = context.createThread(title, canPost ? [] : firstCard, subject);
+  const firstMessageWithoutThread = [text(formatHowToAnswer(NO_THREAD_LIMIT)), ...firstCard];
+  const opensThread = channelRef.thread === undefined && !channelRef.isDirect;
+  return {
+    // Within a thread, the card follows at once and is the invitation.
+    blocks: opensThread ? invitation : invitation.slice(0, 1),
+    thread: {
+      ...thread,
+      firstMessageWithoutThread,
+      async onOpened(opened) {
+        await retryOnDatabaseOutage(() => saveChannel(opened));
+        await thread.onOpened?.(opened);
+        if (!canPost) return;
+        const amend = (old: CardPosts) =>
+          opensThread ? addInvitation(old, opened, hashBlocks(invitation)) : old;
+        const unposted = await retryOnDatabaseOutage(() => syncCard(source, context, amend));
+        // Discord can allow the bot to open a thread, but not to write there.
+        if (unposted.length > 0)
+          await postInInterviewThread(
+            context,
+            { blocks: firstMessageWithoutThread, dedupeKey: source.key },
+            context,
+          );
+      },
+    },
+  };
+}
+
+/** Updates the card after someone has joined. Whoever pressed the invitation can't see the card, and is told where it is. */
+export async function confirmJoin(
+  source: CardSource,
+  thread: ChannelRef,
+  context: InterviewContext,
+): Promise<Reply> {
+  const unposted = await syncCard(source, context);
+  if (unposted.length > 0) return reply(...unposted);
+  return isSameConversation(thread, context.channelRef) && !context.chatEvent.private
+    ? EMPTY_REPLY
+    : privateReply(text('You’ve joined. The interview takes place in the thread.'));
+}
+
+/** Builds the block that notifies these learners, which also adds them to the thread. */
+export async function buildMentionBlocks(
+  people: readonly { readonly learner: number; readonly name: string }[],
+  channelRef: ChannelRef,
+  { store }: Pick<InterviewServices, 'store'>,
+): Promise<MessageBlock[]> {
+  const users: NamedUser[] = [];
+  for (const { learner, name } of people) {
+    // Mentioning every linked account would reveal that they belong to one person.
+    const [id] = await listUserIds(learner, channelRef, store);
+    if (id !== undefined) users.push({ id, name });
+  }
+  return users.length > 0 ? [markChatOnly(mention(...users))] : [];
+}
+
+/** Discord sends `<@id>`, and Slack's adapter a bare id. In the web app, people type names, which can contain spaces. */
+const splitPeople = (input: string): string[] =>
+  input
+    .split(/<@!?(\w+)>|\b([UW](?=[A-Z]*\d|[A-Z]{8})[A-Z\d]{5,})\b|[@,]|\sand\s/)
+    .flatMap((part) => part?.trim() || []);
+
+/**
+ * Returns the learner ids of the people in `/mock start`'s `with` option.
+ *
+ * @throws UserError if there are more than `maxCount`, or one of them is the candidate or can't read the channel.
+ */
+export async function resolveNamedPeople(
+  input: string | undefined,
+  maxCount: number,
+  { channelRef, outbox, store, learner, now }: InterviewContext,
+): Promise<number[]> {
+  const names = [...new Set(splitPeople(input ?? ''))];
+  if (names.length === 0) return [];
+  if (channelRef.isDirect || channelRef.isBotAbsent)
+    throw new UserError('To practice with others, start the interview in a channel that I’ve been added to.');
+  if (names.length > maxCount)
+    throw new UserError(
+      `That’s too many people for this format. A pair interview or a behavioral round takes one, and a panel up to ${INTERVIEWER_COUNT_LIMITS.panel.max}.`,
+    );
+  const { platform, workspaceId } = channelRef;
+  const ids = new Set<number>();
+  for (const name of names) {
+    const member = await outbox(platform)?.findMember?.(name, channelRef);
+    const user = member && { platform, workspaceId, id: member.id, name: member.name };
+    if (!user || ((await outbox(platform)?.getChannelAccess?.(user, channelRef)) ?? 'granted') !== 'granted')
+      throw new UserError(
+        `I can’t find **${escapeDisplayName((user?.name ?? name).slice(0, 40))}** here. Mention each person with @, or name nobody and let them join from the invitation.`,
+      );
+    ids.add((await store.learners.getOrCreate(user, now())).id);
+  }
+  if (ids.has(learner.id)) throw new UserError('You are the candidate, so name only your interviewers.');
+  return [...ids];
+}

@@ -1,0 +1,170 @@
+/**
+ * Keeps one live card in a thread, and the channel's invitation, in step with whatever they describe. It compares the
+ * card that should be shown with what was posted, so it can be called at any time, and again after a crash.
+ */
+
+import { hash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Outbox } from '../../../chat/adapter.ts';
+import { type Button, buttons, type ChannelRef, footnote, type MessageBlock } from '../../../chat/index.ts';
+import { createKeyedQueue } from '../../../chat/ordering.ts';
+import type { InterviewServices } from '../services.ts';
+import type { Card, CardMessage, CardPosts } from './posts.ts';
+
+interface CardSnapshot {
+  readonly channelRef: ChannelRef;
+  /** It is absent if no card should be live. */
+  readonly card: Card | undefined;
+  readonly invitation: readonly MessageBlock[];
+  readonly posts: CardPosts;
+}
+
+/** An interview or a behavioral round. */
+export interface CardSource {
+  /** Unique among sources, in at most 18 characters. */
+  readonly key: string;
+  /** Reads the latest state. It resolves to undefined if that has been erased. */
+  load(): Promise<CardSnapshot | undefined>;
+  save(posts: CardPosts): Promise<unknown>;
+}
+
+type CardServices = Pick<InterviewServices, 'outbox' | 'cluster'>;
+
+/** A card and its invitation have at most this many buttons between them. */
+const MAX_BUTTONS = 5;
+/** A message that can't be edited this many times in a row has probably been deleted. */
+const MAX_FAILED_EDITS = 3;
+/** A message can't be empty. */
+const MOVED_NOTE = footnote('The controls have moved to a newer message.');
+const LEASE_POLL_MS = 200;
+const MAX_LEASE_POLLS = 150;
+
+/** Builds a row of as many of the first controls as fit, followed by the button that shows them all. */
+export const buildCardButtons = (
+  controls: readonly Button[],
+  moreAction: string,
+  usedCount = 0,
+): MessageBlock =>
+  buttons(...controls.slice(0, MAX_BUTTONS - usedCount - 1), { action: moreAction, label: 'More' });
+
+export const listCardBlocks = (card: Card | undefined): MessageBlock[] =>
+  card ? [...card.summary, ...card.status] : [];
+
+export const hashBlocks = (blocks: readonly MessageBlock[]): string =>
+  hash('sha256', JSON.stringify(blocks)).slice(0, 12);
+
+/**
+ * Posts or edits the card, retires the previous one and updates the invitation.
+ *
+ * @param amend Adds messages that were posted some other way.
+ * @returns The card's blocks if the bot can't post in the thread, so that a reply can carry them, and otherwise none.
+ * @throws Error if a post fails for another reason. The next call finishes the work.
+ */
+export const syncCard = (
+  source: CardSource,
+  services: CardServices,
+  amend = (posts: CardPosts) => posts,
+): Promise<MessageBlock[]> =>
+  runExclusively(source.key, services, async () => {
+    const snapshot = await source.load();
+    if (!snapshot) return [];
+    const { channelRef, card } = snapshot;
+    const outbox = services.outbox(channelRef.platform);
+    if (!outbox || channelRef.isBotAbsent) return listCardBlocks(card);
+    try {
+      await updateMessages(source, snapshot, amend(snapshot.posts), outbox);
+      return [];
+    } catch (error) {
+      if (await outbox.checkCanPost(channelRef)) return listCardBlocks(card);
+      throw error;
+    }
+  });
+
+async function updateMessages(
+  source: CardSource,
+  { channelRef, card, invitation, posts: stored }: CardSnapshot,
+  posts: CardPosts,
+  outbox: Outbox,
+): Promise<void> {
+  let { live, count = 0, retiring = [] } = posts;
+  const getDedupeKey = () => `${source.key}-${count}`;
+  const getPosts = () => ({ ...posts, count, retiring, live });
+  const addOpening = (hasOpening: boolean, blocks: readonly MessageBlock[]) => [
+    ...((hasOpening && posts.opening) || []),
+    ...blocks,
+  ];
+
+  if (live && live.messageId === undefined) {
+    const found = await outbox.findByDedupeKey(live.channelRef, getDedupeKey());
+    live = found && { ...live, messageId: found.messageId };
+    if (found) count++;
+    // An edit removes the key, so the message could not be found a second time.
+    await source.save(getPosts());
+  }
+  const hasMoved = live !== undefined && live.channelRef.thread !== channelRef.thread;
+  if (live?.messageId !== undefined) {
+    const message = { ...live, messageId: live.messageId };
+    const isCurrent =
+      card?.section === live.section && (card.alert ?? live.alert) === live.alert && !hasMoved;
+    const edited =
+      isCurrent && (await editMessage(message, addOpening(live.hasOpening, listCardBlocks(card)), outbox));
+    // A card that can't be edited is replaced, so that deleting it doesn't take the controls away.
+    live =
+      edited && !edited.failedEditCount ? { ...edited, alert: card.alert, summary: card.summary } : undefined;
+    if (!live)
+      retiring = [...retiring, { ...message, summary: addOpening(message.hasOpening, message.summary) }];
+  }
+  if (card && !live) {
+    const { section, alert, summary } = card;
+    const hasOpening = count === 0 || hasMoved;
+    const blocks = addOpening(hasOpening, listCardBlocks(card));
+    live = { channelRef, section, alert, summary, hasOpening, contentHash: hashBlocks(blocks) };
+    await source.save(getPosts());
+    const { messageId } = await outbox.post(channelRef, { blocks, dedupeKey: getDedupeKey() });
+    live = { ...live, messageId };
+    count++;
+  }
+
+  const retired = await Promise.all(
+    retiring.map((message) =>
+      editMessage(message, message.summary.length > 0 ? message.summary : [MOVED_NOTE], outbox),
+    ),
+  );
+  retiring = retired.flatMap((message) => (message?.failedEditCount ? message : []));
+  const updated = {
+    ...getPosts(),
+    invitation: posts.invitation && (await editMessage(posts.invitation, invitation, outbox)),
+  };
+  if (JSON.stringify(updated) !== JSON.stringify(stored)) await source.save(updated);
+}
+
+/** Edits a message unless it already has these blocks. It counts a failure, and resolves to undefined after too many. */
+async function editMessage<Message extends CardMessage>(
+  message: Message,
+  blocks: readonly MessageBlock[],
+  outbox: Outbox,
+): Promise<Message | undefined> {
+  const contentHash = hashBlocks(blocks);
+  if (contentHash === message.contentHash) return message;
+  try {
+    await outbox.edit(message, { blocks, dedupeKey: '' });
+    return { ...message, contentHash, failedEditCount: 0 };
+  } catch {
+    const failedEditCount = (message.failedEditCount ?? 0) + 1;
+    return failedEditCount < MAX_FAILED_EDITS ? { ...message, failedEditCount } : undefined;
+  }
+}
+
+const enqueue = createKeyedQueue();
+
+/** Presses in the channel, presses in the thread and the timer are not ordered among themselves, in any process. */
+const runExclusively = <T>(key: string, { cluster }: CardServices, work: () => Promise<T>): Promise<T> =>
+  enqueue(key, '', async () => {
+    if (!cluster?.isMultiProcess) return work();
+    for (let i = 0; i < MAX_LEASE_POLLS; i++) {
+      const lease = await cluster.tryAcquireLease(key);
+      if (lease) return work().finally(lease.release);
+      await sleep(LEASE_POLL_MS);
+    }
+    throw new Error(`Timed out waiting for the lease ${key}`);
+  });

@@ -1,0 +1,44 @@
+/** A card, and the record of the messages that show it. */
+
+import type { ChannelRef, MessageBlock } from '../../../chat/index.ts';
+
+export interface Card {
+  /** The card is posted again when this changes. Any other change is an edit. */
+  readonly section: string;
+  /** A new value also posts the card again, because an edit notifies nobody. */
+  readonly alert?: string | undefined;
+  /** What remains of the card once it is retired. It is stored, so it must name nobody. */
+  readonly summary: readonly MessageBlock[];
+  /** The people, the time and the controls. */
+  readonly status: readonly MessageBlock[];
+}
+
+export interface CardMessage {
+  readonly channelRef: ChannelRef;
+  readonly messageId: string;
+  /** A hash of the blocks that the message has. */
+  readonly contentHash?: string;
+  readonly failedEditCount?: number;
+}
+
+interface PostedCard extends Omit<CardMessage, 'messageId'>, Omit<Card, 'status'> {
+  /** It is absent until the platform has confirmed the post. */
+  readonly messageId?: string;
+  readonly hasOpening: boolean;
+}
+
+/** What has been posted. It is stored as JSON. */
+export interface CardPosts {
+  /** The blocks that lead the first card in a thread, and stay there. */
+  readonly opening?: readonly MessageBlock[];
+  /** The number of cards whose post was confirmed. */
+  readonly count?: number;
+  readonly live?: PostedCard | undefined;
+  /** The messages whose buttons have yet to be removed. */
+  readonly retiring?: readonly (CardMessage & Pick<Card, 'summary'>)[];
+  readonly invitation?: CardMessage | undefined;
+}
+
+/** Returns the place whose readers can also read the card's thread. A thread under an invitation is never private. */
+export const getCardAudience = (channelRef: ChannelRef, posts: CardPosts | undefined): ChannelRef =>
+  posts?.invitation?.channelRef ?? channelRef;

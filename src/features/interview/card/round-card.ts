@@ -1,0 +1,86 @@
+/** Derives the card and the invitation of a behavioral round from its state. */
+
+import { buildBrowserBlocks } from '../../../bot/links.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
+import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
+import { behavioralActions } from '../behavioral/actions.ts';
+import { canPartnerJoin, formatBehavioralRoomId, getCurrentStory } from '../behavioral/round.ts';
+import { formatCurrentPrompt } from '../behavioral/state-machine.ts';
+import {
+  buildEndBlocks,
+  buildRoundButtons,
+  createJoinButton,
+  listPartnerControls,
+} from '../behavioral/views.ts';
+import { loadDisplayNames } from '../display-names.ts';
+import type { InterviewContext } from '../services.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { buildMentionBlocks } from './invitation.ts';
+import { buildCardButtons, type CardSource } from './live-card.ts';
+import type { Card } from './posts.ts';
+
+/** The event that started the round is the first one that it handled. */
+const isUntouched = ({ state }: BehavioralRound): boolean =>
+  state.handledEvents.length === 1 && !state.isEnded;
+
+export const createRoundCardSource = (id: number, context: InterviewContext): CardSource => ({
+  key: `round-${id}`,
+  async load() {
+    const round = await context.store.behavioralRounds.get(id);
+    if (!round) return undefined;
+    const { state, channelRef, learner, partner } = round;
+    const people = await loadDisplayNames([{ learner }, ...(partner ? [partner] : [])], channelRef, context);
+    const [candidate, interviewer] = people.map(({ name }) => `**${escapeDisplayName(name)}**`);
+    const roles = text(`${interviewer} is interviewing ${candidate}.`);
+    const isOpen = !partner && !state.isEnded && canPartnerJoin(state);
+    const status = state.isEnded ? text('It has ended.') : partner ? roles : text('It is in progress.');
+    const isFirstStory =
+      partner && getCurrentStory(state).number === 1 && getCurrentStory(state).phase === 'asked';
+    const mentions = await buildMentionBlocks(isFirstStory ? people : [], channelRef, context);
+    return {
+      channelRef,
+      card: buildCard(round, [...mentions, roles], context),
+      invitation: [
+        text(`${candidate} started a behavioral round.`),
+        isOpen ? buttons(createJoinButton(id)) : status,
+      ],
+      posts: state.cardPosts ?? {},
+    };
+  },
+  save: (cardPosts) =>
+    context.store.behavioralRounds.update(id, ({ state }) => ({ state: { ...state, cardPosts } })),
+});
+
+/** Without a partner, only the opening is a card, because each of the bot's replies has its own buttons. */
+function buildCard(
+  round: BehavioralRound,
+  people: readonly MessageBlock[],
+  context: InterviewContext,
+): Card | undefined {
+  const { id, state, partner } = round;
+  if (!partner && !isUntouched(round)) return undefined;
+  if (state.isEnded)
+    return {
+      section: 'over',
+      summary: [text('That’s the end of the behavioral round.')],
+      status: buildEndBlocks(round),
+    };
+  const summary = [text(formatCurrentPrompt(state))];
+  if (!partner)
+    return {
+      section: 'opening',
+      summary,
+      status: [
+        ...buildRoundButtons(round),
+        ...buildBrowserBlocks(`interviews/${formatBehavioralRoomId(id)}`, context),
+      ],
+    };
+  return {
+    section: `${state.step} ${getCurrentStory(state).phase}`,
+    summary,
+    status: [
+      ...people,
+      buildCardButtons(listPartnerControls(round), behavioralActions['star-more'].id({ roundId: id })),
+    ],
+  };
+}

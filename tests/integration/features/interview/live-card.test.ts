@@ -1,0 +1,187 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { MINUTE_MS } from '@quorum/util';
+import Database from 'better-sqlite3';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { createBot } from '../../../../src/bot/index.ts';
+import { type ChatEvent, toPlainText } from '../../../../src/chat/index.ts';
+import mock from '../../../../src/features/interview/commands/index.ts';
+import { getVerifiedScore } from '../../../../src/features/interview/index.ts';
+import { createCrashInjector } from '../../../support/crash-injector.ts';
+import { FakePlatform } from '../../../support/daily.ts';
+import {
+  loadOwnInterview,
+  startMockInterview,
+  TeamMember,
+  writeInThread,
+} from '../../../support/interviews.ts';
+import { silentLog } from '../../../support/log.ts';
+import { createTestApp } from '../../../support/test-app.ts';
+
+async function openApp(url = 'file::memory:') {
+  let now = Date.parse('2026-12-17T18:00:00Z');
+  const platform = new FakePlatform(() => now, 'discord');
+  const site = await createTestApp(
+    url,
+    [mock],
+    () => now,
+    () => platform,
+  );
+  onTestFinished(async () => {
+    await site.store.close();
+    expect(site.errors).toEqual([]);
+  });
+  const createMember = (name: string) =>
+    Object.assign(new TeamMember(() => site, name, 'discord'), { thread: 'of Ana' });
+  return {
+    site,
+    platform,
+    ana: createMember('Ana'),
+    ben: createMember('Ben'),
+    /** Returns the text of the only message that has buttons. */
+    readCard() {
+      const live = platform.posts
+        .map(({ reply, edits }) => (edits.at(-1) ?? reply).blocks)
+        .filter((blocks) => blocks.some(({ kind }) => kind === 'buttons'));
+      expect(live).toHaveLength(1);
+      return toPlainText(live[0]!);
+    },
+    async passMinutes(count: number) {
+      for (let i = 0; i < count; i++) {
+        now += MINUTE_MS;
+        await mock.onTick?.(site.services);
+      }
+    },
+  };
+}
+
+async function startPair() {
+  const app = await openApp();
+  await startMockInterview(app.ana, 'pair payments');
+  await app.ben.press('Join as interviewer');
+  await app.ben.press('Start interview');
+  return app;
+}
+
+it('posts the card again when time is up, and edits it for any other change', async () => {
+  const { site, platform, ana, ben, readCard, passMinutes } = await startPair();
+  const { length } = platform.posts;
+  await passMinutes(6);
+  expect(readCard()).toContain('Time is up for this section.');
+  expect(await ben.press('Add 5 minutes')).toContain('ends 2026-12-17 18:10 UTC');
+  expect(await ben.press('Pause')).toContain('[Resume]');
+  await passMinutes(2);
+  await writeInThread(ana, 'I am back.');
+  expect(readCard()).toContain('ends 2026-12-17 18:12 UTC');
+  await site.store.learners.erase((await ben.learner()).id);
+  await passMinutes(1);
+  expect(readCard() + JSON.stringify(await loadOwnInterview(ana))).not.toContain('Ben');
+  expect(platform.posts).toHaveLength(length + 1);
+});
+
+it('posts one card for two presses at once, and replaces a card that it can’t edit', async () => {
+  const { platform, ana, ben, readCard } = await startPair();
+  const { length } = platform.posts;
+  await Promise.all([ana.press('Next section'), ben.press('Next section')]);
+  expect(readCard()).toContain('Capacity estimation');
+  expect(platform.posts).toHaveLength(length + 1);
+  vi.spyOn(platform, 'edit').mockRejectedValueOnce(new Error('Unknown Message'));
+  await ben.press('Pause');
+  expect(readCard()).toContain('[Resume]');
+});
+
+it.each([true, false])(
+  'posts one card if a crash interrupts any step (after it: %s)',
+  { tags: 'slow' },
+  async (after) => {
+    for (let at = 0; ; at++) {
+      const { site, platform, ben, readCard } = await startPair();
+      const { length } = platform.posts;
+      const injector = createCrashInjector({ at, after });
+      const store = injector.store(site.store, ['interviews']);
+      const dying = createBot(
+        [mock],
+        { ...site.services, store, outbox: () => injector.wrap(platform) },
+        silentLog,
+      );
+      const event = { ...ben.lastEvent, id: 'next', action: ben.button('Next section').action } as ChatEvent;
+      await dying.handle(event);
+      await site.bot.handle({ ...event, crashedAttemptCount: 1 });
+      expect(readCard()).toContain('Capacity estimation');
+      expect(platform.posts).toHaveLength(length + 1);
+      if (!injector.dead) return;
+    }
+  },
+);
+
+it('keeps one card in a behavioral round whose stories are told on a call', async () => {
+  const { ana, ben, readCard } = await openApp();
+  await startMockInterview(ana, 'behavioral');
+  expect(await ben.press('Join as partner')).toContain('@Ana @Ben');
+  expect(await ana.sendEvent({ kind: 'message', text: '', overheard: true, ignoredContent: 'text' })).toBe(
+    '',
+  );
+  await ben.press('Partner guide');
+  expect(await ben.press('Ask follow-up')).toBe(readCard());
+  await ben.press('Next question');
+  expect(readCard()).toContain('Story 2 of 3');
+  await ben.press('End round');
+  expect(readCard()).toContain('[Leave feedback]');
+  expect(await ana.runCommand('/mock history')).not.toContain('0 stories');
+});
+
+it.each([
+  ['payments', 'interview'],
+  ['panel payments', 'interview'],
+  ['behavioral', 'round'],
+])('ends %s with buttons alone', async (args, noun) => {
+  const { ana } = await openApp();
+  await startMockInterview(ana, args);
+  await ana.runCommand('/mock history');
+  await ana.press(`Continue or end ${noun}`);
+  await ana.press(`End ${noun}`);
+  expect(await ana.runCommand('/mock history')).not.toContain('in progress');
+});
+
+it.each(['text', 'attachment'])('holds no unread %s against a solo candidate', async (ignoredContent) => {
+  const { ana } = await openApp();
+  await startMockInterview(ana, 'payments');
+  expect(await ana.sendEvent({ kind: 'message', text: '', overheard: true, ignoredContent })).toContain(
+    'can’t read',
+  );
+  await ana.runCommand('/mock end');
+  expect(await ana.press('My scorecard')).toContain('partly read, not scored');
+  expect(ana.replyText).not.toMatch(/Missed|Next steps|Requirements\*\* · 0 of/);
+  expect(getVerifiedScore((await loadOwnInterview(ana)).scorecard)).toBeUndefined();
+});
+
+const FIXTURE = join(import.meta.dirname, '../../../fixtures/upgrade/31389c2e-panel');
+
+it.skipIf(process.env.TEST_ENGINE === 'postgres')(
+  'continues a panel that version 1.1 started',
+  { tags: 'slow' },
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'quorum-panel-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const file = join(folder, 'quorum.db');
+    new Database(file).exec(readFileSync(`${FIXTURE}.sql`, 'utf8')).close();
+    const { site, ana, ben, readCard, passMinutes } = await openApp(`file:${file}`);
+    const oldActions: string[] = JSON.parse(readFileSync(`${FIXTURE}.json`, 'utf8'));
+    const press = (user: TeamMember, action: string) => user.sendEvent({ kind: 'press', action });
+
+    expect(await press(ana, 'mock:card:1')).not.toMatch(/Missed|Next steps/);
+    await passMinutes(1);
+    expect(readCard()).toMatch(/High-level design.*Ben.*Eva.*interviewing.*Ana.*18:14 UTC/s);
+    for (const action of oldActions.filter((one) => one.startsWith('mock:') && one !== 'mock:end:2'))
+      expect(await press(/^mock:(answer|draw):/.test(action) ? ana : ben, action), action).toMatch(
+        /already|another section|One more step|Interviewer guide|Edit design|Notation help/,
+      );
+    expect(readCard()).toContain('Deep dive');
+    expect(await press(ben, 'mock:verdict:2')).toContain('Rejected by');
+    await press(ben, 'mock:end:2');
+    expect(await ben.press('Score candidate')).toContain('You are scoring');
+    expect(await ana.press('My scorecard')).toContain('Asked about');
+    expect(JSON.stringify(await site.store.interviews.getTranscript(2))).toContain('How many seats');
+  },
+);
