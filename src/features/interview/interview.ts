@@ -100,7 +100,10 @@ export interface InterviewState {
   readonly modelReview?: LlmRubricReview;
   /** The ids of the points that the candidate or a peer confirmed afterward. */
   readonly confirmed?: Readonly<Partial<Record<Reviewer, readonly string[]>>>;
-  /** The stages of a solo interview in which the candidate sent something that the bot couldn't read. */
+  /**
+   * The stages of a solo interview in which the candidate sent something that the bot couldn't read. It is empty,
+   * rather than absent, if no message reaches the bot, which then can't tell.
+   */
   readonly unreadStages?: readonly InterviewStageId[];
   /** The stages that were held before checks existed, which the score leaves out. */
   readonly uncheckedStages?: readonly InterviewStageId[];

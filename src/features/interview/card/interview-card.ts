@@ -25,7 +25,7 @@ import {
   type InterviewParticipant,
   listPendingVoters,
 } from '../participants.ts';
-import { formatRubricDimensionNames } from '../rubric.ts';
+import { formatRubricDimensionNames, RUBRIC_DIMENSIONS } from '../rubric.ts';
 import type { InterviewServices } from '../services.ts';
 import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES, LEVEL_NAMES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -238,8 +238,15 @@ function describeTime(state: InterviewState): string {
   return `This section ends ${formatTimeTag(clock.since + getInterviewTimeLeft(state, clock.since).stageMs)}.`;
 }
 
-const describeRole = (one: InterviewParticipant): string =>
-  `${formatNames(one)} ${one.role === 'bar-raiser' ? 'is the bar raiser and evaluates the whole interview' : `covers ${formatRubricDimensionNames(one.dimensions)}`}.`;
+/** Says nothing about an ordinary interviewer who covers every dimension. */
+function describeRole(one: InterviewParticipant): string | false {
+  if (one.role === 'bar-raiser')
+    return `${formatNames(one)} is the bar raiser and evaluates the whole interview.`;
+  return (
+    one.dimensions.length < RUBRIC_DIMENSIONS.length &&
+    `${formatNames(one)} covers ${formatRubricDimensionNames(one.dimensions)}.`
+  );
+}
 
 async function buildSectionCard(team: TeamInterview, services: StoreServices): Promise<Card> {
   const { state, problem, learner, candidate, interviewers, observers, channelRef } = team;
@@ -249,7 +256,7 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
   const { verdict } =
     (latest?.stage === stage && (await services.store.designSubmissions.get(learner, latest.id))) || {};
   const notes = [
-    ...(isFirst && state.format === 'panel' ? interviewers.map(describeRole) : []),
+    ...(isFirst ? interviewers.map(describeRole) : []),
     stage === 'design' && !latest && canEnterDesign(state, problem) && 'Writing the design down is optional.',
     stage === 'failure' &&
       state.faultRun &&
@@ -266,7 +273,7 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
   return {
     section: `${stage} ${submissions.length}`,
     alert: isTimeUp(state) ? state.announcedTimeLimit : downtimeMs?.toString(),
-    summary: [text(`**${INTERVIEW_STAGES[stage].title}**`), ...content],
+    summary: [text(`**${INTERVIEW_STAGES[stage].title}**`), ...(isTimeUp(state) ? [] : content)],
     status: [
       ...(await buildMentionBlocks(
         isFirst ? [candidate, ...interviewers, ...observers] : [],

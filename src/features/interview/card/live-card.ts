@@ -130,7 +130,7 @@ async function updateMessages(
       editMessage(message, message.summary.length > 0 ? message.summary : [MOVED_NOTE], outbox),
     ),
   );
-  retiring = retired.flatMap((message) => (message?.failedEditCount ? message : []));
+  retiring = retired.filter(({ failedEditCount }) => failedEditCount);
   const updated = {
     ...getPosts(),
     invitation: posts.invitation && (await editMessage(posts.invitation, invitation, outbox)),
@@ -138,21 +138,21 @@ async function updateMessages(
   if (JSON.stringify(updated) !== JSON.stringify(stored)) await source.save(updated);
 }
 
-/** Edits a message unless it already has these blocks. It counts a failure, and resolves to undefined after too many. */
+/** Edits a message unless it already has these blocks. It counts a failure, and gives up on the blocks after too many. */
 async function editMessage<Message extends CardMessage>(
   message: Message,
   blocks: readonly MessageBlock[],
   outbox: Outbox,
-): Promise<Message | undefined> {
+): Promise<Message> {
   const contentHash = hashBlocks(blocks);
   if (contentHash === message.contentHash) return message;
   try {
     await outbox.edit(message, { blocks, dedupeKey: '' });
-    return { ...message, contentHash, failedEditCount: 0 };
   } catch {
     const failedEditCount = (message.failedEditCount ?? 0) + 1;
-    return failedEditCount < MAX_FAILED_EDITS ? { ...message, failedEditCount } : undefined;
+    if (failedEditCount < MAX_FAILED_EDITS) return { ...message, failedEditCount };
   }
+  return { ...message, contentHash, failedEditCount: 0 };
 }
 
 const enqueue = createKeyedQueue();

@@ -130,6 +130,7 @@ async function createInterview(
           ...state,
           scope,
           ...chooseConductor(options, context),
+          ...(options.listeningLimit && !options.listeningLimit.receivesMentions && { unreadStages: [] }),
           ...(format && { cardPosts: { opening: buildTeamOpening(state, problem, options.listeningLimit) } }),
         },
         at: now,

@@ -50,9 +50,12 @@ afterEach(async () => {
 async function startRound(line = START): Promise<string> {
   await ana.runCommand(line);
   const { onOpened, firstMessage } = ana.reply!.thread!;
-  await onOpened?.({ ...ana.lastEvent!.channelRef, thread: 't' });
+  const { channelRef } = ana.lastEvent!;
+  const thread =
+    channelRef.thread ?? (await platform.post(channelRef, { blocks: ana.reply!.blocks })).messageId;
+  await onOpened?.({ ...channelRef, thread });
   for (const user of [ana, ben])
-    Object.assign(user, { thread: 't', reply: ana.direct ? { blocks: firstMessage } : getLiveCard(user) });
+    Object.assign(user, { thread, reply: ana.direct ? { blocks: firstMessage } : getLiveCard(user) });
   return ana.replyText;
 }
 const write = (user: TestUser, text: string) => user.sendEvent({ kind: 'message', text, overheard: true });
@@ -94,7 +97,7 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   const page = await ana.press('Assess my stories');
   expect(ana.reply?.private).toBe(true);
   expect(page).toMatch(
-    /timing out[\s\S]*Not answered[\s\S]*400 ms[\s\S]*example \(fictional\)[\s\S]*no score/,
+    /timing out[\s\S]*no written answer[\s\S]*400 ms[\s\S]*example \(fictional\)[\s\S]*no score/,
   );
   expect(await ana.runCommand('/mock history')).toMatch(
     /\*\*Bias for Action\*\* 1 story[\s\S]*not assessed \(1\): Bias for Action\n- No story yet \(15\)/,

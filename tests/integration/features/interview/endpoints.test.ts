@@ -295,6 +295,18 @@ it('opens the room of a Discord interview for a linked account, and exports and 
   expect(await site.store.interviews.get(1)).toBeUndefined();
 });
 
+it('seats an interviewer who is named in the web chat', { tags: 'slow' }, async () => {
+  const page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
+  onTestFinished(page.close);
+  Object.assign(site.services, { outbox: () => page });
+  const { origin } = new URL(page.url);
+  await (await joinWebAppOverHttp(origin, 'Ben Ali', 'general')).sendOnce('/mock start payments');
+  await vi.waitUntil(() => site.store.interviews.get(1), 30_000);
+  await (await joinWebAppOverHttp(origin, 'Ana', 'general')).sendOnce('/mock start payments with=@ben ali');
+  await vi.waitUntil(async () => (await site.store.interviews.get(2))?.state.cardPosts?.count, 30_000);
+  expect(await site.store.interviews.listParticipants(2)).toMatchObject([{ name: 'Ben Ali' }]);
+});
+
 it('opens no room for an interview in a thread under a private message [AUTH-4]', async () => {
   const page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
   onTestFinished(page.close);

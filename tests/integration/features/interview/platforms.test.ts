@@ -307,7 +307,6 @@ describe.each([
       expect(countButtons(all)).toBeLessThanOrEqual(5);
       for (const { id, text } of all.filter(({ text }) => !text.includes('Working on it')))
         longest.set(id, Math.max(longest.get(id) ?? 0, text.split(/\s+/).length));
-      console.log('ZZ', message.text, message.buttons.join('|'));
       return message;
     };
 
@@ -353,21 +352,12 @@ describe.each([
     await see(/Hire, 2 to 0/);
     expect((await see(/It has ended/)).buttons).toEqual([]);
     const all = await reader.waitForMessages(() => true);
-    console.log(
-      'ZZ FINAL',
-      sum([...longest.values()]),
-      sumBy(all, (m) => m.text.split(/\s+/).length),
-      all.length,
-      countButtons(all),
-      all.map((m) => m.text.slice(-60)),
-    );
     expect(sum([...longest.values()])).toBeLessThanOrEqual(500);
     expect(all.filter(({ text }) => /can’t read|ref `|not found/.test(text))).toEqual([]);
 
     await ada.press(await see(/end of the interview/), 'My scorecard');
     await waitForMatch(ada, /nothing said on a call/);
     const seen = (await ada.waitForMessages(() => true)).map(({ text }) => text).join('\n');
-    console.log('ZZ', seen.slice(seen.indexOf('scored by the')));
     expect(seen).not.toMatch(/Missed|Next steps|also discusses/);
     expect(seen.includes('3 of 3')).toBe(canRead);
   });
@@ -388,7 +378,6 @@ describe.each([
 
     await bo.command(`/mock start format=behavioral with=${second}`);
     const story = await waitForMatch(bo, /Story 1 of 3.*Cy\W* is interviewing/s);
-    console.log('ZZ', story.text);
     expect(story.text).toContain(ids[1]);
   });
 });
