@@ -1,6 +1,6 @@
 import { type GatewayMessageCreateDispatchData, InteractionType } from 'discord.js';
 import type { UnansweredChatEvent } from '../../src/chat/adapter.ts';
-import type { ChatEvent } from '../../src/chat/index.ts';
+import { type ChatEvent, reply, text } from '../../src/chat/index.ts';
 import { createConversationQueue } from '../../src/chat/ordering.ts';
 import { toRedactedErrorLogFields } from './api.ts';
 import type { DiscordApplication } from './application.ts';
@@ -56,15 +56,18 @@ export function createDiscordEventHandlers(
   ): Promise<void> {
     const event = await decodeDiscordMessage(raw, guildContext);
     if (!event || bot.getAckMode(event).type === 'nothing') return;
-    if (!event.overheard && raw.content === '' && raw.mention_roles.length > 0)
+    // Mentions wait for this check too, or they would overtake earlier messages.
+    const isListening = event.channelRef.thread !== undefined && (await bot.isListening(event.channelRef));
+    if (!event.overheard && raw.content === '' && raw.mention_roles.length > 0) {
+      // An interview must know that it missed something, and decides for itself whether to say so.
+      if (isListening) return acceptMessage(raw, { ...event, overheard: true, ignoredContent: 'text' });
       return void (await dependencies.outbox.send(
         raw.channel_id,
         reply(text(ROLE_MENTION_NOTICE)),
         raw.id,
         raw.id,
       ));
-    // Mentions wait for this check too, or they would overtake earlier messages.
-    const isListening = event.channelRef.thread !== undefined && (await bot.isListening(event.channelRef));
+    }
     if (event.overheard) {
       if (!isListening) return;
       if (event.text === '' && !event.ignoredContent)

@@ -180,4 +180,5 @@ export async function shareMoveInThread(
   return privateReply(footnote('Done. Everyone can see the update in the interview’s thread.'), ...guide);
 }
 
-export const UNREAD_TEXT_NOTICE = 'I can’t read this message. Mention me in it, or press *Answer*.';
+export const UNREAD_TEXT_NOTICE =
+  'I can’t read this message. Mention me (not my role) in it, or press *Answer*.';

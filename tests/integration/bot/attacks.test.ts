@@ -195,7 +195,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
   ],
   channel: [
     ['daily', 'answer choose write written order show mine play', '1'],
-    ['mock', 'brief reference design star-join', '1'],
+    ['mock', 'brief more verdict simulation reference design star-join', '1'],
     ['mock', 'comes', '1:yes'],
     ['mock', 'join', '1:observer'],
     ['quiz', 'read judge judged', '1:0'],

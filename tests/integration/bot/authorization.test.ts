@@ -45,7 +45,7 @@ const RESTRICTED_ACTIONS =
   /^(quiz:(?!start|drill|flag)|daily:(?!later|messages|quiet)|round:(?!start)|assess:(tap|none|writ|rate|reset|revoke)|week:|design:(play|turn|result)$|exercise:trace|mock:(?!(again|solo|behavioral|pair|schedule|section|run|rubric|zone|hours|wait|unpair|plan|planned)$))/;
 const DAILY_ACTIONS = /^daily:(answer|choose|write|written|order|show|mine|play)$/;
 const CHANNEL_ACTIONS =
-  /^(quiz:(read|judged?)|mock:(join|star-join|comes|design|reference)|round:(vote|ask|mine|leave)|week:\w+)$/;
+  /^(quiz:(read|judged?)|mock:(join|more|star-join|comes|design|reference)|round:(vote|ask|mine|leave)|week:\w+)$/;
 function isAllowed(user: GroupMember, name: string): boolean {
   return user === bystander && (DAILY_ACTIONS.test(name) || CHANNEL_ACTIONS.test(name));
 }

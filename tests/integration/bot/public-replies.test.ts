@@ -42,7 +42,7 @@ it('keeps every public reply short', { tags: 'slow', timeout: 600_000 }, async (
     ],
     leaderboard: ['/leaderboard'],
     'mock start': ['/mock start pair ticket-sales'],
-    'mock end': ['/mock end'],
+    'mock end': ['/mock end', '/mock start ticket-sales', '/mock end'],
     'progress group': ['/progress group'],
     simulate: [
       '/simulate',

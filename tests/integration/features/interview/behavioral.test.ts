@@ -286,7 +286,7 @@ it('ends the round in this thread and leaves a system design interview elsewhere
   await ana.runCommand('/mock start');
   await ana.runCommand(START);
   expectRejection(ana.reply, 'running');
-  ana.thread = 't';
+  ana.thread = ben.thread;
   expect(await ana.runCommand('/mock end')).toContain('end of the behavioral round');
   expect(await site.store.interviews.findActive((await ana.learner()).id)).toBeDefined();
 });
