@@ -142,6 +142,7 @@ describe('an interview', () => {
   async function startPair(candidate = ana, interviewer = ben) {
     await group.perform(candidate, '/mock start pair chat');
     await group.perform(interviewer, 'mock:join:\\d+:interviewer');
+    await group.perform(interviewer, 'mock:begin');
   }
   async function endAfter(minutes: number, candidate = ana) {
     group.now += minutes * MINUTE_MS;
