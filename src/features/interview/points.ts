@@ -1,6 +1,6 @@
 /**
  * Decides what an interview earns. The bot can't hear a voice call, and friends grade each other, so points follow the
- * time spent and never a score or a vote.
+ * time spent and never what a score or a vote says.
  */
 
 import { MINUTE_MS } from '@quorum/util';
@@ -79,6 +79,7 @@ async function listRepeaters({ id, learner, state }: InterviewRecord, store: Sto
     const isSame = other.state.problem === state.problem && !other.state.format === !state.format;
     if (other.id === id || !isSame || countActiveMinutes(other.state) === 0) continue;
     const participants = await store.interviews.listParticipants(other.id);
+    if (other.state.hasNamedInterviewers && !participants.some(({ ballot }) => ballot)) continue;
     repeaters.push(learner, ...participants.flatMap((one) => (one.role === 'observer' ? [] : one.learner)));
   }
   return repeaters;
@@ -101,17 +102,20 @@ async function countUnpaidMinutes(
   return Math.max(0, minutes - Math.round(overlapMs / MINUTE_MS));
 }
 
-async function creditIfOver(record: InterviewRecord, store: Store): Promise<void> {
+/** Credits everyone who took part in a finished interview and hasn't been credited yet. */
+export async function creditIfOver(record: InterviewRecord, store: Store): Promise<void> {
   const { state, channelRef } = record;
   const minutes = countActiveMinutes(state);
   if (state.clock.status !== 'over' || minutes === 0 || isPractice(state)) return;
   // An abandoned interview can be closed days later, on a day when nobody practiced.
   const at = state.clock.endReason === 'left' ? record.at + state.stageStartMs : state.clock.since;
   const repeaters = await listRepeaters(record, store);
-  const people = [
-    { learner: record.learner, role: 'candidate' },
-    ...(await store.interviews.listParticipants(record.id)),
-  ];
+  // Anyone can be named, so then only a vote, whatever it says, shows that an interviewer was there.
+  const present = (await store.interviews.listParticipants(record.id)).filter(
+    ({ ballot }) => ballot || !state.hasNamedInterviewers,
+  );
+  if (state.hasNamedInterviewers && present.every(({ role }) => role === 'observer')) return;
+  const people = [{ learner: record.learner, role: 'candidate' }, ...present];
   // Every transaction locks learners in the same order, which prevents deadlocks.
   for (const { learner: id, role } of people.sort((a, b) => a.learner - b.learner)) {
     const learner = await store.learners.get(id);

@@ -6,6 +6,7 @@ import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
 import type { RubricLevelsByDimension } from '../participants.ts';
+import { creditIfOver } from '../points.ts';
 import { formatRubricDimensionNames, RUBRIC_DIMENSIONS } from '../rubric.ts';
 import type { InterviewContext } from '../services.ts';
 import { buildBallotQuoteTemplate, buildRubricRatingFormFields, parseBallotQuotes } from '../views/levels.ts';
@@ -112,7 +113,11 @@ export async function handleHireVote(
     ...quotes,
     at: context.now(),
   };
-  const wasRecorded = await context.store.interviews.saveBallot(record.id, context.learner.id, ballot);
+  const wasRecorded = await context.store.transaction(async () => {
+    const isNew = await context.store.interviews.saveBallot(record.id, context.learner.id, ballot);
+    if (record.state.hasNamedInterviewers) await creditIfOver(record, context.store);
+    return isNew;
+  });
   // If the process crashed after saving the vote, the retry must still announce it.
   if (!wasRecorded && !context.chatEvent.crashedAttemptCount) throw new UserError(ALREADY_VOTED_MESSAGE);
   return acknowledgeBallotAndPostStatus(record, participant, context);

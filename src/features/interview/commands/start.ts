@@ -132,6 +132,7 @@ async function createInterview(
           ...chooseConductor(options, context),
           ...(options.listeningLimit && !options.listeningLimit.receivesMentions && { unreadStages: [] }),
           ...(format && { cardPosts: { opening: buildTeamOpening(state, problem, options.listeningLimit) } }),
+          ...(options.interviewers.length > 0 && { hasNamedInterviewers: true }),
         },
         at: now,
       },

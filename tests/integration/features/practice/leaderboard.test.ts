@@ -162,6 +162,20 @@ describe('an interview', () => {
     expect(await readPoints()).toEqual({ Ana: 200, Ben: 200, Cho: 225 });
   });
 
+  it('pays for named interviewers only once they vote', async () => {
+    Object.assign(group.platform, { findMember: async (id: string) => ({ id, name: id }) });
+    await group.perform(ana, '/mock start problem=chat with=@Ben @Cho');
+    await group.attempt(ana, { kind: 'press', action: 'mock:begin:1' });
+    await endAfter(20);
+    expect(await readPoints()).toEqual({});
+    await group.attempt(ben, {
+      kind: 'submit',
+      action: 'mock:voted:1:11111',
+      fields: { hire: 'no', because: 'She had no plan.' },
+    });
+    expect(await readPoints()).toEqual({ Ana: 100, Ben: 100 });
+  });
+
   it('earns nothing if it is rushed, abandoned or a silent solo', async () => {
     await startPair();
     await endAfter(9);
