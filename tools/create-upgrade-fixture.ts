@@ -5,6 +5,7 @@
  * The steps below need a commit from 02cd3e9b to ac0d28f2, because they use `/design run`. With `--retired`, it instead
  * starts the activities whose commands, buttons and questions were retired after ac0d28f2, and leaves nothing unanswered.
  * With `--assistant`, it solves a problem through that commit's MCP server, for tests/e2e/adapters/mcp-transports.test.ts.
+ * With `--daily`, it plays two days of daily questions on version 1.1 (31389c2e), which graded answers only at closing.
  *
  * @example
  * node tools/run.mjs tools/create-upgrade-fixture.ts 02cd3e9b
@@ -22,6 +23,8 @@ import { parseArgs } from 'node:util';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { DAY_MS } from '@quorum/util';
 import Database from 'better-sqlite3';
+import { loadQuestionBank } from '../src/content/questions/bank.ts';
+import { getOptionKeys } from '../src/content/questions/index.ts';
 import { RIGHT_DESIGN } from '../tests/support/judged-designs.ts';
 import { connectAssistant, getResultText } from '../tests/support/mcp-client.ts';
 import { findFreePort } from '../tests/support/process.ts';
@@ -171,6 +174,54 @@ async function startRetiredActivities(url: string, db: Database.Database) {
   return { designer: designer.session, learner: learner.session, examinee: examinee.session };
 }
 
+/** Leaves one closed question with its result, two open ones with ungraded answers, and a running panel. */
+async function startDailyActivities(url: string, db: Database.Database, restartNextDay: () => Promise<void>) {
+  const joinChannel = async (name: string) => (await WebUser.join(url, name)).inChannel('general');
+  const [ana, ben, cem, dee] = [
+    await joinChannel('Ana'),
+    await joinChannel('Ben'),
+    await joinChannel('Cem'),
+    await joinChannel('Dee'),
+  ];
+  const bank = await loadQuestionBank(join(PROJECT_ROOT, 'questions'));
+  const answer = (user: WebUser, isCorrect: boolean) => () => {
+    const question = bank.get(
+      String(db.prepare('select question from slots order by id desc').pluck().get()),
+    );
+    assert(question?.kind === 'choice', 'Today’s question is not a single choice.');
+    const key =
+      getOptionKeys(question)[question.options.findIndex((option) => option.isCorrect === isCorrect)];
+    return user.press(new RegExp(`^daily:answer:\\d+:${key}`));
+  };
+  const steps = [
+    ...[ana, ben, cem].map((user) => () => user.send('/settings timezone=UTC')),
+    () => ana.send('/daily post at=09:00 timezone=UTC topic=design level=2 runs=0'),
+    () => ana.send('/daily now'),
+    answer(ana, true),
+    answer(ben, true),
+    () => ben.press('daily:messages:on'),
+    () => ana.send('/daily post topic=consistency'),
+    restartNextDay,
+    () => waitUntil(() => countRows(db, 'slots where message is not null') === 2),
+    answer(ana, true),
+    answer(ben, false),
+    answer(ben, true),
+    answer(cem, false),
+    () => ana.inChannel('raft').send('/daily post at=09:00 timezone=UTC topic=networking level=5 runs=0'),
+    () => ana.inChannel('raft').send('/daily now'),
+    () => dee.inChannel('raft').press('daily:write:', { words: 'I would retry with backoff.' }),
+    () => ana.inChannel('raft').send('/mock start format=panel problem=ticket-sales'),
+    () => ben.inChannel('raft').press(/^mock:join:.*interviewer/),
+    () => cem.inChannel('raft').press(/^mock:join:.*interviewer/),
+    () => ana.inChannel('raft').press('mock:begin:'),
+  ];
+  for (const step of steps) {
+    await step();
+    await waitUntil(() => countRows(db, 'inbox') === 0);
+  }
+  return { ana: ana.session, ben: ben.session, cem: cem.session, dee: dee.session };
+}
+
 function dumpDatabase(db: Database.Database): string {
   const objects = db
     .prepare<[], { type: string; name: string; sql: string }>(
@@ -189,10 +240,10 @@ function dumpDatabase(db: Database.Database): string {
 
 const {
   positionals: [ref, builtCheckout],
-  values: { retired, assistant },
+  values: { retired, assistant, daily },
 } = parseArgs({
   allowPositionals: true,
-  options: { retired: { type: 'boolean' }, assistant: { type: 'boolean' } },
+  options: { retired: { type: 'boolean' }, assistant: { type: 'boolean' }, daily: { type: 'boolean' } },
 });
 assert(ref, 'Name the commit that should create the database.');
 
@@ -201,21 +252,47 @@ async function createFixture(root: string): Promise<void> {
   const file = join(folder, 'fixture.db');
   const port = await findFreePort();
   const url = `http://127.0.0.1:${port}`;
-  const server = spawn(process.execPath, resolveSubcommand(root, 'start'), {
-    cwd: folder,
-    env: { PATH: process.env.PATH, PORT: String(port), DATABASE_URL: `file:${file}`, LOG_LEVEL: 'warn' },
-    stdio: 'inherit',
-  });
-  const exited = once(server, 'exit');
-  try {
+  // The date decides which questions are posted.
+  let frozenTime = daily ? new Date('2026-12-29T10:00:00Z') : undefined;
+  let kill = async () => {};
+  async function start() {
+    const clock = frozenTime && {
+      NODE_OPTIONS: `--import=${join(PROJECT_ROOT, 'tests/support/frozen-clock.ts')}`,
+      FROZEN_TIME: frozenTime.toISOString(),
+    };
+    const server = spawn(process.execPath, resolveSubcommand(root, 'start'), {
+      cwd: folder,
+      env: {
+        PATH: process.env.PATH,
+        PORT: String(port),
+        DATABASE_URL: `file:${file}`,
+        LOG_LEVEL: 'warn',
+        ...clock,
+      },
+      stdio: 'inherit',
+    });
+    const exited = once(server, 'exit');
+    kill = async () => {
+      server.kill('SIGKILL');
+      await exited;
+    };
     await waitUntil(async () => (await fetch(`${url}/healthz/ready`).catch(() => undefined))?.ok === true);
+  }
+  async function restartNextDay() {
+    await kill();
+    frozenTime = new Date(Number(frozenTime) + DAY_MS);
+    await start();
+  }
+  try {
+    await start();
     const db = new Database(file, { readonly: true });
-    const sessions = await (retired ? startRetiredActivities : startActivities)(url, db);
-    server.kill('SIGKILL');
-    await exited;
+    const sessions = await (daily
+      ? startDailyActivities(url, db, restartNextDay)
+      : (retired ? startRetiredActivities : startActivities)(url, db));
+    await kill();
     assert.equal(
       countRows(db, 'inbox'),
-      retired ? 0 : 2,
+      retired || daily ? 0 : 2,
       'The server replied before it was killed. Run this script again.',
     );
     const fixture = join(PROJECT_ROOT, `tests/fixtures/upgrade/${ref}`);
@@ -223,10 +300,13 @@ async function createFixture(root: string): Promise<void> {
       `${fixture}.sql`,
       `-- Generated by tools/create-upgrade-fixture.ts ${ref}.\n${dumpDatabase(db)}`,
     );
-    writeFileSync(`${fixture}.json`, `${JSON.stringify({ killedAt: new Date(), sessions }, null, 2)}\n`);
+    writeFileSync(
+      `${fixture}.json`,
+      `${JSON.stringify({ killedAt: frozenTime ?? new Date(), sessions }, null, 2)}\n`,
+    );
     db.close();
   } finally {
-    server.kill('SIGKILL');
+    await kill();
     rmSync(folder, { recursive: true, force: true });
   }
 }

@@ -32,7 +32,7 @@ const RESTRICTIONS = {
   },
   'answer-channel-question': {
     message:
-      'This counts toward your group’s leaderboard, so an assistant can’t send it. Use `/daily now` in the channel.',
+      'This counts toward your group’s leaderboard, so an assistant can’t send it. Use `/daily` in the channel.',
   },
   /** Posting a private reply or result under the member's name. */
   'share-in-channel': {},

@@ -109,7 +109,7 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       expect((await reopened.dailyPosts.findPrevious(id, '2026-11-24'))?.day).toBe('2026-11-22');
     });
 
-    it('accepts changed answers until closing and refreshes a closed post when a learner hides', async () => {
+    it('keeps the first answer, and refreshes a post when a learner answers or hides', async () => {
       const ana = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
       const { id } = await store.schedules.save(createScheduleSettings(), TEST_NOON_MS);
       const [slot] = await store.dailyPosts.claim([createDailyPostClaim(id, '2026-11-22')]);
@@ -119,15 +119,23 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
           { postId: slot!.id, learner: ana.id, response, at, day: '2026-11-22' },
           at,
         );
-      expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + 1)).toMatchObject({ changeCount: 0 });
-      expect(await submitAnswer({ option: 2 }, TEST_NOON_MS + 2)).toMatchObject({
-        changeCount: 1,
-        at: TEST_NOON_MS + 2,
-      });
-      expect(await submitAnswer({ option: 2 }, TEST_NOON_MS + 3)).toMatchObject({
-        changeCount: 1,
-        at: TEST_NOON_MS + 2,
-      });
+      const listStale = () => store.dailyPosts.listDueToRefresh('page', TEST_NOON_MS + 9, 9);
+      await store.dailyPosts.adoptLegacyPosts();
+      expect(await listStale()).toEqual([]);
+      expect(await store.dailyPosts.countGroupStreak(id, '2026-11-23')).toBe(0);
+      expect(await submitAnswer({ option: 2 }, TEST_NOON_MS + 1)).toEqual({ isNew: true });
+      expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + 2)).toEqual({ isNew: false });
+      expect(await store.dailyPosts.countGroupStreak(id, '2026-11-23')).toBe(1);
+      const [stale] = await listStale();
+      expect(
+        await store.dailyPosts.listOpen(createScheduleSettings().channelRef, TEST_NOON_MS, 9),
+      ).toMatchObject([{ post: stale }]);
+      // A change during an edit needs another edit.
+      for (const hidden of [true, false]) await store.learners.setHidden(ana.id, hidden);
+      await store.dailyPosts.finishRefresh(stale!);
+      expect(await listStale()).toHaveLength(1);
+      await store.dailyPosts.finishRefresh((await listStale())[0]!);
+      expect(await listStale()).toEqual([]);
       expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + DAY_MS)).toBeUndefined();
       expect(await store.answers.listUngraded(ana.id)).toMatchObject([{ day: '2026-11-22' }]);
       expect(await store.dailyPosts.listAnswers(slot!.id)).toMatchObject([
@@ -135,16 +143,17 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       ]);
       expect(await store.dailyPosts.listDueToClose('page', TEST_NOON_MS + DAY_MS - 1, 9)).toEqual([]);
       expect(await store.dailyPosts.listDueToClose('page', TEST_NOON_MS + DAY_MS, 9)).toHaveLength(1);
-      await store.dailyPosts.markGraded(slot!.id, TEST_NOON_MS + DAY_MS);
-      await store.dailyPosts.setGradingSession(slot!.id, ana.id, 7);
+      for (const session of [7, 8])
+        expect(await store.dailyPosts.claimGradingSession(slot!.id, ana.id, session)).toBe(7);
       await store.dailyPosts.markRevealed(slot!.id, TEST_NOON_MS + DAY_MS);
       expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + 4)).toBeUndefined();
       const reopened = await fixture.reopen();
-      expect(await reopened.answers.listUngraded(ana.id)).toEqual([]);
+      // A draft that its author hasn't graded still counts toward the streak.
+      expect(await reopened.answers.listUngraded(ana.id)).toHaveLength(1);
       expect(await reopened.dailyPosts.listDueToClose('page', TEST_NOON_MS + 9 * DAY_MS, 9)).toEqual([]);
       await reopened.learners.setHidden(ana.id, true);
       expect(await reopened.dailyPosts.listDueToClose('page', TEST_NOON_MS + 9 * DAY_MS, 9)).toMatchObject([
-        { id: slot!.id, gradedAt: TEST_NOON_MS + DAY_MS },
+        { id: slot!.id },
       ]);
     });
   });

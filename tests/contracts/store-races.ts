@@ -115,7 +115,7 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
         { maxDailyReviews: 9 },
         { dayEndMinute: 60 },
         { planOfferedSessionId: 3 },
-        { wantsDailyMessages: true },
+        { hasUndeliveredReminder: true as const },
       ];
       await runConcurrently((s, i) => s.learners.updatePreferences(ana, choices[i]!), 4);
       expect((await store.learners.get(ana))?.preferences).toEqual(Object.assign({}, ...choices));
@@ -238,7 +238,7 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
       expect(matched.flat()).toHaveLength(1);
     });
 
-    it('claims a day once and includes every accepted answer in its grading', async () => {
+    it('claims a day once and keeps one answer for each learner', async () => {
       const schedule = await store.schedules.save(createScheduleSettings(), TEST_NOON_MS);
       const claimed = (
         await runConcurrently((s) => s.dailyPosts.claim([createDailyPostClaim(schedule.id, '2026-11-22')]))
@@ -251,14 +251,13 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
           { postId: slot.id, learner, response, at: TEST_NOON_MS, day: slot.day },
           TEST_NOON_MS,
         );
-      await runConcurrently((s, i) => reply(s, ana, i));
-      expect((await store.dailyPosts.findAnswer(slot.id, ana))?.changeCount).toBe(5);
-      const [, sealed] = await Promise.all([
-        runConcurrently((s, i) => reply(s, learnerIds[i]!, 7)),
-        store.dailyPosts.sealAnswers(slot.id),
-      ]);
-      expect(await reply(store, ana, 8)).toBeUndefined();
-      expect(await store.dailyPosts.listAnswers(slot.id)).toEqual(sealed);
+      const saved = await runConcurrently((s, i) => reply(s, ana, i));
+      expect(saved.filter((one) => one?.isNew)).toHaveLength(1);
+      expect((await store.dailyPosts.findAnswer(slot.id, ana))?.response).toBe(
+        saved.findIndex((one) => one?.isNew),
+      );
+      const sessions = await runConcurrently((s, i) => s.dailyPosts.claimGradingSession(slot.id, ana, i + 1));
+      expect(new Set(sessions).size).toBe(1);
     });
   });
 

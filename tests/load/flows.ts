@@ -361,14 +361,14 @@ async function answerDaily(episode: Episode): Promise<void> {
     const { text } = await episode.actAndAwaitReply(
       user,
       act,
-      createMatcher('an answer is kept', /^(?:Your answer|Your new answer):.*as a review/s, user),
+      createMatcher('an answer is kept', /You earned .*streak is/, user),
     );
     episode.expectStored(
       user,
       'answers to questions of the day',
       ({ dailyAnswers = [] }) => dailyAnswers.length,
     );
-    episode.transcript.push(text.split('as a review.')[1]!);
+    episode.transcript.push(/streak is \d+ days?/.exec(text)![0]);
   }
 }
 
@@ -384,8 +384,7 @@ const scheduleDailyPost = (episode: Episode, at: string, [manager] = episode.peo
  * Matches the replies to `/daily now`. If the command is interrupted after posting, it reports the current
  * status instead.
  */
-const POSTED_PATTERN =
-  /has been posted|on its way|haven’t answered this question yet|I’ll keep trying|^Your answer:(?!.*as a review)/s;
+const POSTED_PATTERN = /has been posted|on its way|Question of the day ·|I’ll keep trying/;
 
 export const daily: UserFlow = async (episode) => {
   const [manager] = episode.people;

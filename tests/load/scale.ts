@@ -25,7 +25,11 @@ const ASSUMED = {
   peak: [5, 'ratio of peak to average traffic'],
   busy: [0.5, 'CPU utilization at peak'],
   together: [0.2, 'share of servers that post their daily question in the same minute'],
-  calls: [7, 'API calls per daily question: post, reminder, closing (2), result, thread (2)'],
+  calls: [6, 'API calls per daily question: post, closing (2), thread (3)'],
+  refreshCalls: [
+    28,
+    'API calls to keep it up to date: four edits (2 each), each checking five named members',
+  ],
 } as const;
 const assumed = Object.fromEntries(Object.entries(ASSUMED).map(([name, [value]]) => [name, value])) as Record<
   keyof typeof ASSUMED,
@@ -151,8 +155,8 @@ function estimateStorage(units: UnitCosts, daily: number, step: RecordStep) {
 function estimateRateLimitUse(step: RecordStep): void {
   const calls = step(
     'calls per day that count toward the **rate limit**',
-    `${formatValue(assumed.servers)} × ${assumed.calls} + ${formatValue(assumed.learners * assumed.reminded)} reminders × 2`,
-    assumed.servers * assumed.calls + assumed.learners * assumed.reminded * 2,
+    `${formatValue(assumed.servers)} × ${assumed.calls + assumed.refreshCalls} + ${formatValue(assumed.learners * assumed.reminded)} reminders × 2`,
+    assumed.servers * (assumed.calls + assumed.refreshCalls) + assumed.learners * assumed.reminded * 2,
   );
   step(
     'percent of the rate limit used',
@@ -165,9 +169,9 @@ function estimateRateLimitUse(step: RecordStep): void {
     (assumed.servers * assumed.together) / REAL_DISCORD_LIMITS.perSecond / 60,
   );
   step(
-    'minutes including the results of the previous day',
-    `${formatValue(burst)} × ${assumed.calls - 1} calls`,
-    burst * (assumed.calls - 1),
+    'minutes including closing those of the previous day',
+    `${formatValue(burst)} × ${assumed.calls} calls`,
+    burst * assumed.calls,
   );
 }
 

@@ -38,6 +38,7 @@ export const studyGroupFlows: Readonly<Record<string, (group: TestStudyGroup) =>
     for (const level of [2, 3, 5, 1]) {
       await performSteps(group, ana, `/daily post at=23:00 level=${level} runs=0`, '/daily now');
       if (level === 2) await performSteps(group, ben, 'daily:answer');
+      else await performSteps(group, ana, 'daily:early');
       if (level === 1) await performSteps(group, ben, 'daily:write');
       await group.advanceMinutes(24 * 60);
     }

@@ -79,7 +79,6 @@ export function computeJobOutput(job: string, input: unknown): unknown {
 export class FakeWorkers implements WorkerPool {
   readonly charts: { [Name in keyof ChartViews]: ChartViews[Name][] } = {
     ranking: [],
-    spread: [],
     progress: [],
     group: [],
   };

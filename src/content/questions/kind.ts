@@ -74,14 +74,6 @@ export interface QuestionPartFeedback {
   readonly explanation?: string;
 }
 
-/** How many people in a group gave the same answer. */
-export interface AnswerDistributionRow {
-  readonly marker: string;
-  readonly text: string;
-  readonly count: number;
-  readonly isCorrect: boolean;
-}
-
 /**
  * `Q` is the question type and `A` is its answer type. "Parts" are the options, items or points that an
  * answer refers to, identified by their index in the file. `displayOrder` lists those indexes in the order
@@ -115,8 +107,8 @@ interface QuestionKindBase<Q extends QuestionBase, A> {
    */
   remapParts(question: Q, answer: A, mapPart: (part: number) => number | undefined): A | undefined;
 
-  /** Formats an answer using the letters that were shown. */
-  formatAnswer(question: Q, answer: A, displayOrder: readonly number[]): string;
+  /** Formats the solution on one line, without reasons. */
+  formatShortSolution(question: Q, displayOrder: readonly number[]): string;
   /** Formats the solution for a whole group. `wrong` lists any traps and misconceptions. */
   formatSolution(
     question: Q,
@@ -126,12 +118,6 @@ interface QuestionKindBase<Q extends QuestionBase, A> {
   getFeedback(question: Q, answer: A | undefined, displayOrder: readonly number[]): FeedbackLine[];
   /** Returns the correct answer without letters. */
   formatFlashcardBack(question: Q): readonly string[];
-  /** Counts a group's answers. The result is empty for kinds that are marked manually. */
-  getDistribution(
-    question: Q,
-    answer: readonly A[],
-    displayOrder: readonly number[],
-  ): AnswerDistributionRow[];
 }
 
 /**

@@ -1,8 +1,8 @@
 /** Helpers that single-choice and multiple-select questions share. */
 
-import { getElementOrThrow, stripMarkdown } from '@quorum/util';
+import { getElementOrThrow } from '@quorum/util';
 import { assertNoDuplicateListTexts, ContentFileError, type NonEmptyListItems } from '../body.ts';
-import { type AnswerDistributionRow, OPTION_LETTERS, type QuestionPartFeedback } from './kind.ts';
+import { OPTION_LETTERS, type QuestionPartFeedback } from './kind.ts';
 
 export interface ChoiceOption {
   readonly text: string;
@@ -96,15 +96,5 @@ export function formatRightAndWrongOptions({ options }: ChoiceOptionList, displa
 export const formatCorrectOptions = ({ options }: ChoiceOptionList): readonly string[] =>
   options.filter((o) => o.isCorrect).map((o) => `${o.text} (${o.explanation})`);
 
-/** Counts how many people chose each option. `selections` has one entry per person. */
-export const countOptionSelections = (
-  { options }: ChoiceOptionList,
-  selections: readonly (readonly number[])[],
-  displayOrder: readonly number[],
-): AnswerDistributionRow[] =>
-  displayOrder.map((optionIndex, i) => ({
-    marker: OPTION_LETTERS.charAt(i),
-    text: stripMarkdown(getElementOrThrow(options, optionIndex).text),
-    count: selections.filter((selection) => selection.includes(optionIndex)).length,
-    isCorrect: getElementOrThrow(options, optionIndex).isCorrect,
-  }));
+export const joinCorrectOptions = ({ options }: ChoiceOptionList): string =>
+  options.flatMap(({ text, isCorrect }) => (isCorrect ? [text] : [])).join(' · ');

@@ -22,6 +22,7 @@ export const dailyActions = {
     start: noArgs,
     /** Shows a schedule with its controls. A select supplies the schedule as its value instead. */
     manage: z.object({ scheduleId: optionalScheduleId }),
+    early: z.object({ scheduleId: integerArg }),
     stop: z.object({ scheduleId: integerArg }),
     stopped: z.object({ scheduleId: integerArg }),
     later: noArgs,

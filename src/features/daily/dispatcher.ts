@@ -2,14 +2,14 @@
 
 import type { AppLogger } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
-import { sendClosingReminder } from './announce.ts';
-import { type DailyClosingServices, gradeAndCloseDailyPost } from './close.ts';
 import { EXPIRED_CLAIM_BATCH_SIZE } from './leadership.ts';
 import { createPostWorkQueues, createRateLimitedOutbox, type PostWorkQueues } from './pacing.ts';
 import { DAILY_POST_LEASE_MS, deliverDailyPost, prepareDailyPost } from './post.ts';
+import type { DailyClosingServices } from './post-content.ts';
 import type { DailyStore } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 import type { DailySchedule } from './store/schedules.ts';
+import { closeDailyPost, refreshDailyPost } from './update.ts';
 
 export interface DailyDispatcherServices extends DailyClosingServices {
   readonly log: AppLogger;
@@ -17,7 +17,7 @@ export interface DailyDispatcherServices extends DailyClosingServices {
   /** When this returns true, no new work starts. Unsent claims expire and are picked up later. */
   isStopped(): boolean;
   /**
-   * Returns true once the next minute has begun, since its questions take priority over retries and results.
+   * Returns true once the next minute has begun, since its questions take priority over retries and edits.
    */
   hasNewTick(): boolean;
 }
@@ -29,8 +29,8 @@ const MAX_CONCURRENT_POSTS = 64;
 /** Closing a question may render images, which competes with interactive requests. */
 const MAX_CONCURRENT_CLOSINGS = 2;
 const FOLLOW_UPS = {
-  close: { listDue: 'listDueToClose', run: gradeAndCloseDailyPost },
-  remind: { listDue: 'listDueForReminder', run: sendClosingReminder },
+  close: { listDue: 'listDueToClose', run: closeDailyPost },
+  refresh: { listDue: 'listDueToRefresh', run: refreshDailyPost },
 } as const;
 
 /** No work is still in progress when this settles. It rejects on database errors. */
@@ -47,9 +47,17 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
     createPostWorkQueues(MAX_CONCURRENT_CLOSINGS, isStopped, getWorkspace),
   ];
   const batcher = createCompletionBatcher(store);
+  // Asking whether each named member has left takes more calls than the post itself. In a rush, that is left to the
+  // post's first refresh.
+  const rushedOutbox = limitedOutbox && { ...limitedOutbox, isWorkspaceMember: undefined };
+  const rushedServices =
+    platformOutbox?.maxPostsPerSecond && !getWorkspace
+      ? { ...services, outbox: () => rushedOutbox }
+      : services;
+  let postCount = 0;
   const enqueuePost = (post: DailyPost) =>
     postQueues.add(post, () =>
-      deliverDailyPost(post, services, batcher.add).catch((err) =>
+      deliverDailyPost(post, ++postCount > BATCH_SIZE ? rushedServices : services, batcher.add).catch((err) =>
         log.error(
           { err, postId: post.id },
           'failed to post a daily question; it will be retried when its claim expires',
@@ -68,7 +76,7 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
   };
   try {
     let hasBacklog = await retryExpiredClaims();
-    // Yesterday's result should appear above today's question, but only one batch goes first so that a large
+    // Yesterday's post should close before today's appears, but only one batch goes first so that a large
     // backlog cannot delay the questions.
     await runFollowUps('close', followUpQueues, { ...services, hasNewTick: () => true });
     for await (const post of claimDuePosts(services)) await enqueuePost(post);
@@ -80,7 +88,7 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
     )
       hasBacklog = await retryExpiredClaims();
     await runFollowUps('close', followUpQueues, services);
-    await runFollowUps('remind', followUpQueues, services);
+    await runFollowUps('refresh', followUpQueues, services);
   } finally {
     await Promise.all([postQueues.waitUntilIdle(), followUpQueues.waitUntilIdle()]);
   }
@@ -111,7 +119,7 @@ async function* claimDuePosts(services: DailyDispatcherServices): AsyncGenerator
   }
 }
 
-/** Closes questions or sends their reminders. It always processes at least one batch. */
+/** Closes or refreshes posts. It always processes at least one batch. */
 async function runFollowUps(
   stage: keyof typeof FOLLOW_UPS,
   queues: PostWorkQueues,

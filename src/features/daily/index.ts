@@ -4,8 +4,8 @@
  * Reading order:
  * 1. `scheduler.ts` asks the database once a minute what is due, so a restart loses nothing.
  * 2. `timing.ts` decides when a post is due, and `pick.ts` chooses its question.
- * 3. `post.ts` posts it, `close.ts` grades the answers, and `announce.ts` sends the reminder and the results.
- *   `present.ts` and `result.ts` build the messages. `puzzle.ts` has what differs for a puzzle.
+ * 3. `post.ts` posts it, `grading.ts` credits each answer, and `update.ts` edits the post and closes it. `post-content.ts`
+ *   builds it from `present.ts` for a question or `puzzle.ts` for a puzzle, and `recap.ts` adds yesterday's result.
  * 4. `personal.ts` schedules private questions and reminders, and `reminder.ts` decides what a reminder says.
  * 5. `leadership.ts` decides which process posts, `dispatcher.ts` in which order, and `pacing.ts` how fast.
  * 6. `suspension.ts` suspends the schedules of a server that has removed the bot.
@@ -13,9 +13,9 @@
  */
 
 export { SET_UP_BUTTON } from './actions.ts';
-export { runAllDespiteErrors } from './announce.ts';
 export { buildScheduleListReply } from './commands/list.ts';
 export { buildSetupForm } from './commands/start.ts';
+export { buildTodaysPostBlocks } from './commands/today.ts';
 export { createRateLimitedOutbox } from './pacing.ts';
 export {
   getPersonalScheduleOptions,
@@ -31,3 +31,4 @@ export type { DailyAnswerRepository } from './store/daily-answers.ts';
 export type { DailyPostRepository } from './store/daily-posts.ts';
 export type { DailySchedule, ScheduleRepository } from './store/schedules.ts';
 export { findNextUnclaimedOccurrence } from './timing.ts';
+export { runAllDespiteErrors } from './update.ts';

@@ -34,7 +34,8 @@ export function createRateLimitedOutbox(outbox: Outbox): Outbox {
     platform,
     post: (channelRef, reply) =>
       waitForCapacity(channelRef, reply.thread ? 3 : 1).then(() => outbox.post(channelRef, reply)),
-    edit: (posted, reply) => waitForCapacity(posted.channelRef, 2).then(() => outbox.edit(posted, reply)),
+    edit: (posted, reply) =>
+      waitForCapacity(posted.channelRef, reply.thread ? 4 : 2).then(() => outbox.edit(posted, reply)),
     sendDirect: (user, ...rest) => waitForCapacity(user, 2).then(() => outbox.sendDirect(user, ...rest)),
     findByDedupeKey: (channelRef, dedupeKey) =>
       waitForCapacity(channelRef, 1).then(() => outbox.findByDedupeKey(channelRef, dedupeKey)),

@@ -9,24 +9,20 @@ import { MINUTE_MS } from '@quorum/util';
 import { getLearnerStudyDate, getLocalDate, isRestDay } from '../../bot/learner-days.ts';
 import type { AppLogger, Outbox } from '../../chat/adapter.ts';
 import { buttons, footnote, type MessageBlock, type Platform, text } from '../../chat/index.ts';
-import {
-  getQuestionKindHandler,
-  isGeneratedQuestionId,
-  type Question,
-  toReviewCardId,
-} from '../../content/questions/index.ts';
+import { isGeneratedQuestionId, type Question, toReviewCardId } from '../../content/questions/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
 import { addDays, getLocalMinuteOfDay } from '../../lib/time/index.ts';
 import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import { type QuestionCandidate, rankQuestionsLeastUsedFirst, shouldUseGeneratedQuestion } from './pick.ts';
-import { buildDailyPostBlocks, buildGroupMention, getPostDedupeKey, tallyDailyAnswers } from './present.ts';
-import { buildPuzzlePostBlocks, getPostedPuzzle, pickPuzzle } from './puzzle.ts';
+import { buildOpenPost, getPostedQuestion } from './post-content.ts';
+import { getPostDedupeKey } from './present.ts';
+import { getPostedPuzzle, pickPuzzle } from './puzzle.ts';
+import { buildRecap } from './recap.ts';
 import { buildOptOutButtons, buildReminder, recordReminder } from './reminder.ts';
 import type { DailyStore, ReminderPlanSource } from './services.ts';
 import type { DailyPost, NewDailyPost } from './store/daily-posts.ts';
 import type { DailySchedule } from './store/schedules.ts';
 import {
-  computeClosingReminderTime,
   computePostClosingTime,
   findNextUnclaimedOccurrence,
   getQuestionLevelForDay,
@@ -111,9 +107,8 @@ export async function prepareDailyPost(
   const common = { schedule: schedule.id, ...due, leaseExpiresAt: now + DAILY_POST_LEASE_MS };
   if (schedule.kind === 'reminder') return { post: common, nextDueAt };
   const closesAt = Math.round(computePostClosingTime(now, schedule.closeAfterMinutes, nextDueAt));
-  const closing = { closesAt, reminderAt: computeClosingReminderTime(now, closesAt, schedule.timezone) };
   const puzzle = await pickPuzzle(schedule, due.day, services.store);
-  if (puzzle !== undefined) return { post: { ...common, ...closing, puzzle }, nextDueAt };
+  if (puzzle !== undefined) return { post: { ...common, closesAt, puzzle }, nextDueAt };
   const picked = await pickQuestion(schedule, due.day, services);
   if (picked === undefined) return { post: common, nextDueAt };
   const { instanceId, question } = picked;
@@ -122,7 +117,7 @@ export async function prepareDailyPost(
     question: instanceId,
     usageId: toReviewCardId(instanceId),
     ...(isGeneratedQuestionId(instanceId) && { generatedQuestion: question }),
-    ...(schedule.kind === 'channel' && closing),
+    ...(schedule.kind === 'channel' && { closesAt }),
   };
   if (schedule.kind === 'channel' || schedule.owner === undefined) return { post, nextDueAt };
   const owner = await services.store.learners.get(schedule.owner);
@@ -192,17 +187,8 @@ async function pickQuestion(
       : undefined;
 }
 
-/** Returns the question as it was posted. */
-export async function getPostedQuestion(
-  post: DailyPost,
-  learning: LearningService,
-): Promise<Question | undefined> {
-  if (post.generatedQuestion !== undefined) return post.generatedQuestion as Question;
-  return post.question === undefined ? undefined : learning.getQuestion(post.question);
-}
-
 /** Returns whether the post's question or puzzle no longer exists. */
-export const isWithdrawn = async (post: DailyPost, learning: LearningService): Promise<boolean> =>
+const isWithdrawn = async (post: DailyPost, learning: LearningService): Promise<boolean> =>
   (post.puzzle ?? post.question) !== undefined &&
   !(getPostedPuzzle(post) ?? (await getPostedQuestion(post, learning)));
 
@@ -323,15 +309,13 @@ async function buildPostContent(
   const { store, learning, now } = services;
   const { kind, owner } = schedule;
   if (kind === 'channel') {
-    const puzzle = getPostedPuzzle(post);
-    if (puzzle) return [...buildGroupMention(schedule), ...buildPuzzlePostBlocks(post, puzzle)];
-    const question = await getPostedQuestion(post, learning);
-    if (question === undefined)
+    if ((post.puzzle ?? post.question) === undefined)
       return `no${schedule.topic ? ` ${schedule.topic}` : ''} questions exist at levels ${schedule.minLevel} to ${schedule.maxLevel}`;
-    return [
-      ...buildGroupMention(schedule),
-      ...(await buildDailyPostBlocks(post, question, await getPreviousResult(post, services), services)),
-    ];
+    // This post gives the previous answer away, so one that comes early ends the previous question.
+    const previous = await store.dailyPosts.findPrevious(schedule.id, post.day);
+    if (previous && (previous.closesAt ?? 0) > now())
+      await store.dailyPosts.setClosingTime(previous.id, now());
+    return buildChannelPost(post, schedule, services);
   }
   const learner = owner === undefined ? undefined : await store.learners.get(owner);
   if (learner === undefined) return 'the recipient no longer exists';
@@ -351,20 +335,18 @@ async function buildPostContent(
 }
 
 /** Between 22:00 and 07:00, a learner gets only the messages that they scheduled for that time. */
-export function isQuietHoursInTimezone(timezone: string, at: number): boolean {
+function isQuietHoursInTimezone(timezone: string, at: number): boolean {
   const minute = getLocalMinuteOfDay(timezone, at);
   return minute >= 22 * 60 || minute < 7 * 60;
 }
 
-/** Returns the result of the previous question if anyone answered it. */
-async function getPreviousResult(post: DailyPost, { store, learning, now }: DailyPostingServices) {
-  const previous = await store.dailyPosts.findPrevious(post.schedule, post.day);
-  if (previous?.closesAt === undefined || previous.closesAt > now()) return undefined;
-  const [question, answers] = await Promise.all([
-    getPostedQuestion(previous, learning),
-    store.dailyPosts.listAnswers(previous.id),
-  ]);
-  if (question === undefined || getQuestionKindHandler(question).manualGrading || answers.length === 0)
-    return undefined;
-  return { postId: previous.id, tally: tallyDailyAnswers(question, answers) };
-}
+/** Builds an open post as its channel sees it. */
+export const buildChannelPost = async (
+  post: DailyPost,
+  { mention, channelRef }: DailySchedule,
+  services: DailyPostingServices,
+): Promise<MessageBlock[]> => [
+  ...(mention === undefined ? [] : [{ kind: 'mention', users: [], group: mention } as const]),
+  ...(await buildOpenPost(post, services)),
+  ...(await buildRecap(post, channelRef, services)),
+];

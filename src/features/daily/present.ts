@@ -3,24 +3,29 @@
  * database id.
  */
 
-import { capitalize, getElementOrThrow, truncateAtWord } from '@quorum/util';
+import { formatCountWithNoun, getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { crossFeatureActions } from '../../bot/links.ts';
-import { disambiguateNames, escapeDisplayName } from '../../chat/display-names.ts';
-import { type Button, buttons, footnote, formatTimeTag, type MessageBlock, text } from '../../chat/index.ts';
+import {
+  type Button,
+  buildTextIfNotEmpty,
+  buttons,
+  footnote,
+  formatTimeTag,
+  type MessageBlock,
+  text,
+} from '../../chat/index.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
-  fromStoredResponse,
   getOptionKeys,
   getQuestionKindHandler,
   getShuffledOptionOrder,
-  type LearnerResponse,
   OPTION_LETTERS,
   type Question,
-  scoreResponse,
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
 import {
+  type AnsweredQuizItem,
   buildAnswerSelectOptions,
   formatLetteredOptions,
   joinMarkdownLines,
@@ -29,13 +34,10 @@ import {
   splitMarkdownIntoBlocks,
 } from '../practice/index.ts';
 import { dailyActions } from './actions.ts';
-import type { DailyAnswerWithLearnerName } from './store/daily-answers.ts';
 import type { DailyPost } from './store/daily-posts.ts';
-import type { DailySchedule } from './store/schedules.ts';
 
 /** No platform splits a message of this length, and it leaves room for footnotes. */
 const MAX_MESSAGE_LENGTH = 1800;
-const MAX_LISTED_NAMES = 12;
 
 /** The key is attached to the message and is unique across schedules and dates. */
 export const getPostDedupeKey = ({ id, day }: Pick<DailyPost, 'id' | 'day'>): string => `d${day}-${id}`;
@@ -50,49 +52,37 @@ const buildReportButton = (post: DailyPost, { id }: Question): Button => ({
   label: 'Report',
 });
 
-export const buildDailyHeadline = ({ topic, level }: Question, suffix: string): MessageBlock =>
+export const buildOwnAnswerButton = ({ id, puzzle }: DailyPost): Button => ({
+  action: dailyActions.mine.id({ slotRef: id }),
+  label: puzzle ? 'My attempt' : 'My answer',
+});
+
+const buildHeadline = ({ topic, level }: Question, suffix: string): MessageBlock =>
   footnote(`Question of the day · ${topic} · level ${level} · ${suffix}`);
 
-export const buildGroupMention = ({ mention }: DailySchedule): MessageBlock[] =>
-  mention === undefined ? [] : [{ kind: 'mention', users: [], group: mention }];
+export const buildPlayerCountNote = (count: number): MessageBlock =>
+  footnote(
+    `${count === 0 ? '' : count === 1 ? '1 person has played. ' : `${count} people have played. `}You play in private, and only your first try counts.`,
+  );
 
-export const buildResultDmToggleButton = (shouldEnable: boolean): Button =>
-  shouldEnable
-    ? { action: dailyActions.messages.id({ state: 'on' }), label: 'Send me my results' }
-    : { action: dailyActions.messages.id({ state: 'off' }), label: 'Unsubscribe' };
-
-/** How many people answered a closed question, and how many of them were right. */
-export interface AnswerTally {
-  readonly answerCount: number;
-  readonly correctCount: number;
+export interface PostOutcome {
+  readonly playerCount: number;
+  /** A sentence about who got it, or an empty string if the next post will say so. */
+  readonly result: string;
 }
 
-export async function buildDailyPostBlocks(
+export const buildOpenQuestionBlocks = async (
   post: DailyPost,
   question: Question,
-  previous: { readonly postId: number; readonly tally: AnswerTally } | undefined,
+  playerCount: number,
   services: { readonly workers: JobRunner },
-): Promise<MessageBlock[]> {
-  const blocks: MessageBlock[] = [
-    ...(await renderRunUpToQuestionMoment(question, services)),
-    buildDailyHeadline(question, `closes ${formatTimeTag(post.closesAt ?? post.at)}`),
-    ...splitMarkdownIntoBlocks(question.prompt),
-  ];
-  const previousButtons: Button[] =
-    previous === undefined
-      ? []
-      : [{ action: dailyActions.mine.id({ slotRef: previous.postId }), label: 'Previous answer' }];
-  blocks.push(
-    ...buildOptionsAndControls(post, question, [...previousButtons, buildReportButton(post, question)]),
-  );
-  const note = 'Only you can see your answer, and you can change it until the question closes.';
-  blocks.push(
-    footnote(
-      previous === undefined ? note : `${note} Previous question: ${formatAnswerTally(previous.tally)}.`,
-    ),
-  );
-  return blocks;
-}
+): Promise<MessageBlock[]> => [
+  ...(await renderRunUpToQuestionMoment(question, services)),
+  buildHeadline(question, `closes ${formatTimeTag(post.closesAt ?? post.at)}`),
+  ...splitMarkdownIntoBlocks(question.prompt),
+  ...buildOptionsAndControls(post, question, [buildReportButton(post, question)]),
+  buildPlayerCountNote(playerCount),
+];
 
 function buildOptionsAndControls(
   post: Pick<DailyPost, 'id'>,
@@ -156,91 +146,43 @@ function buildAnswerControls(
   return [controls, ...(extraButtons.length > 0 ? [buttons(...extraButtons)] : [])];
 }
 
-/** Formats a response using the option letters that the post shows. */
-export function formatLearnerDailyAnswer(
-  question: Question,
-  response: LearnerResponse,
-  postId: number,
-): string {
-  const answer = toQuestionAnswer(question, response);
-  return answer === undefined
-    ? ''
-    : getQuestionKindHandler(question).formatAnswer(
-        question,
-        answer,
-        getShuffledOptionOrder(question, getPostShuffleSeed(postId)),
-      );
-}
-
-/** Confirms an answer privately without revealing whether it is right. */
-export function buildAnswerSavedBlocks(
+/** Builds a member's private verdict. The other options, the sources and the diagram are behind a button. */
+export function buildVerdictBlocks(
   post: DailyPost,
-  question: Question,
-  response: LearnerResponse,
-  wasChanged: boolean,
-  otherCount: number,
+  { question, review, response, outcome, displayOrder }: AnsweredQuizItem,
+  streakDays: number,
 ): MessageBlock[] {
-  const participationText =
-    otherCount === 0
-      ? 'You’re the first to answer.'
-      : `${otherCount} other ${otherCount === 1 ? 'person has' : 'people have'} answered.`;
+  const verdict = { right: 'Correct', partial: 'Partially correct', wrong: 'Incorrect' }[outcome];
+  const streak = `streak is ${formatCountWithNoun(streakDays, 'day')}`;
+  const isRepeat = outcome !== 'wrong' && (review.cardBefore?.due ?? 0) > review.at;
+  const credit =
+    review.points > 0
+      ? `You earned ${formatCountWithNoun(review.points, 'point')}, and your ${streak}.`
+      : `You earned no points${isRepeat ? ' because you’ve answered this question before' : ''}. Your ${streak}.`;
+  const reasons = getQuestionKindHandler(question)
+    .getFeedback(question, toQuestionAnswer(question, response), displayOrder)
+    .flatMap((reason) => (reason.isEssential ? [reason.text] : []));
+  const feedback = joinMarkdownLines(`**${verdict}.** ${credit}`, ...reasons);
   return [
-    text(
-      `${wasChanged ? 'Your new answer' : 'Your answer'}: ${formatLearnerDailyAnswer(question, response, post.id)}`,
+    text(feedback),
+    ...splitMarkdownIntoBlocks(
+      truncateAtWord(question.explanation, Math.max(200, MAX_MESSAGE_LENGTH - feedback.length)),
     ),
-    footnote(
-      `You can change it until ${formatTimeTag(post.closesAt ?? post.at)}. After that, you’ll see the explanation and your answer will count as a review. ${participationText}`,
+    buttons(
+      { action: crossFeatureActions.quiz.start.id(), label: 'Keep practicing', style: 'primary' },
+      { ...buildOwnAnswerButton(post), label: 'Details' },
     ),
   ];
 }
 
-export type ScoredDailyAnswer = DailyAnswerWithLearnerName & {
-  readonly response: LearnerResponse;
-  readonly isCorrect: boolean;
-};
-
-/** Scores the answers, leaving out those whose chosen option no longer exists. */
-export const scoreDailyAnswers = (
-  question: Question,
-  answers: readonly DailyAnswerWithLearnerName[],
-): readonly ScoredDailyAnswer[] =>
-  answers.flatMap((answer) => {
-    const response = fromStoredResponse(question, answer.response);
-    return response.kind === 'removed-option'
-      ? []
-      : [{ ...answer, response, isCorrect: scoreResponse(question, response).outcome === 'right' }];
-  });
-
-export function tallyDailyAnswers(
-  question: Question,
-  answers: readonly DailyAnswerWithLearnerName[],
-): AnswerTally {
-  const scored = scoreDailyAnswers(question, answers);
-  return { answerCount: scored.length, correctCount: scored.filter((a) => a.isCorrect).length };
-}
-
-export const formatAnswerTally = ({ answerCount, correctCount }: AnswerTally): string =>
-  answerCount === 1
-    ? correctCount === 1
-      ? 'the only answer was correct'
-      : 'the only answer was incorrect'
-    : correctCount === 0
-      ? `0 of ${answerCount} answered correctly`
-      : correctCount === answerCount
-        ? `all ${answerCount} answered correctly`
-        : `${correctCount} of ${answerCount} answered correctly`;
-
-/** Builds the content that replaces a post at closing: the solution, the explanation and who got it right. */
-export async function buildClosedPostBlocks(
+/** Builds the content that replaces a question at closing: its solution and explanation. */
+export async function buildClosedQuestionBlocks(
   post: DailyPost,
   question: Question,
-  storedAnswers: readonly DailyAnswerWithLearnerName[],
+  { playerCount, result }: PostOutcome,
   runActionId: string | undefined,
   services: { readonly workers: JobRunner },
 ): Promise<MessageBlock[]> {
-  const answers = scoreDailyAnswers(question, storedAnswers);
-  const staleCount = storedAnswers.length - answers.length;
-  const result = formatDailyResult(question, answers);
   const solution = getQuestionKindHandler(question).formatSolution(
     question,
     getShuffledOptionOrder(question, getPostShuffleSeed(post.id)),
@@ -256,60 +198,23 @@ export async function buildClosedPostBlocks(
   remainingLength -= prompt.length;
   const shownWrongText = wrongText.length <= remainingLength ? wrongText : '';
   const blocks: MessageBlock[] = [
-    buildDailyHeadline(question, 'closed'),
+    buildHeadline(question, `closed · ${playerCount} played`),
     ...splitMarkdownIntoBlocks(prompt),
     text(correctText),
   ];
   if (shownWrongText !== '') blocks.push(text(shownWrongText));
   if (explanation !== '') blocks.push(...splitMarkdownIntoBlocks(explanation));
-  blocks.push(text(result));
-  if (staleCount > 0)
-    blocks.push(
-      footnote(
-        `${staleCount === 1 ? '1 answer wasn’t' : `${staleCount} answers weren’t`} counted because the chosen option was later changed or removed. Select *My answer* to try again.`,
-      ),
-    );
+  blocks.push(...buildTextIfNotEmpty(result));
   blocks.push(...(await renderFullQuestionRun(question, services)));
-  const actions: Button[] = [{ action: dailyActions.mine.id({ slotRef: post.id }), label: 'My answer' }];
+  const actions: Button[] = [buildOwnAnswerButton(post)];
   if (runActionId !== undefined) actions.push({ action: runActionId, label: 'Run simulation' });
   blocks.push(buttons(...actions, buildReportButton(post, question)));
   return blocks;
 }
 
-/** Builds the content for a post whose question was removed from the bank before it closed. */
-export const buildWithdrawnPostBlocks = (): MessageBlock[] => [
-  footnote('Question of the day · closed'),
-  text('This question was withdrawn, so its answers don’t count.'),
-  buttons({ action: crossFeatureActions.quiz.start.id(), label: 'Another question' }),
-];
-
-export function formatDailyResult(question: Question, answers: readonly ScoredDailyAnswer[]): string {
-  if (answers.length === 0) return 'No one answered this question.';
-  if (getQuestionKindHandler(question).manualGrading)
-    return `**${answers.length} ${answers.length === 1 ? 'person' : 'people'} answered.** Select *My answer* to compare your answer with the rubric.`;
-  const right = answers.filter((a) => a.isCorrect);
-  const tally = formatAnswerTally({ answerCount: answers.length, correctCount: right.length });
-  return formatTallyWithNames(capitalize(tally), right, answers);
-}
-
-/** Follows a summary with the names of those who were `right`. Hidden members are only counted. */
-export function formatTallyWithNames(
-  summary: string,
-  right: readonly DailyAnswerWithLearnerName[],
-  answers: readonly DailyAnswerWithLearnerName[],
-): string {
-  const tally = `**${summary}**`;
-  const visibleWinners = right.filter((a) => !a.hidden);
-  const names = disambiguateNames(
-    visibleWinners.slice(0, MAX_LISTED_NAMES),
-    answers.filter((a) => !a.hidden),
-  ).map((a) => escapeDisplayName(a.name));
-  const unlistedCount = right.length - names.length;
-  if (names.length === 0) return `${tally}.`;
-  return `${tally}: ${names.join(', ')}${unlistedCount > 0 ? ` and ${unlistedCount} more` : ''}.`;
-}
-
-export const buildWithdrawnPuzzleBlocks = (): MessageBlock[] => [
-  footnote('Puzzle of the day · closed'),
-  text('This puzzle was withdrawn. Use `/puzzle` to play another.'),
+/** Builds the content for a post whose question or puzzle no longer exists. */
+export const buildWithdrawnPostBlocks = ({ puzzle }: DailyPost): MessageBlock[] => [
+  footnote(`${puzzle ? 'Puzzle' : 'Question'} of the day · closed`),
+  text(`This ${puzzle ? 'puzzle' : 'question'} was withdrawn. You keep any points that you earned for it.`),
+  buttons({ action: crossFeatureActions.quiz.start.id(), label: 'Start a quiz' }),
 ];

@@ -7,10 +7,10 @@ import type { AppLogger } from '../../chat/adapter.ts';
 import { type ClusterCoordination, createSingleProcessCluster } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import { startMinuteTicker } from '../../infra/minute-ticker.ts';
-import type { DailyClosingServices } from './close.ts';
 import { dispatchDuePosts } from './dispatcher.ts';
 import { createSchedulerLeadership, expireAbandonedPostClaims } from './leadership.ts';
 import { computeNextDueTime } from './post.ts';
+import type { DailyClosingServices } from './post-content.ts';
 
 export interface DailyScheduler {
   /**
@@ -61,6 +61,7 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
     // is skewed.
     if (!cluster.hasClockSkew())
       await store.repairFutureTimestamps(now() + (cluster.isMultiProcess ? MAX_CLOCK_REGRESSION_MS : 0));
+    await store.dailyPosts.adoptLegacyPosts();
     const updates: { id: number; nextDueAt: number | undefined }[] = [];
     for (const schedule of await store.schedules.listActive()) {
       if (cluster.isMultiProcess && !leadership.isLeader(schedule.channelRef.platform)) continue;

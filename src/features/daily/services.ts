@@ -13,6 +13,7 @@ import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type {
   AnswerRepository,
   CardRepository,
+  LeaderboardRepository,
   LearningService,
   QuestionReportRepository,
 } from '../practice/index.ts';
@@ -30,6 +31,7 @@ export interface DailyStore extends TransactionalStore {
   readonly learners: LearnerRepository;
   readonly answers: AnswerRepository;
   readonly puzzlePlays: PuzzlePlayRepository;
+  readonly leaderboards: LeaderboardRepository;
   readonly cards: CardRepository;
   readonly questionReports: QuestionReportRepository;
   readonly runs: RunConfigRepository;

@@ -1,8 +1,8 @@
 /** Pure date arithmetic that decides when a schedule is due. */
 
-import { HOUR_MS, MINUTE_MS } from '@quorum/util';
+import { MINUTE_MS } from '@quorum/util';
 import { getLocalDate } from '../../bot/learner-days.ts';
-import { addDays, getIsoWeekday, getLocalMinuteOfDay, localTimeToEpochMs } from '../../lib/time/index.ts';
+import { addDays, getIsoWeekday, localTimeToEpochMs } from '../../lib/time/index.ts';
 import type { ScheduleSettings } from './store/schedules.ts';
 
 export type ScheduleTiming = Pick<
@@ -78,26 +78,6 @@ export function computePostClosingTime(
     next ?? Number.POSITIVE_INFINITY,
     closeAfterMinutes === undefined ? Number.POSITIVE_INFINITY : postedAt + closeAfterMinutes * MINUTE_MS,
   );
-}
-
-/**
- * The reminder is sent three quarters of the way through the answer window, moved earlier by whole hours to
- * fall between 08:00 and 20:00. Returns `undefined` if that would be within two hours of the post.
- */
-export function computeClosingReminderTime(
-  postedAt: number,
-  closes: number,
-  timezone: string,
-): number | undefined {
-  for (
-    let at = Math.round(postedAt + (closes - postedAt) * 0.75);
-    at >= postedAt + 2 * HOUR_MS;
-    at -= HOUR_MS
-  ) {
-    const hour = getLocalMinuteOfDay(timezone, at) / 60;
-    if (hour >= 8 && hour < 20) return at;
-  }
-  return undefined;
 }
 
 /**

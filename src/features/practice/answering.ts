@@ -66,13 +66,8 @@ interface AnswerContext {
   readonly now: number;
   /** The learner's own grade, for an answer that they only recalled mentally. */
   readonly grade?: FsrsGrade;
-  /** Present if the answer was given earlier and is only being graded now. */
-  readonly deferred?: {
-    /** The learner's local date at the time of the answer. */
-    readonly day: string;
-    /** An answer that is right only after a change counts as less well remembered. */
-    readonly wasChanged: boolean;
-  };
+  /** The learner's local date, if it was saved with the answer. */
+  readonly day?: string;
 }
 
 const COLLUSION_NOTICE =
@@ -124,18 +119,15 @@ export function createAnswerService(
   };
 
   return {
-    async submitAnswer(
-      item,
-      response,
-      { learner, scope, channel, eventKey, now, grade: selfGrade, deferred },
-    ) {
+    async submitAnswer(item, response, { learner, scope, channel, eventKey, now, grade: selfGrade, day }) {
       const { sessionItem, question } = item;
       const model = await models.load(learner.id, now);
       const scoreResult =
         response.kind === 'recalled' ? scoreSelfGrade(selfGrade ?? 1) : scoreResponse(question, response);
       // The response time is unknown for a question that was posted to a channel.
-      const elapsedMs = deferred ? undefined : measureResponseTimeMs(sessionItem.at, now);
       let pointsNotice: string | undefined;
+      const elapsedMs =
+        sessionItem.session.mode === 'daily' ? undefined : measureResponseTimeMs(sessionItem.at, now);
       const { review, isNew } = await store.answers.record(
         {
           learner: learner.id,
@@ -148,7 +140,7 @@ export function createAnswerService(
           mode: sessionItem.session.mode,
           scope,
           ...(channel !== undefined && { channel }),
-          day: deferred?.day ?? getLearnerStudyDate(learner, now),
+          day: day ?? getLearnerStudyDate(learner, now),
           at: now,
           hinted: sessionItem.hinted,
           response: toStoredResponse(question, response),
@@ -171,9 +163,8 @@ export function createAnswerService(
             scoreResult.outcome !== 'wrong' &&
             computeAvailablePoints(question, history, now) > 0;
           pointsNotice = isCopied ? COLLUSION_NOTICE : describeCap(points, uncapped);
-          const wasUnsure = sessionItem.hinted || deferred?.wasChanged === true;
           const grade =
-            selfGrade ?? deriveFsrsGrade(question, scoreResult.outcome, elapsedMs, wasUnsure, card);
+            selfGrade ?? deriveFsrsGrade(question, scoreResult.outcome, elapsedMs, sessionItem.hinted, card);
           const answer = { mode: sessionItem.session.mode, at: now };
           return {
             grade,

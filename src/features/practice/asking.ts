@@ -103,8 +103,16 @@ export interface PracticeSessionService {
    * `undefined`.
    */
   presentItem(session: number, position: number, now: number): Promise<QuizItem | undefined>;
-  /** Returns an item that was already presented, or `undefined` if it or its question does not exist. */
-  findItem(session: number, position: number, now: number): Promise<QuizItem | undefined>;
+  /**
+   * Returns an item that was already presented, or `undefined` if it or its question does not exist.
+   * @param postedQuestion A saved copy of the question, to use instead of its current version.
+   */
+  findItem(
+    session: number,
+    position: number,
+    now: number,
+    postedQuestion?: Question,
+  ): Promise<QuizItem | undefined>;
   /** Works like `findItem` for a session item that the caller has already read. */
   loadItem(sessionItem: PracticeSessionItem, now: number): Promise<QuizItem | undefined>;
   useHint(item: QuizItem): Promise<QuizItem>;
@@ -139,8 +147,9 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
   const loadItem = async (
     sessionItem: PracticeSessionItem | undefined,
     now: number,
+    postedQuestion?: Question,
   ): Promise<QuizItem | undefined> => {
-    const question = sessionItem && (await getQuestion(sessionItem.question));
+    const question = postedQuestion ?? (sessionItem && (await getQuestion(sessionItem.question)));
     return sessionItem === undefined || question === undefined
       ? undefined
       : buildQuizItem(sessionItem, question, now);
@@ -230,8 +239,8 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
     async presentItem(session, position, now) {
       return loadItem(await store.practiceSessions.presentItem(session, position, now), now);
     },
-    findItem: async (session, position, now) =>
-      loadItem(await store.practiceSessions.getItem(session, position), now),
+    findItem: async (session, position, now, postedQuestion) =>
+      loadItem(await store.practiceSessions.getItem(session, position), now, postedQuestion),
     loadItem,
     async useHint(item) {
       if (item.review === undefined)

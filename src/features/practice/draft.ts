@@ -20,6 +20,7 @@ import {
   buildReportQuestionButton,
   formatBlockquote,
   formatQuestionHeaderLine,
+  isFinalAnswer,
   MAX_QUIZ_MESSAGE_LENGTH,
   MIN_QUESTION_EXCERPT_LENGTH,
   splitMarkdownIntoBlocks,
@@ -72,6 +73,7 @@ export function buildDraftAnswerBlocks(
     label,
   });
   const isPrivate = sessionItem.sharedChannel === undefined;
+  const isEditable = isPrivate && !isFinalAnswer(item);
   return [
     footnote(formatQuestionHeaderLine(item)),
     ...splitMarkdownIntoBlocks(question.prompt),
@@ -86,7 +88,7 @@ export function buildDraftAnswerBlocks(
     ),
     buttons(
       { ...createButton('mark', 'Grade my answer'), style: 'primary' },
-      ...(isPrivate && nextFollowUpIndex !== undefined
+      ...(isEditable && nextFollowUpIndex !== undefined
         ? [
             {
               action: quizActions.add.id({ ...formArgs, followUpIndex: nextFollowUpIndex }),
@@ -94,7 +96,8 @@ export function buildDraftAnswerBlocks(
             },
           ]
         : []),
-      isPrivate ? createButton('write', 'Rewrite answer') : createButton('next', 'Continue quiz'),
+      ...(isEditable ? [createButton('write', 'Rewrite answer')] : []),
+      ...(isPrivate ? [] : [createButton('next', 'Continue quiz')]),
       ...(isPrivate && !channelRef.isDirect && !channelRef.isBotAbsent
         ? [createButton('share', 'Request peer review')]
         : []),

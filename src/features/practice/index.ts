@@ -21,7 +21,7 @@ export { dropFormerMembers, MAX_FORMER_MEMBERS, takeCurrentMembers } from './cur
 export { buildDraftAnswerBlocks } from './draft.ts';
 export { buildAnswerFormById, buildAnswerSelectOptions, parseAnswerForm } from './forms.ts';
 export { countDaysUntil } from './fsrs/learner-models.ts';
-export { createLearningService, type LearningService } from './learning.ts';
+export { type AnsweredQuizItem, createLearningService, type LearningService } from './learning.ts';
 export {
   DAILY_REVIEW_LIMITS,
   getDailyReviewLimit,
@@ -55,6 +55,7 @@ export {
 export type { AnswerRepository } from './store/answers.ts';
 export type { CardRepository, ReviewCard } from './store/cards.ts';
 export { getLeaderboardPeriodKey } from './store/leaderboard-keys.ts';
+export type { LeaderboardRepository } from './store/leaderboards.ts';
 export type { QuestionReport, QuestionReportRepository } from './store/question-reports.ts';
 export type { Review } from './store/reviews.ts';
 export type { PracticeSessionRepository } from './store/sessions.ts';

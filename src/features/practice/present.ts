@@ -49,6 +49,9 @@ export const buildReportQuestionButton = (item: QuizItem): Button => ({
 export const isFlashcard = ({ question, sessionItem }: QuizItem): boolean =>
   sessionItem.session.mode === 'review' && getQuestionKindHandler(question).selectionMode !== 'one';
 
+/** The first answer to a channel's daily question is final. */
+export const isFinalAnswer = ({ sessionItem }: QuizItem): boolean => sessionItem.session.mode === 'daily';
+
 /** For an ordering question, `placed` lists the items that have been placed so far. */
 export function buildQuestionBlocks(
   item: QuizItem,
@@ -201,7 +204,9 @@ export function buildAnswerResultBlocks(
       ...(options.isCorrecting
         ? []
         : [{ action: quizActions.correct.id(toQuizItemArgs(answered)), label: 'Change grade' }]),
-      { action: quizActions.undo.id(toQuizItemArgs(answered)), label: 'Undo' },
+      ...(isFinalAnswer(answered)
+        ? []
+        : [{ action: quizActions.undo.id(toQuizItemArgs(answered)), label: 'Undo' }]),
       buildReportQuestionButton(answered),
     ),
     ...(options.sessionSummary?.followUpBlocks ?? []),

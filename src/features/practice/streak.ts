@@ -140,7 +140,7 @@ function countConsecutiveDays(
   return { lengthDays, frozenDays: frozen.map((day) => formatIsoDate(day * DAY_MS)), remainingFreezes };
 }
 
-/** The streak includes answers to daily questions that are still open. */
+/** The streak includes answers to daily questions that have not been graded. */
 export async function loadCurrentStreak(
   store: { readonly answers: AnswerRepository },
   { id, timezone, preferences }: Pick<Learner, 'id' | 'timezone' | 'preferences'>,

@@ -1,10 +1,12 @@
 /** Decides what a finished puzzle earns: points, a day of the streak, and a review of its kind of bug. */
 import type { Puzzle, PuzzleLevel } from '@quorum/judge/puzzle-play';
+import { formatCountWithNoun } from '@quorum/util';
 import { isRequestFromChannel } from '../../bot/access.ts';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import {
   DAILY_CAP_REASON,
   isCollusionSuspected,
+  loadCurrentStreak,
   POINTS_PER_LEVEL,
   recordAchievement,
   scheduleBugCard,
@@ -103,7 +105,9 @@ export async function creditAttempt(
     },
     store,
   );
-  if (points > 0) return `You earned ${points} points, and this attempt counts toward your streak.`;
+  const { lengthDays } = await loadCurrentStreak(store, learner, context.now());
+  const streak = `streak is ${formatCountWithNoun(lengthDays, 'day')}`;
+  if (points > 0) return `You earned ${points} points, and your ${streak}.`;
   const reason = !isBroken
     ? 'you gave up the attack'
     : isRevealed
@@ -111,5 +115,5 @@ export async function creditAttempt(
       : score.usedAssistant
         ? 'it was played through an assistant'
         : isPaid && DAILY_CAP_REASON;
-  return `This attempt counts toward your streak, but earned no points${reason ? `, because ${reason}` : ''}.`;
+  return `This attempt earned no points${reason ? `, because ${reason}` : ''}. Your ${streak}.`;
 }

@@ -7,6 +7,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DAY_MS } from '@quorum/util';
 import Database from 'better-sqlite3';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ANSWER_OPTIONS_CHANGED_MESSAGE } from '../../../src/content/questions/index.ts';
@@ -50,7 +51,7 @@ async function expectButtonToShow(user: WebUser, action: string | RegExp, conten
 }
 
 /** Runs the server on a copy of the commit's database for the tests of the enclosing suite. */
-function useDatabaseOf(commit: string): void {
+function useDatabaseOf(commit: string, downtimeMs = DOWNTIME_MS): void {
   const readFixture = (extension: string) =>
     readFileSync(new URL(`../../fixtures/upgrade/${commit}.${extension}`, import.meta.url), 'utf8');
   let folder: string;
@@ -68,7 +69,7 @@ function useDatabaseOf(commit: string): void {
       PORT: String(await findFreePort()),
       DATABASE_URL: `file:${db.name}`,
       NODE_OPTIONS: `--import=${new URL('../../support/frozen-clock.ts', import.meta.url)}`,
-      FROZEN_TIME: new Date(Date.parse(fixture.killedAt) + DOWNTIME_MS).toISOString(),
+      FROZEN_TIME: new Date(Date.parse(fixture.killedAt) + downtimeMs).toISOString(),
     });
     await server.start();
     await waitForReplies();
@@ -330,5 +331,65 @@ describe('a database created by ac0d28f2, which still had the sandbox', () => {
     const examinee = signIn('examinee');
     await pressAndWait(examinee, 'assess:rehearse:');
     await expectButtonToShow(examinee, 'assess:design', 'assess:solve:');
+  });
+});
+
+/** Ana and Ben were right on both days, Ben after changing his answer, and Cem was wrong on the second. */
+async function expectDailyAnswersCreditedOnce(): Promise<void> {
+  await vi.waitUntil(
+    () => selectColumn('select slot from replies where session is null').length === 0,
+    60_000,
+  );
+  expect(
+    selectColumn(
+      "select learner || ' ' || day || ' ' || points from reviews where mode = 'daily' order by 1",
+    ),
+  ).toEqual(['1 2026-12-29 20', '1 2026-12-30 20', '2 2026-12-29 20', '2 2026-12-30 20', '3 2026-12-30 0']);
+  expect(selectColumn('select draft from asks where draft is not null')).toEqual([
+    'I would retry with backoff.',
+  ]);
+}
+
+const pollChannel = () => expect.poll(() => readAll(signIn('dee').inChannel('general')), { timeout: 60_000 });
+
+describe('a database created by version 1.1, with ungraded daily answers', () => {
+  useDatabaseOf('31389c2e');
+
+  it('credits each answer once, and keeps points, streaks and schedules', async () => {
+    await expectDailyAnswersCreditedOnce();
+    await pollChannel().toContain('3 people have played');
+    await pollChannel().not.toContain('you can change it');
+    const ben = signIn('ben').inChannel('general');
+    await expectButtonToShow(ben, 'daily:answer:2:', 'You earned 20 points, and your streak is 2 days');
+    await expectButtonToShow(ben, 'daily:messages:', 'expired');
+    expect(await sendAndRead(ben, '/leaderboard all')).toMatch(/Ana.*40.*Ben.*40/);
+    expect(await sendAndRead(signIn('dee').inChannel('raft'), '/daily now')).toContain('Grade my answer');
+    expect(selectColumn('select next from schedules')).toEqual(
+      Array(2).fill(Date.parse('2026-12-31T09:00Z')),
+    );
+    expect(selectColumn("select state ->> '$.clock.status' from interviews")).toEqual(['running']);
+  });
+
+  it('removes a hidden name from an old result, and credits nothing more after another restart', async () => {
+    const readResult = async () => {
+      const [resultId] = selectColumn('select result from slots where id = 1');
+      const messages = await signIn('dee').inChannel('general').readMessages();
+      return JSON.stringify(messages.find(({ id }) => id === resultId));
+    };
+    expect(await readResult()).toContain('Ana, Ben');
+    await sendAndRead(signIn('ben'), '/settings public=off');
+    await server.kill();
+    await server.start();
+    await expect.poll(readResult, { timeout: 60_000 }).toContain('Ana and 1 more');
+    await expectDailyAnswersCreditedOnce();
+  });
+});
+
+describe('a database created by version 1.1, whose daily question closed during the upgrade', () => {
+  useDatabaseOf('31389c2e', DAY_MS);
+
+  it('credits each answer once, and reports them in the next post', async () => {
+    await expectDailyAnswersCreditedOnce();
+    await pollChannel().toMatch(/2 of 3 got it: Ana, Ben.*40 points each.*streak is 2 days/);
   });
 });

@@ -75,10 +75,11 @@ it.each(['Discord', 'Slack'])(
       const post = await waitForChange(ana, /of the day.*closes/, tick);
       const close = () => {
         now += DAY_MS / 3;
-        return waitForChange(ben, /results for/, tick);
+        return waitForChange(ben, /closed · \d played/, tick);
       };
       if (day % 2 === 1) {
-        await press(ana, post, 'A', /Your answer/);
+        expect(post.text).toContain(`1 of ${day === 1 ? 2 : 1} got it: Ana.`);
+        await press(ana, post, 'A', /streak is/);
         expect((await close()).text).toContain('Question of the day');
         continue;
       }
@@ -107,7 +108,6 @@ it.each(['Discord', 'Slack'])(
         expect(turn.text).toContain('no points');
       }
       const result = await close();
-      expect(result.text).toMatch(new RegExp(`1 of ${day === 0 ? 2 : 1} solved all three parts\\*+: Ana\\.`));
       expect(result.text).toContain(`takes ${puzzle.answer.par} move`);
       expect(result.text).toContain(puzzle.kind.name);
     }
@@ -115,7 +115,7 @@ it.each(['Discord', 'Slack'])(
     expect(restartCount).toBeGreaterThan(0);
     expect(titles.size).toBe(4);
     expect((await listMessages(ben)).filter((message) => !message.private && !message.thread)).toHaveLength(
-      14,
+      7,
     );
     await waitForChange(ben, /puzzle is due/, () => ben.command('/review'));
     const board = await waitForChange(ana, /points/, () => ana.command('/leaderboard'));

@@ -49,7 +49,7 @@ async function waitForText(user: TestChatUser, expectedText: string): Promise<Vi
 }
 
 describe.each(['Slack', 'Discord', 'the web app'])('group activities on %s', (platform) => {
-  it('shares a private comparison with the channel, then announces results for a daily question and posts a reminder', async () => {
+  it('shares a private comparison with the channel, then grades a daily answer at once and recaps it the next day', async () => {
     let channelRef = createDailySchedule('', 0, 'UTC', 0).channelRef;
     const platformChat = await platformStarters[platform]!({
       ...bot,
@@ -99,15 +99,20 @@ describe.each(['Slack', 'Discord', 'the web app'])('group activities on %s', (pl
     onTestFinished(() => services.store.schedules.updateDueTimes([{ id, nextDueAt: undefined }]));
     await advanceHours(0);
     await ana.press(await waitForText(ana, 'Question of the day'), 'A');
-    await ana.press(await waitForText(ana, 'You’re the first'), 'Send me my results');
-    await waitForText(ana, 'I’ll send you');
+    expect(await waitForText(ana, 'streak is 1 day')).toMatchObject({ private: true });
+    await advanceHours(0);
+    expect(await waitForText(ben, '1 person has played')).toMatchObject({ private: false, images: [{}] });
     await advanceHours(24);
-    expect(await waitForText(ben, 'results for')).toMatchObject({ private: false, images: [{}] });
+    expect(await waitForText(ben, 'closed · 1 played')).toMatchObject({ private: false, images: [{}] });
     expect((await waitForText(ben, 'to an interviewer in two')).thread).toBeDefined();
     await advanceHours(10);
-    await ben.press(await waitForText(ben, 'Reminder:'), 'Show question');
-    const seen = await ben.waitForMessages((all) => all.some((m) => m.private && m.buttons.includes('A')));
-    expect(seen.filter(({ text }) => /results for|Reminder:/.test(text))).toHaveLength(2);
+    const next = await waitForText(ben, 'Yesterday’s answer');
+    const seen = (await ben.waitForMessages(() => true)).filter((m) => !m.private && !m.thread);
+    expect(seen.slice(-3)).toMatchObject([
+      { id: shown.id },
+      { text: expect.stringContaining('closed') },
+      { id: next.id },
+    ]);
   });
 });
 

@@ -161,8 +161,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
   victim: [
     ['assess', 'tap none write written rate reset', '1:1:x'],
     ['assess', 'revoke', '<certificate>'],
-    ['daily', 'stop stopped setup more', '1'],
-    ['daily', 'start manage content', '1'],
+    ['daily', 'start manage content stop stopped setup more early', '1'],
     ['daily', 'manage', '=1'],
     ['design', 'dispute', '1'],
     ['design', 'pasted', 'payments:<design>:<victim>'],

@@ -477,7 +477,7 @@ it('accepts the answer to a question that was moved to a direct message, but onl
   group.controls.push({ ...control, action: control.action.replace(':1', ':1-0123456789ab') });
   expect(
     await group.perform({ ...ben, channelRef: directMessageUser.channelRef }, group.controls.at(-1)!.action),
-  ).toContain('Your answer');
+  ).toContain('streak is 1 day');
 });
 
 it('reopens a rejected form only for its author [AUTH-11]', async () => {

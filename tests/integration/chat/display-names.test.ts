@@ -105,7 +105,7 @@ it('distinguishes users with the same name in leaderboards, results, interviews 
   for (const line of ['/daily post at=23:00 level=2 runs=0 close=1h', '/daily now'])
     await group.perform(ana, line);
   for (const user of [ana, lookalike]) await group.perform(user, `daily:answer:1:${CORRECT_CHOICE_KEY}`);
-  await group.advanceMinutes(7 * 60);
+  await group.advanceMinutes(29 * 60);
   expectBothNumbered(getLastPost());
 
   await group.perform(ana, '/mock start pair');

@@ -15,11 +15,11 @@ import {
 } from '../kind.ts';
 import {
   type ChoiceOptionList,
-  countOptionSelections,
   formatCorrectOptions,
   formatOptionFeedback,
   formatRightAndWrongOptions,
   getOptionTexts,
+  joinCorrectOptions,
   listOptionFeedback,
   OPTION_LINE_EXAMPLE,
   OPTION_LINE_PATTERN,
@@ -66,8 +66,7 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
     const option = mapPart(answer.option);
     return option === undefined ? undefined : { ...answer, option };
   },
-  formatAnswer: ({ options }, { option }, displayOrder) =>
-    `**${OPTION_LETTERS[displayOrder.indexOf(option)] ?? '?'}** ${getElementOrThrow(options, option).text}`,
+  formatShortSolution: joinCorrectOptions,
   formatSolution: formatRightAndWrongOptions,
   getFeedback: ({ options }, answer, displayOrder) =>
     displayOrder.map((optionIndex, i) => {
@@ -80,10 +79,4 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
   getPartFeedback: (question, answer, displayOrder) =>
     listOptionFeedback(question, answer ? [answer.option] : [], displayOrder),
   formatFlashcardBack: formatCorrectOptions,
-  getDistribution: (question, answers, displayOrder) =>
-    countOptionSelections(
-      question,
-      answers.map(({ option }) => [option]),
-      displayOrder,
-    ),
 };

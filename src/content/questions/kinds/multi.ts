@@ -7,17 +7,16 @@ import { getElementOrThrow } from '@quorum/util';
 import {
   CORRECT_SCORE,
   INCORRECT_SCORE,
-  OPTION_LETTERS,
   type QuestionBase,
   type SelectableQuestionHandler,
 } from '../kind.ts';
 import {
   type ChoiceOptionList,
-  countOptionSelections,
   formatCorrectOptions,
   formatOptionFeedback,
   formatRightAndWrongOptions,
   getOptionTexts,
+  joinCorrectOptions,
   listOptionFeedback,
   OPTION_LINE_EXAMPLE,
   OPTION_LINE_PATTERN,
@@ -64,11 +63,7 @@ export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQu
     // Sorting makes the stored set independent of the order in the file.
     return options.length < answer.options.length ? undefined : { ...answer, options: options.sort() };
   },
-  formatAnswer: (_question, { options }, displayOrder) =>
-    options
-      .map((optionIndex) => `**${OPTION_LETTERS[displayOrder.indexOf(optionIndex)] ?? '?'}**`)
-      .sort()
-      .join(', '),
+  formatShortSolution: joinCorrectOptions,
   formatSolution: formatRightAndWrongOptions,
   getFeedback: ({ options }, answer, displayOrder) =>
     displayOrder.map((optionIndex, i) => {
@@ -84,10 +79,4 @@ export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQu
   getPartFeedback: (question, answer, displayOrder) =>
     listOptionFeedback(question, answer?.options ?? [], displayOrder),
   formatFlashcardBack: formatCorrectOptions,
-  getDistribution: (question, answers, displayOrder) =>
-    countOptionSelections(
-      question,
-      answers.map(({ options }) => options),
-      displayOrder,
-    ),
 };

@@ -3,7 +3,7 @@
  * in the same unit.
  */
 
-import { capitalize, getElementOrThrow, stripMarkdown } from '@quorum/util';
+import { capitalize, getElementOrThrow } from '@quorum/util';
 import {
   convertQuantity,
   type ExpectedNumericAnswer,
@@ -97,7 +97,7 @@ export const numericQuestionHandler: WrittenQuestionHandler<NumericQuestion, Num
   },
   score: ({ answer }, { value }) => (isWithinTolerance(answer, value) ? CORRECT_SCORE : INCORRECT_SCORE),
   remapParts: (_question, response) => response,
-  formatAnswer: (_question, { rawText }) => `**${rawText}**`,
+  formatShortSolution: ({ answer }) => formatExpectedAnswer(answer),
   formatSolution: ({ answer }) => ({ right: [`The answer is ${formatExpectedAnswer(answer)}.`], wrong: [] }),
   getFeedback({ answer }, response) {
     const isWrong = response !== undefined && !isWithinTolerance(answer, response.value);
@@ -107,33 +107,6 @@ export const numericQuestionHandler: WrittenQuestionHandler<NumericQuestion, Num
     ].map((text) => ({ text, isEssential: true }));
   },
   formatFlashcardBack: ({ answer }) => [formatExpectedAnswer(answer)],
-  getDistribution({ answer }, responses) {
-    const { value, tolerance, unit } = answer;
-    const correctCount = responses.filter((g) => isWithinTolerance(answer, g.value)).length;
-    const countOutside = (sign: 1 | -1) =>
-      responses.filter((g) => !isWithinTolerance(answer, g.value) && (g.value - value) * sign > 0).length;
-    const formatBound = (n: number) => `${Number(n.toPrecision(4))}${unit === '' ? '' : ` ${unit}`}`;
-    return [
-      {
-        marker: '<',
-        text: `below ${formatBound(value - tolerance)}`,
-        count: countOutside(-1),
-        isCorrect: false,
-      },
-      {
-        marker: '=',
-        text: stripMarkdown(formatExpectedAnswer(answer)),
-        count: correctCount,
-        isCorrect: true,
-      },
-      {
-        marker: '>',
-        text: `above ${formatBound(value + tolerance)}`,
-        count: countOutside(1),
-        isCorrect: false,
-      },
-    ];
-  },
 };
 
 function isWithinTolerance({ value, tolerance }: ExpectedNumericAnswer, actual: number): boolean {

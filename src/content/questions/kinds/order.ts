@@ -1,6 +1,5 @@
 /** An ordering question lists its items in the correct order, as `1. first`, `2. second` and so on. */
 
-import { getElementOrThrow, stripMarkdown } from '@quorum/util';
 import { assertNoDuplicateListTexts, ContentFileError } from '../../body.ts';
 import {
   CORRECT_SCORE,
@@ -61,7 +60,8 @@ export const orderingQuestionHandler: SelectableQuestionHandler<OrderingQuestion
       ? { ...answer, order }
       : undefined;
   },
-  formatAnswer: (_question, answer, displayOrder) => `**${formatLetters(answer, displayOrder)}**`,
+  formatShortSolution: ({ items }, displayOrder) =>
+    `The order was ${items.map((_, i) => OPTION_LETTERS[displayOrder.indexOf(i)]).join(', ')}.`,
   formatSolution: (question, displayOrder) => ({ right: formatSteps(question, displayOrder), wrong: [] }),
   getFeedback(question, answer, displayOrder) {
     const mistakeIndex = answer === undefined ? -1 : findFirstMistake(answer);
@@ -83,23 +83,4 @@ export const orderingQuestionHandler: SelectableQuestionHandler<OrderingQuestion
         : { partIndex, verdict: 'wrong', label: `You put this at step ${step + 1}` };
     }),
   formatFlashcardBack: ({ items }) => items.map((item, i) => `${i + 1}. ${item}`),
-  getDistribution({ items }, answers) {
-    const mistakeIndexes = answers.map(findFirstMistake);
-    const countAt = (at: number) => mistakeIndexes.filter((mistakeIndex) => mistakeIndex === at).length;
-    return [
-      { marker: '✓', text: 'Correct order', count: countAt(-1), isCorrect: true },
-      ...[...new Set(mistakeIndexes)]
-        .filter((at) => at >= 0)
-        .sort((a, b) => b - a)
-        .map((at) => ({
-          marker: String(at + 1),
-          text:
-            at === 0
-              ? 'Wrong first step'
-              : `Correct through step ${at}, then missed “${stripMarkdown(getElementOrThrow(items, at))}”`,
-          count: countAt(at),
-          isCorrect: false,
-        })),
-    ];
-  },
 };

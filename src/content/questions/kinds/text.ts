@@ -105,7 +105,11 @@ export const freeTextQuestionHandler: WrittenQuestionHandler<FreeTextQuestion, F
     ...answer,
     covered: answer.covered.map(mapPart).filter((part) => part !== undefined),
   }),
-  formatAnswer: (_question, { text }) => `“${truncateAtWord(text, 300)}”`,
+  formatShortSolution({ points }) {
+    const musts = points.filter((p) => p.weight === 'must');
+    const { text } = getElementOrThrow(musts, 0);
+    return musts.length > 1 ? `${text} That is the first of ${musts.length} required points.` : text;
+  },
   formatSolution: ({ points }) => ({
     right: points.filter((p) => p.weight !== 'trap').map((p) => `• ${WEIGHT_LABELS[p.weight]}: ${p.text}`),
     wrong: points.filter((p) => p.weight === 'trap').map((p) => `✗ ${WEIGHT_LABELS.trap}: ${p.text}`),
@@ -118,7 +122,6 @@ export const freeTextQuestionHandler: WrittenQuestionHandler<FreeTextQuestion, F
       return { text: `${sign} ${WEIGHT_LABELS[weight]}: ${text}`, isEssential: true };
     }),
   formatFlashcardBack: ({ points }) => points.map((point) => `${WEIGHT_LABELS[point.weight]}: ${point.text}`),
-  getDistribution: () => [],
   manualGrading: {
     matchPoints(question, answerText, pronoun = 'you') {
       const { matchPoint, read } = getMatcher(question);

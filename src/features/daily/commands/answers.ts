@@ -1,7 +1,4 @@
-/**
- * Handles answers to a channel's question. They are private, take one tap where possible, and can be changed
- * until the question closes.
- */
+/** Handles answers to a channel's question. A member's first answer is final, and gets its verdict at once, in private. */
 
 import { canReadChannel, isRequestFromChannel } from '../../../bot/access.ts';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
@@ -10,10 +7,8 @@ import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import type { ActionHandler } from '../../../bot/command.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
-import { crossFeatureActions } from '../../../bot/links.ts';
 import {
   buttons,
-  footnote,
   formatTimeTag,
   type MessageBlock,
   privateReply,
@@ -24,7 +19,6 @@ import {
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   createAnswerFromOptionHashes,
-  fromStoredResponse,
   getQuestionKindHandler,
   getShuffledOptionOrder,
   type LearnerResponse,
@@ -40,6 +34,7 @@ import {
   buildQuestionBlocks,
   formatBlockquote,
   getQuestionRunActionId,
+  loadCurrentStreak,
   parseAnswerForm,
   parseOrderingProgress,
   renderFullQuestionRun,
@@ -48,22 +43,19 @@ import {
 import { buildPuzzleMessage, enterDailyPost, openPuzzle } from '../../puzzles/index.ts';
 import type { DailyPostArgs } from '../actions.ts';
 import { dailyActions } from '../actions.ts';
-import { getPostedQuestion } from '../post.ts';
+import { gradeDailyAnswer } from '../grading.ts';
+import { buildClosedPost, buildOpenPost, getPostedQuestion } from '../post-content.ts';
 import {
-  buildAnswerSavedBlocks,
-  buildDailyPostBlocks,
   buildOptionsChangedNotice,
-  buildResultDmToggleButton,
+  buildVerdictBlocks,
   buildWithdrawnPostBlocks,
-  buildWithdrawnPuzzleBlocks,
-  formatLearnerDailyAnswer,
   getPostShuffleSeed,
 } from '../present.ts';
 import { getPostedPuzzle } from '../puzzle.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
 import type { DailyPost } from '../store/daily-posts.ts';
 
-/** Reminders arrive by direct message, and so do private replies with an image on some platforms. */
+/** Slack's Home tab counts as a direct message, and private replies with an image arrive there too. */
 const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {
   audienceDescription: 'current members of the channel, there or in a direct message',
   async check(interaction, context) {
@@ -73,11 +65,11 @@ const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<Dai
     if (postChannel && isRequestFromChannel(postChannel, context)) return;
     assertSenderCan('answer-channel-question', context);
     if (postChannel && channelRef.isDirect && (await canReadChannel(postChannel, context))) return;
-    throw new UserError(
-      'That question was posted in another channel. Use `/daily now` to see today’s question.',
-    );
+    throw new UserError('That question was posted in another channel. Use `/daily` to see today’s question.');
   },
 };
+
+const isOpen = ({ closesAt = 0 }: DailyPost, { now }: DailyContext): boolean => closesAt > now();
 
 const parseDailyPostId = (slotRef: string): number => Number.parseInt(slotRef, 10);
 
@@ -87,7 +79,8 @@ async function loadPost(
 ): Promise<DailyPost> {
   const id = parseDailyPostId(args.slotRef);
   const post = Number.isSafeInteger(id) ? await store.dailyPosts.get(id) : undefined;
-  if (post === undefined) throw createPostNotFoundError();
+  // Only a channel's posts close. A personal question has the buttons of a quiz.
+  if (post?.closesAt === undefined) throw createPostNotFoundError();
   return post;
 }
 
@@ -119,8 +112,8 @@ export const dailyAnswerHandlers = {
     },
     // An ordering question is answered in a private message, because the post is shared by everyone.
     run: createPostHandler(async (post, question, _interaction, context) => {
-      if ((post.closesAt ?? 0) <= context.now())
-        return privateReply(...(await buildOwnAnswerBlocks(post, context)));
+      if (!isOpen(post, context) || (await context.store.dailyPosts.findAnswer(post.id, context.learner.id)))
+        return privateReply(...(await showPostOrVerdict(post, context)));
       return privateReply(
         ...(getQuestionKindHandler(question).selectionMode === 'each'
           ? buildOrderingPrompt(post, question, [])
@@ -150,39 +143,25 @@ export const dailyAnswerHandlers = {
       ? saveAnswer(post, question, response, context)
       : privateReply(...buildOptionsChangedNotice(post, question));
   }),
-  /** Repeats the question under a reminder, because the original post may have scrolled away. */
-  show: createPostHandler(async (post, question, _interaction, context) => {
-    const isOpen = (post.closesAt ?? 0) > context.now();
-    return privateReply(
-      ...(await (isOpen
-        ? buildDailyPostBlocks(post, question, undefined, context)
-        : buildOwnAnswerBlocks(post, context))),
-    );
-  }),
-  mine: createPostHandler(async (post, _question, _interaction, context) =>
-    privateReply(...(await buildOwnAnswerBlocks(post, context))),
-  ),
-  play: {
-    policy: canSeePostPolicy,
-    ackMode: 'private',
-    run: async (interaction, context) => playPostedPuzzle(await loadPost(interaction, context), context),
-  },
+  show: createViewHandler(showPostOrVerdict),
+  mine: createViewHandler((post, context) => showPostOrVerdict(post, context, { isDetailed: true })),
+  play: createViewHandler(playPostedPuzzle),
 } satisfies Partial<ActionHandlers<typeof dailyActions, DailyServices>>;
 
 /** Enters the member in the post if it is open, and shows its puzzle where they left it. */
-export async function playPostedPuzzle(post: DailyPost, context: DailyContext): Promise<Reply> {
+async function playPostedPuzzle(post: DailyPost, context: DailyContext): Promise<MessageBlock[]> {
   if (post.puzzle === undefined) throw createPostNotFoundError();
-  if (!getPostedPuzzle(post)) return privateReply(...buildWithdrawnPuzzleBlocks());
+  if (!getPostedPuzzle(post)) return buildWithdrawnPostBlocks(post);
   const { store, learner, now } = context;
-  const isOpen = await enterDailyPost(post.id, now(), context);
+  const isEntered = await enterDailyPost(post.id, now(), context);
   const state = await openPuzzle(post.puzzle, context);
   const finishedAt = (await store.puzzlePlays.get(learner.id, post.puzzle))?.finishedAt;
   let { notice } = state;
-  if (!isOpen && !finishedAt) notice ??= 'This puzzle of the day has closed, so it earns no points.';
-  if (isOpen && finishedAt && finishedAt < post.at)
+  if (!isEntered && !finishedAt) notice ??= 'This puzzle of the day has closed, so it earns no points.';
+  if (isEntered && finishedAt && finishedAt < post.at)
     notice ??=
       'You finished this puzzle before it was posted. Playing it again counts only toward your streak.';
-  return privateReply(...buildPuzzleMessage({ ...state, notice }, {}, context));
+  return buildPuzzleMessage({ ...state, notice }, {}, context);
 }
 
 const buildOrderingPrompt = (
@@ -199,7 +178,18 @@ const buildOrderingPrompt = (
 ];
 
 const createPostNotFoundError = () =>
-  new UserError('That question is no longer available. Use `/daily now` to see today’s question.');
+  new UserError('That question is no longer available. Use `/daily` to see today’s question.');
+
+function createViewHandler(
+  show: (post: DailyPost, context: DailyContext) => Promise<MessageBlock[]>,
+): ActionHandler<DailyServices, DailyPostArgs> {
+  return {
+    policy: canSeePostPolicy,
+    ackMode: 'private',
+    run: async (interaction, context) =>
+      privateReply(...(await show(await loadPost(interaction, context), context))),
+  };
+}
 
 function createPostHandler<Args extends DailyPostArgs>(
   run: (
@@ -215,7 +205,7 @@ function createPostHandler<Args extends DailyPostArgs>(
     async run(interaction, context) {
       const post = await loadPost(interaction, context);
       const question = await getPostedQuestion(post, context.learning);
-      if (question === undefined) return privateReply(...buildWithdrawnPostBlocks());
+      if (question === undefined) return privateReply(...buildWithdrawnPostBlocks(post));
       return run(post, question, interaction, context);
     },
   };
@@ -229,7 +219,6 @@ async function saveAnswer(
 ): Promise<Reply> {
   const { store, learner, now } = context;
   const at = now();
-  const previous = await store.dailyPosts.findAnswer(post.id, learner.id);
   const saved = await store.dailyPosts.saveAnswer(
     {
       postId: post.id,
@@ -243,7 +232,6 @@ async function saveAnswer(
   if (saved === undefined) {
     const { manualGrading } = getQuestionKindHandler(question);
     const lateAnswer = toQuestionAnswer(question, response);
-    const closedBlocks = await buildOwnAnswerBlocks(post, context);
     return privateReply(
       text(
         `This question closed ${formatTimeTag(post.closesAt ?? post.at)}, so your answer wasn’t recorded.`,
@@ -251,63 +239,43 @@ async function saveAnswer(
       ...(manualGrading && lateAnswer
         ? [text(`You wrote:\n${formatBlockquote(manualGrading.getText(lateAnswer))}`)]
         : []),
-      ...closedBlocks,
+      buttons({ action: dailyActions.mine.id({ slotRef: post.id }), label: 'See the answer' }),
     );
   }
-  const otherCount = (await store.dailyPosts.countAnswers(post.id)) - 1;
+  // A request that runs again after a crash finds its own answer.
+  const isRepeat = !saved.isNew && !context.chatEvent.crashedAttemptCount;
   return privateReply(
-    ...buildAnswerSavedBlocks(
-      post,
-      question,
-      response,
-      saved.changeCount > (previous?.changeCount ?? 0),
-      otherCount,
-    ),
-    ...(learner.preferences?.wantsDailyMessages ? [] : [buttons(buildResultDmToggleButton(true))]),
+    ...(isRepeat ? [text('You’ve already played, and your first answer is final.')] : []),
+    ...(await showPostOrVerdict(post, context)),
   );
 }
 
-/** Shows the learner's current answer while the question is open, and their result once it has closed. */
-export async function buildOwnAnswerBlocks(post: DailyPost, context: DailyContext): Promise<MessageBlock[]> {
+/** Shows the member's verdict, grading their answer if necessary, or the post as it stands if they haven't played. */
+export async function showPostOrVerdict(
+  post: DailyPost,
+  context: DailyContext,
+  { isDetailed = false } = {},
+): Promise<MessageBlock[]> {
   const { store, learner, learning, now } = context;
-  const [ownAnswer, question] = await Promise.all([
-    store.dailyPosts.findAnswer(post.id, learner.id),
-    getPostedQuestion(post, learning),
-  ]);
-  if (question === undefined) throw createPostNotFoundError();
-  const isOpen = post.closesAt !== undefined && post.closesAt > now();
-  if (ownAnswer === undefined)
-    return isOpen
-      ? [text(`You haven’t answered this question yet. It is open until ${formatTimeTag(post.closesAt)}.`)]
-      : [
-          text('You didn’t answer that question.'),
-          buttons(
-            learning.bank.get(question.id)
-              ? {
-                  action: crossFeatureActions.quiz.drill.id({ questionIds: [question.id] }),
-                  label: 'Answer it now',
-                  style: 'primary',
-                }
-              : { action: crossFeatureActions.quiz.start.id(), label: 'Start a quiz', style: 'primary' },
-          ),
-        ];
-  const response = fromStoredResponse(question, ownAnswer.response);
-  if (isOpen && response.kind === 'removed-option') return buildOptionsChangedNotice(post, question);
-  if (isOpen)
-    return [
-      text(`Your answer: ${formatLearnerDailyAnswer(question, response, post.id)}`),
-      footnote(`You can change it until ${formatTimeTag(post.closesAt)}.`),
-    ];
-  const item =
-    ownAnswer.session === undefined ? undefined : await learning.findItem(ownAnswer.session, 0, now());
-  if (item === undefined) return [text('This question just closed. The results will be ready in a moment.')];
-  if (item.review === undefined)
-    return response.kind === 'removed-option'
+  const answer = await store.dailyPosts.findAnswer(post.id, learner.id);
+  if (!answer && isOpen(post, context)) return buildOpenPost(post, context);
+  if (!answer) return [text('You didn’t play this one.'), ...(await buildClosedPost(post, context))];
+  if (post.puzzle) return playPostedPuzzle(post, context);
+  const question = await getPostedQuestion(post, learning);
+  if (!question) return buildWithdrawnPostBlocks(post);
+  const session = await gradeDailyAnswer(post, question, answer, context);
+  const item = session === undefined ? undefined : await learning.findItem(session, 0, now(), question);
+  if (!item) throw createPostNotFoundError();
+  if (!item.review)
+    return item.sessionItem.draft === undefined
       ? buildQuestionBlocks(item, ANSWER_OPTIONS_CHANGED_MESSAGE)
       : buildDraftAnswerBlocks(item, context);
+  const answered = learning.toAnsweredItem({ ...item, review: item.review });
+  if (!isDetailed && item.review.undoneAt === undefined)
+    return buildVerdictBlocks(post, answered, (await loadCurrentStreak(store, learner, now())).lengthDays);
   return [
     ...(await renderFullQuestionRun(question, context)),
-    ...buildAnswerResultBlocks(learning.toAnsweredItem({ ...item, review: item.review }), now(), {
+    ...buildAnswerResultBlocks(answered, now(), {
       runActionId: await getQuestionRunActionId(question, context),
     }),
   ];

@@ -33,7 +33,6 @@ import {
   stopPersonalSchedule,
 } from '../personal.ts';
 import { computeNextDueTime } from '../post.ts';
-import { buildResultDmToggleButton } from '../present.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
 import { DAILY_CONTENTS, type DailySchedule } from '../store/schedules.ts';
 import { resumeWorkspaceSchedules, syncSchedulesWithWorkspaces } from '../suspension.ts';
@@ -64,7 +63,7 @@ import {
   saveSchedule,
 } from './setup.ts';
 import { startScheduleHandler } from './start.ts';
-import { showOrPostTodaysQuestion } from './today.ts';
+import { postEarly, showOrPostTodaysQuestion } from './today.ts';
 
 const channelOption = z
   .string()
@@ -256,17 +255,22 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
         );
       },
     },
+    /** Only messages from version 1.1 have this button. */
     messages: {
       policy: allowAll,
       ackMode: 'private',
-      async run({ args }, { store, learner }) {
-        const wantsDailyMessages = args.state === 'on';
-        await store.learners.updatePreferences(learner.id, { wantsDailyMessages });
-        const confirmation = wantsDailyMessages
-          ? 'I’ll send you your result when a channel’s question closes, and a reminder if you haven’t answered yet. Make sure your settings allow direct messages from me.'
-          : 'I won’t message you about channel questions anymore. To see how you did, select *My answer* under the results.';
-        return privateReply(text(confirmation), buttons(buildResultDmToggleButton(!wantsDailyMessages)));
-      },
+      run: () =>
+        privateReply(
+          text(
+            'This button has expired. You now get your result as soon as you answer, so I no longer send it later.',
+          ),
+        ),
+    },
+    early: {
+      policy: scheduleManagerPolicy,
+      ackMode: 'private',
+      run: async ({ args }, context) =>
+        postEarly(await requireScheduleById(args.scheduleId, context), context),
     },
     quiet: {
       policy: allowAll,
@@ -438,7 +442,7 @@ async function stopSchedule(schedule: DailySchedule, { store }: DailyContext): P
   await store.schedules.updateDueTimes([{ id: schedule.id, nextDueAt: undefined }]);
   return privateReply(
     text(
-      'Daily questions are stopped in that channel. Answers to the current question will still be graded when it closes.',
+      'Daily questions are stopped in that channel. The current question stays open until its closing time.',
     ),
     footnote('Use `/setup` to start again. Your settings are kept.'),
   );

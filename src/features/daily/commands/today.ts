@@ -1,54 +1,131 @@
+/** Finds today's post for a member, wherever they ask for it. */
+
 import { capitalize } from '@quorum/util';
-import { PermissionError, UserError } from '../../../bot/command.ts';
+import { canReadChannel } from '../../../bot/access.ts';
+import { type RequestContext, UserError } from '../../../bot/command.ts';
 import { getLocalDate } from '../../../bot/learner-days.ts';
-import { privateReply, type Reply, text } from '../../../chat/index.ts';
+import { crossFeatureActions } from '../../../bot/links.ts';
+import {
+  buttons,
+  formatChannelTag,
+  formatTimeTag,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  text,
+} from '../../../chat/index.ts';
 import { renderQuizItem } from '../../practice/index.ts';
+import { dailyActions } from '../actions.ts';
+import { buildOpenPost } from '../post-content.ts';
 import { postTodaysQuestionNow } from '../post-now.ts';
-import type { DailyContext } from '../services.ts';
-import { buildOwnAnswerBlocks, playPostedPuzzle } from './answers.ts';
+import { buildOwnAnswerButton } from '../present.ts';
+import type { DailyContext, DailyServices } from '../services.ts';
+import type { DailySchedule } from '../store/schedules.ts';
+import { showPostOrVerdict } from './answers.ts';
 import { resolveNamedOrCurrentChannel } from './resolve-schedule.ts';
-import { describeNextPostTime, getPostNoun } from './setup.ts';
+import { getPostNoun } from './setup.ts';
+
+type MemberContext = Pick<RequestContext, 'user' | 'channelRef' | 'learner'> &
+  Pick<DailyServices, 'store' | 'learning' | 'workers' | 'now' | 'outbox'>;
+
+/** Each check is a call to the platform. */
+const MAX_CHECKED_CHANNELS = 10;
+
+const buildQuizButton = () => buttons({ action: crossFeatureActions.quiz.start.id(), label: 'Start a quiz' });
+
+/** Finds the newest open post that the member is known to be able to read. */
+async function findReadablePost(context: MemberContext) {
+  const { store, channelRef, now } = context;
+  for (const open of await store.dailyPosts.listOpen(channelRef, now(), MAX_CHECKED_CHANNELS))
+    if (await canReadChannel(open.channelRef, context).catch(() => false)) return open;
+  return undefined;
+}
 
 /**
- * Shows the channel's question for today, or posts it early if a manager asks. Without a schedule, it asks
- * the user a private question.
+ * Builds the newest open post that a member can read in the request's workspace, or no blocks if there is none. It
+ * writes nothing. Its buttons also work from a direct message or Slack's Home tab, and once the member has played, one
+ * button for their result replaces them.
+ */
+export async function buildTodaysPostBlocks(context: MemberContext): Promise<MessageBlock[]> {
+  const { post } = (await findReadablePost(context)) ?? {};
+  if (!post) return [];
+  const blocks = await buildOpenPost(post, context);
+  if (!(await context.store.dailyPosts.findAnswer(post.id, context.learner.id))) return blocks;
+  return [
+    ...blocks.filter(({ kind }) => kind !== 'buttons' && kind !== 'select'),
+    buttons(buildOwnAnswerButton(post)),
+  ];
+}
+
+/**
+ * Shows the channel's current post, or the member's verdict if they have played it. For a manager, it sends a schedule's
+ * first post, and offers to send a later one early.
  */
 export async function showOrPostTodaysQuestion(context: DailyContext): Promise<Reply> {
-  const { store, channelRef, user, learning, learner, now, random } = context;
+  const { store, channelRef, user, now } = context;
   const schedule = channelRef.isDirect
     ? undefined
     : await store.schedules.findByChannel(resolveNamedOrCurrentChannel(undefined, context));
-  if (schedule?.nextDueAt === undefined) {
-    const item = await learning.startQuiz(learner, { count: 1 }, now(), random);
-    if (!item) throw new UserError('There are no questions yet.');
-    return privateReply(...(await renderQuizItem(item, context)));
-  }
+  if (!schedule) return showQuestionWithoutSchedule(context);
   const day = getLocalDate(schedule.timezone, now());
-  const existing = await store.dailyPosts.findByDay(schedule.id, day);
-  if (existing?.messageId !== undefined)
-    return existing.puzzle
-      ? playPostedPuzzle(existing, context)
-      : privateReply(...(await buildOwnAnswerBlocks(existing, context)));
-  if (existing !== undefined)
+  const todays = await store.dailyPosts.findByDay(schedule.id, day);
+  if (todays?.messageId !== undefined) return privateReply(...(await showPostOrVerdict(todays, context)));
+  const previous = await store.dailyPosts.findPrevious(schedule.id, day);
+  const canPost = user.isManager && !todays && schedule.nextDueAt !== undefined;
+  if (canPost && !previous) return postEarly(schedule, context);
+  const offer = canPost
+    ? [buttons({ action: dailyActions.early.id({ scheduleId: schedule.id }), label: 'Post a new one now' })]
+    : [];
+  if (previous && (previous.closesAt ?? 0) > now())
+    return privateReply(...(await showPostOrVerdict(previous, context)), ...offer);
+  if (schedule.nextDueAt === undefined) return showQuestionWithoutSchedule(context);
+  if (todays)
     throw new UserError(
-      existing.dropReason
-        ? `Today’s question was skipped. ${capitalize(existing.dropReason).replace(/\.?$/, '.')}`
+      todays.dropReason
+        ? `Today’s question was skipped. ${capitalize(todays.dropReason).replace(/\.?$/, '.')}`
         : 'Today’s question is on its way.',
     );
-  if (!user.isManager)
-    throw new PermissionError(
-      `Today’s ${getPostNoun(schedule)} hasn’t been posted yet (${describeNextPostTime(schedule)}). Use \`/quiz\` to practice now.`,
-    );
-  if ((await postTodaysQuestionNow(schedule, context)) === 'posted')
+  return privateReply(
+    text(`The next ${getPostNoun(schedule)} will be posted ${formatTimeTag(schedule.nextDueAt)}.`),
+    ...(canPost ? offer : [buildQuizButton()]),
+  );
+}
+
+/** Prefers the member's unanswered personal question, then another channel's post, and then any question. */
+async function showQuestionWithoutSchedule(context: DailyContext): Promise<Reply> {
+  const { store, channelRef, learning, learner, now, random } = context;
+  const schedule = await store.schedules.findByOwner(learner.id, 'personal');
+  const post =
+    schedule && (await store.dailyPosts.findByDay(schedule.id, getLocalDate(schedule.timezone, now())));
+  const personal = post?.session === undefined ? undefined : await learning.findItem(post.session, 0, now());
+  if (personal && !personal.review) return privateReply(...(await renderQuizItem(personal, context)));
+  const open = await findReadablePost(context);
+  if (open && channelRef.isDirect) return privateReply(...(await showPostOrVerdict(open.post, context)));
+  if (open)
     return privateReply(
       text(
-        `Today’s ${getPostNoun(schedule)} has been posted. The next one will follow the regular schedule.`,
+        `Today’s ${open.post.puzzle ? 'puzzle' : 'question'} is in ${formatChannelTag(open.channelRef.channel)}.`,
       ),
+      buildQuizButton(),
     );
-  const reason = (await store.schedules.get(schedule.id))?.lastError;
+  const item = await learning.startQuiz(learner, { count: 1 }, now(), random);
+  if (!item) throw new UserError('There are no questions yet.');
+  return privateReply(...(await renderQuizItem(item, context)));
+}
+
+export async function postEarly(schedule: DailySchedule, context: DailyContext): Promise<Reply> {
+  if (schedule.nextDueAt === undefined) throw new UserError('That schedule has been stopped.');
+  const outcome = await postTodaysQuestionNow(schedule, context);
+  const subject = `Today’s ${getPostNoun(schedule)}`;
+  if (outcome === 'posted')
+    return privateReply(text(`${subject} has been posted. The next one will follow the regular schedule.`));
+  if (outcome === 'dropped') throw new UserError(`${subject} was skipped.`);
+  const reason = (await context.store.schedules.get(schedule.id))?.lastError;
   return privateReply(
     text(
-      `I couldn’t post the question. ${reason ? `${reason} ` : ''}I’ll keep trying until the end of the day.`,
+      reason
+        ? `I couldn’t post it. ${reason} I’ll keep trying until the end of the day.`
+        : `${subject} is on its way.`,
     ),
   );
 }

@@ -1,41 +1,45 @@
-/** Answers to a channel's daily question, from the time they are given until they are graded. */
+/** Who has played a channel's post, and what they answered. */
 
-import { and, count, eq, gte, inArray, isNotNull, isNull, notInArray, or } from 'drizzle-orm';
+import { and, count, eq, gt, inArray, isNotNull, isNull, lt, or, sql } from 'drizzle-orm';
 import { upgradeStoredResponse } from '../../../content/questions/legacy-responses.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
-import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
+import {
+  defineLearnerForeignKey,
+  learnerTables,
+  selectNameInWorkspace,
+} from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
   defineTables,
   equalsPlaceholder,
   fetchFirstRow,
   fetchFirstRowOrThrow,
-  getUpsertIncomingValue,
   lockRows,
   pipelineQueries,
+  placeholderFor,
   placeholdersFor,
   prepareQuery,
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { type DailyPost, dailyPostTables } from './daily-posts.ts';
+import { dailyPostTables } from './daily-posts.ts';
 import { scheduleTables } from './schedules.ts';
 
-interface DailyAnswer {
+export interface DailyAnswer {
   readonly postId: number;
   readonly learner: number;
   readonly response: unknown;
   readonly at: number;
   /** The date in the learner's own time zone. */
   readonly day: string;
-  /** How many times the learner changed the answer. */
-  readonly changeCount: number;
   readonly session?: number;
 }
 
-export interface DailyAnswerWithLearnerName extends DailyAnswer {
+export interface DailyPlayer extends DailyAnswer {
   readonly name: string;
   readonly hidden: boolean;
+  /** The score from 0 to 1, or null for a puzzle or an answer that has not been graded. */
+  readonly score: number | null;
 }
 
 export const dailyAnswerTables = defineTables((schema) => {
@@ -43,7 +47,7 @@ export const dailyAnswerTables = defineTables((schema) => {
   const { dailyPosts } = dailyPostTables(schema);
 
   /**
-   * Answers to a channel's question. Each can be changed until the question closes, and then becomes a review. For a
+   * Each member's first answer to a channel's question, which then becomes a review. For a
    * puzzle, a row says only that the member takes part.
    */
   const dailyAnswers = table(
@@ -54,9 +58,9 @@ export const dailyAnswerTables = defineTables((schema) => {
         .references(() => dailyPosts.id, { onDelete: 'cascade' }),
       learner: defineLearnerForeignKey(schema).notNull(),
       response: json<unknown>({ name: 'given', upgrade: upgradeStoredResponse }).notNull(),
-      /** When the current answer was given. */
       at: integer().notNull(),
       day: text().notNull(),
+      /** Only version 1.1 and earlier let an answer be changed. */
       changeCount: integer('changes').notNull(),
       /** The practice session in which the answer was graded. */
       session: integer(),
@@ -67,7 +71,12 @@ export const dailyAnswerTables = defineTables((schema) => {
   return { dailyAnswers };
 });
 
-/** Marks every closed post that shows one of the learner's answers to be rendered again. */
+/** The value moves back by a millisecond with every change, so that an edit that is under way doesn't clear it. */
+const REFRESH_DUE = { refreshAt: sql`coalesce(calls, at) - 1` };
+
+const SCHEDULE_SCOPE = sql`schedules.platform || ':' || schedules.space`;
+
+/** Marks every post that may name or count the learner to be rendered again. */
 export async function markLearnerPostsForRerender(tx: Transaction, learner: number): Promise<void> {
   const { dailyPosts } = dailyPostTables(tx);
   const { dailyAnswers } = dailyAnswerTables(tx);
@@ -79,6 +88,14 @@ export async function markLearnerPostsForRerender(tx: Transaction, learner: numb
     .update(dailyPosts)
     .set({ revealedAt: null })
     .where(and(isNotNull(dailyPosts.revealedAt), inArray(dailyPosts.id, answeredPosts)));
+  // An open post names the previous one's winners and the workspace's top three.
+  const isInLearnersGroup = sql`slots.schedule in (
+    select id from schedules where kind = 'channel' and ${SCHEDULE_SCOPE} in (select scope from reviews where learner = ${learner})
+    union select played.schedule from replies join slots played on played.id = replies.slot where replies.learner = ${learner})`;
+  await tx
+    .update(dailyPosts)
+    .set(REFRESH_DUE)
+    .where(and(isInLearnersGroup, isNull(dailyPosts.revealedAt), isNull(dailyPosts.dropReason)));
 }
 
 export type DailyAnswerRepository = ReturnType<typeof createDailyAnswerRepository>;
@@ -90,110 +107,101 @@ export function createDailyAnswerRepository(database: Database) {
   const { schedules } = scheduleTables(database);
   const isAnswer = and(equalsPlaceholder(dailyAnswers.postId), equalsPlaceholder(dailyAnswers.learner));
 
-  const selectUnsealedPost = prepareQuery((db) =>
+  const selectOpenPost = prepareQuery((db) =>
     db
-      .select({ closesAt: dailyPosts.closesAt, gradedAt: dailyPosts.gradedAt })
+      .select({ id: dailyPosts.id })
       .from(dailyPosts)
-      .where(and(equalsPlaceholder(dailyPosts.id, 'postId'), eq(dailyPosts.sealed, false))),
+      .where(
+        and(
+          equalsPlaceholder(dailyPosts.id, 'postId'),
+          gt(dailyPosts.closesAt, placeholderFor(dailyPosts.closesAt, 'now')),
+          isNull(dailyPosts.revealedAt),
+        ),
+      ),
   );
-  const sealPost = prepareQuery((db) =>
-    db.update(dailyPosts).set({ sealed: true }).where(equalsPlaceholder(dailyPosts.id, 'postId')),
+  const markRefreshDue = prepareQuery((db) =>
+    db.update(dailyPosts).set(REFRESH_DUE).where(equalsPlaceholder(dailyPosts.id, 'postId')),
   );
   const selectAnswer = prepareQuery((db) => db.select().from(dailyAnswers).where(isAnswer));
-  const upsertAnswer = prepareQuery((db) =>
-    db
-      .insert(dailyAnswers)
-      .values(placeholdersFor(dailyAnswers, 'postId', 'learner', 'response', 'at', 'day', 'changeCount'))
-      .onConflictDoUpdate({
-        target: [dailyAnswers.postId, dailyAnswers.learner],
-        set: {
-          response: getUpsertIncomingValue(dailyAnswers.response),
-          at: getUpsertIncomingValue(dailyAnswers.at),
-          day: getUpsertIncomingValue(dailyAnswers.day),
-          changeCount: getUpsertIncomingValue(dailyAnswers.changeCount),
-        },
-      }),
+  const insertAnswer = prepareQuery((db) =>
+    db.insert(dailyAnswers).values({
+      ...placeholdersFor(dailyAnswers, 'postId', 'learner', 'response', 'at', 'day'),
+      changeCount: 0,
+    }),
   );
-  const updateSession = prepareQuery((db) =>
-    db.update(dailyAnswers).set(placeholdersFor(dailyAnswers, 'session')).where(isAnswer),
-  );
-  const selectWithAuthors = prepareQuery((db) =>
+  const claimSession = prepareQuery((db) =>
     db
-      .select({ reply: dailyAnswers, name: learners.name, hidden: learners.hidden })
+      .update(dailyAnswers)
+      .set({ session: sql`coalesce(session, ${placeholderFor(dailyAnswers.session)})` })
+      .where(isAnswer)
+      .returning({ session: dailyAnswers.session }),
+  );
+  const selectPlayers = prepareQuery((db) =>
+    db
+      .select({
+        reply: dailyAnswers,
+        name: selectNameInWorkspace(SCHEDULE_SCOPE),
+        hidden: learners.hidden,
+        score: sql`(select max(score) from reviews where reviews.session = replies.session)`.mapWith(Number),
+      })
       .from(dailyAnswers)
       .innerJoin(learners, eq(learners.id, dailyAnswers.learner))
+      .innerJoin(dailyPosts, eq(dailyPosts.id, dailyAnswers.postId))
+      .innerJoin(schedules, eq(schedules.id, dailyPosts.schedule))
       .where(equalsPlaceholder(dailyAnswers.postId))
       .orderBy(dailyAnswers.at, dailyAnswers.learner),
   );
   const selectCount = prepareQuery((db) =>
     db.select({ total: count() }).from(dailyAnswers).where(equalsPlaceholder(dailyAnswers.postId)),
   );
-
-  async function listAnswers(postId: number): Promise<readonly DailyAnswerWithLearnerName[]> {
-    const rows = await database.read((db) => selectWithAuthors(db, { postId }));
-    return rows.map(({ reply, ...author }) => ({ ...toDailyAnswer(reply), ...author }));
-  }
+  const selectGroupStreak = prepareQuery((db) => {
+    const isEarlierPost = and(
+      equalsPlaceholder(dailyPosts.schedule),
+      lt(dailyPosts.day, placeholderFor(dailyPosts.day)),
+      isNotNull(dailyPosts.messageId),
+    );
+    const lastMissedDay = sql`(select day from slots
+      where ${isEarlierPost} and not exists (select 1 from replies where replies.slot = slots.id) order by day desc limit 1)`;
+    return db
+      .select({ total: count() })
+      .from(dailyPosts)
+      .where(and(isEarlierPost, gt(dailyPosts.day, sql`coalesce(${lastMissedDay}, '')`)));
+  });
 
   return {
     /**
-     * Saves or replaces a learner's answer. Returns `undefined` and changes nothing if the question has closed.
+     * Saves a learner's first answer and marks the post for a refresh. A later answer is not new, and changes nothing.
+     * Returns `undefined` if the post has closed.
      */
     saveAnswer: (
-      { postId, learner, response, day, at }: Omit<DailyAnswer, 'changeCount' | 'session'>,
+      answer: Omit<DailyAnswer, 'session'>,
       now: number,
-    ): Promise<DailyAnswer | undefined> =>
+    ): Promise<{ readonly isNew: boolean } | undefined> =>
       database.transaction(async (tx) => {
+        const { postId, learner } = answer;
         const [, post, previous] = await pipelineQueries([
           lockRows(tx, dailyPosts.id, [postId]),
-          fetchFirstRow(selectUnsealedPost(tx, { postId })),
+          fetchFirstRow(selectOpenPost(tx, { postId, now })),
           fetchFirstRow(selectAnswer(tx, { postId, learner })),
         ]);
-        if (post?.closesAt == null || post.closesAt <= now || post.gradedAt !== null) return undefined;
-        if (previous && JSON.stringify(previous.response) === JSON.stringify(response))
-          return toDailyAnswer(previous);
-        const changeCount = previous ? previous.changeCount + 1 : 0;
-        const row = { postId, learner, response, at, day, changeCount, session: previous?.session ?? null };
-        await upsertAnswer(tx, row);
-        return toDailyAnswer(row);
+        if (!post) return undefined;
+        if (!previous) await pipelineQueries([insertAnswer(tx, answer), markRefreshDue(tx, { postId })]);
+        return { isNew: !previous };
       }),
     async findAnswer(postId: number, learner: number): Promise<DailyAnswer | undefined> {
       const row = await database.read((db) => fetchFirstRow(selectAnswer(db, { postId, learner })));
       return row && toDailyAnswer(row);
     },
     /** Returns all answers in the order in which they were given. */
-    listAnswers,
-    /** Returns all answers for grading and rejects any later ones, including those already in flight. */
-    async sealAnswers(postId: number): Promise<readonly DailyAnswerWithLearnerName[]> {
-      await database.write((db) => sealPost(db, { postId }), { withoutFsync: true });
-      return listAnswers(postId);
+    async listAnswers(postId: number): Promise<readonly DailyPlayer[]> {
+      const rows = await database.read((db) => selectPlayers(db, { postId }));
+      return rows.map(({ reply, ...player }) => ({ ...toDailyAnswer(reply), ...player }));
     },
-    /**
-     * Returns the learners who have answered in this channel since the given date but have not answered this
-     * post.
-     */
-    listAbsentLearners: (
-      { id, schedule }: Pick<DailyPost, 'id' | 'schedule'>,
-      sinceDay: string,
-    ): Promise<readonly number[]> =>
-      database.read(async (db) => {
-        const respondents = db
-          .select({ learner: dailyAnswers.learner })
-          .from(dailyAnswers)
-          .where(eq(dailyAnswers.postId, id));
-        const rows = await db
-          .selectDistinct({ learner: dailyAnswers.learner })
-          .from(dailyPosts)
-          .innerJoin(dailyAnswers, eq(dailyAnswers.postId, dailyPosts.id))
-          .where(
-            and(
-              eq(dailyPosts.schedule, schedule),
-              gte(dailyPosts.day, sinceDay),
-              notInArray(dailyAnswers.learner, respondents),
-            ),
-          )
-          .orderBy(dailyAnswers.learner);
-        return rows.map(({ learner }) => learner);
-      }),
+    /** Counts the posts in a row that someone played, going back from the last one before `day`. */
+    countGroupStreak: (schedule: number, day: string): Promise<number> =>
+      database.read(
+        async (db) => (await fetchFirstRowOrThrow(selectGroupStreak(db, { schedule, day }))).total,
+      ),
     /** Returns the posts of a puzzle that the learner entered or that are in the workspace, oldest first. */
     async listPuzzlePosts(puzzle: string, learner: number, { platform, workspaceId }: WorkspaceIdentity) {
       const rows = await database.read((db) =>
@@ -231,18 +239,23 @@ export function createDailyAnswerRepository(database: Database) {
     },
     countAnswers: (postId: number): Promise<number> =>
       database.read(async (db) => (await fetchFirstRowOrThrow(selectCount(db, { postId }))).total),
-    /** Records the session in which a learner's answer was graded. */
-    async setGradingSession(postId: number, learner: number, session: number): Promise<void> {
-      await database.write((db) => updateSession(db, { postId, learner, session }));
+    /** Records the session in which an answer is graded, unless it has one already. Returns the one that it has now. */
+    async claimGradingSession(postId: number, learner: number, session: number): Promise<number | undefined> {
+      const row = await database.write((db) => fetchFirstRow(claimSession(db, { postId, learner, session })));
+      return row?.session ?? undefined;
     },
   };
 }
 
-function toDailyAnswer({ session, ...row }: RowOf<typeof dailyAnswerTables, 'dailyAnswers'>): DailyAnswer {
+function toDailyAnswer({
+  session,
+  changeCount: _changeCount,
+  ...row
+}: RowOf<typeof dailyAnswerTables, 'dailyAnswers'>): DailyAnswer {
   return { ...row, ...(session !== null && { session }) };
 }
 
-/** Selects the date and time of a `learner`'s answers that are not in the review log yet, but count toward a streak. */
+/** Selects the date and time of a `learner`'s ungraded answers, such as free text, which still count toward a streak. */
 export const selectUngradedDailyAnswers = prepareQuery((db) => {
   const { dailyAnswers } = dailyAnswerTables(db);
   const { dailyPosts } = dailyPostTables(db);
@@ -251,7 +264,11 @@ export const selectUngradedDailyAnswers = prepareQuery((db) => {
     .from(dailyAnswers)
     .innerJoin(dailyPosts, eq(dailyPosts.id, dailyAnswers.postId))
     .where(
-      and(equalsPlaceholder(dailyAnswers.learner), isNull(dailyAnswers.session), isNull(dailyPosts.puzzle)),
+      and(
+        equalsPlaceholder(dailyAnswers.learner),
+        isNull(dailyPosts.puzzle),
+        sql`not exists (select 1 from reviews where reviews.session = replies.session)`,
+      ),
     )
     .orderBy(dailyAnswers.at);
 });

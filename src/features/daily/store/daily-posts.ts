@@ -27,8 +27,6 @@ export interface NewDailyPost {
   readonly day: string;
   readonly at: number;
   readonly closesAt?: number;
-  /** When the closing reminder is due. It is absent if there is none or it has been sent. */
-  readonly reminderAt?: number;
   readonly question?: string;
   /** The ID of a design review puzzle, which takes the place of a question. */
   readonly puzzle?: string;
@@ -40,7 +38,7 @@ export interface NewDailyPost {
 }
 
 /**
- * One scheduled post. It is claimed and then either posted or dropped. A channel's post is graded and
+ * One scheduled post. It is claimed and then either posted or dropped. A channel's post is
  * revealed when it closes.
  */
 export interface DailyPost extends Omit<NewDailyPost, 'usageId'> {
@@ -49,12 +47,10 @@ export interface DailyPost extends Omit<NewDailyPost, 'usageId'> {
   readonly attemptCount: number;
   readonly messageId?: string;
   readonly dropReason?: string;
-  readonly gradedAt?: number;
+  readonly refreshAt?: number;
   readonly revealedAt?: number;
-  /** The id of the message that announces the result. */
   readonly resultMessageId?: string;
-  /** When the personal results had been sent to everyone who opted in. */
-  readonly resultsSentAt?: number;
+  readonly threadOpenedAt?: number;
 }
 
 export const dailyPostTables = defineTables((schema) => {
@@ -76,8 +72,8 @@ export const dailyPostTables = defineTables((schema) => {
       day: text().notNull(),
       at: integer().notNull(),
       closesAt: integer('closes'),
-      /** When the reminder to answer is due. It becomes null once the reminder is sent. */
-      reminderAt: integer('calls'),
+      /** When the open post is due to be edited, or null if it is up to date. Every change alters the value. */
+      refreshAt: integer('calls'),
       /** The ID of a written or generated question, or null for a puzzle or a daily reminder. */
       question: text(),
       puzzle: text(),
@@ -91,21 +87,21 @@ export const dailyPostTables = defineTables((schema) => {
       messageId: text('message'),
       /** The reason why this post will never be sent. */
       dropReason: text('dropped'),
-      /** Set when grading starts. No more answers are accepted, even by a process whose clock is behind. */
+      /** Only version 1.1 and earlier used this. */
       sealed: flag(),
-      /** When the last answer was added to the review log. */
-      gradedAt: integer('graded'),
+      /** This is null only in posts that version 1.1 or earlier left open, until `adoptLegacyPosts` finds them. */
+      adoptedAt: integer('graded'),
       /** When the explanation was shown. */
       revealedAt: integer('shown'),
-      /** The ID of the message with the results. */
+      /** The ID of the separate result that version 1.1 and earlier posted. */
       resultMessageId: text('result'),
-      /** When the participants were sent their own results. */
-      resultsSentAt: integer('told'),
+      /** When the discussion thread was opened. */
+      threadOpenedAt: integer('told'),
     },
     (t) => [
       uniqueIndex('slots_day').on(t.schedule, t.day),
       index('slots_claimed').on(t.leaseExpiresAt).where(sql`message is null and dropped is null`),
-      index('slots_calling').on(t.reminderAt).where(sql`calls is not null and message is not null`),
+      index('slots_calling').on(t.refreshAt).where(sql`calls is not null and message is not null`),
       index('slots_puzzle').on(t.puzzle).where(sql`puzzle is not null`),
       index('slots_open').on(t.closesAt).where(sql`shown is null and message is not null`),
     ],
@@ -118,7 +114,6 @@ type PostRow = RowOf<typeof dailyPostTables, 'dailyPosts'>;
 
 const EMPTY_POST = {
   closesAt: null,
-  reminderAt: null,
   question: null,
   puzzle: null,
   generatedQuestion: null,
@@ -167,7 +162,7 @@ export function createDailyPostRepository(database: Database) {
           'day',
           'at',
           'closesAt',
-          'reminderAt',
+          'adoptedAt',
           'question',
           'puzzle',
           'generatedQuestion',
@@ -246,12 +241,8 @@ export function createDailyPostRepository(database: Database) {
       isNull(dailyPosts.messageId),
       isNull(dailyPosts.dropReason),
     ),
-    /** Returns the open posts whose closing reminder is due. */
-    listDueForReminder: createOverdueQuery(
-      dailyPosts.reminderAt,
-      isPosted,
-      gt(dailyPosts.closesAt, nowParam),
-    ),
+    /** Returns the open posts that are out of date. */
+    listDueToRefresh: createOverdueQuery(dailyPosts.refreshAt, isPosted, gt(dailyPosts.closesAt, nowParam)),
     /** Returns the posts whose closing time has passed but whose solution has not been revealed. */
     listDueToClose: createOverdueQuery(
       dailyPosts.closesAt,
@@ -274,7 +265,7 @@ export function createDailyPostRepository(database: Database) {
         );
         const inserted = await pipelineQueries(
           claims.map(async ({ post }) => {
-            const row = await fetchFirstRow(insertPost(tx, { ...EMPTY_POST, ...post }));
+            const row = await fetchFirstRow(insertPost(tx, { ...EMPTY_POST, ...post, adoptedAt: post.at }));
             if (row && post.usageId !== undefined)
               await countUse(tx, { schedule: post.schedule, question: post.usageId, lastUsedOn: post.day });
             return row;
@@ -334,25 +325,57 @@ export function createDailyPostRepository(database: Database) {
         db.delete(dailyPosts).where(and(eq(dailyPosts.id, id), isNull(dailyPosts.messageId))),
       );
     },
-    /** Claims the right to send the closing reminder. Returns false if another process already has. */
-    claimReminder: (id: number): Promise<boolean> =>
-      database.write((db) =>
-        hasRows(
-          db
-            .update(dailyPosts)
-            .set({ reminderAt: null })
-            .where(and(eq(dailyPosts.id, id), isNotNull(dailyPosts.reminderAt)))
-            .returning({ id: dailyPosts.id }),
-        ),
-      ),
-    markAnnounced: (
-      id: number,
-      done: { readonly resultMessageId: string } | { readonly resultsSentAt: number },
-    ) => update(id, done),
-    markGraded: (id: number, gradedAt: number): Promise<void> => update(id, { gradedAt }),
+    /** Returns a workspace's open posts with their channels, newest first. */
+    async listOpen({ platform, workspaceId }: WorkspaceIdentity, now: number, limit: number) {
+      const rows = await database.read((db) =>
+        db
+          .select({ post: dailyPosts, channelRef: schedules.channelRef })
+          .from(schedules)
+          .innerJoin(dailyPosts, eq(dailyPosts.schedule, schedules.id))
+          .where(
+            and(
+              eq(schedules.platform, platform),
+              eq(schedules.workspaceId, workspaceId),
+              eq(schedules.kind, 'channel'),
+              isPosted,
+              gt(dailyPosts.closesAt, now),
+            ),
+          )
+          .orderBy(desc(dailyPosts.id))
+          .limit(limit),
+      );
+      return rows.map(({ post, channelRef }) => ({ post: toPost(post), channelRef }));
+    },
+    /** Marks a post as up to date, or as due again at `retryAt`, unless it has changed since it was read. */
+    async finishRefresh({ id, refreshAt = 0 }: DailyPost, retryAt?: number): Promise<void> {
+      await database.write((db) =>
+        db
+          .update(dailyPosts)
+          .set({ refreshAt: retryAt ?? null })
+          .where(and(eq(dailyPosts.id, id), eq(dailyPosts.refreshAt, refreshAt))),
+      );
+    },
+    /** Makes the posts that version 1.1 left open due for a refresh, which grades their answers and corrects their rules. */
+    async adoptLegacyPosts(): Promise<void> {
+      await database.write((db) =>
+        db
+          .update(dailyPosts)
+          .set({ adoptedAt: sql`at`, refreshAt: sql`at` })
+          .where(
+            and(
+              isPosted,
+              isNull(dailyPosts.revealedAt),
+              gt(dailyPosts.closesAt, 0),
+              isNull(dailyPosts.adoptedAt),
+            ),
+          ),
+      );
+    },
+    setClosingTime: (id: number, closesAt: number): Promise<void> => update(id, { closesAt }),
+    markThreadOpened: (id: number, threadOpenedAt: number): Promise<void> => update(id, { threadOpenedAt }),
     markRevealed: (id: number, revealedAt: number): Promise<void> =>
-      update(id, { revealedAt, reminderAt: null, leaseExpiresAt: 0, attemptCount: 0 }),
+      update(id, { revealedAt, refreshAt: null, leaseExpiresAt: 0, attemptCount: 0 }),
   };
 }
 
-const toPost = ({ sealed: _sealed, ...row }: PostRow): DailyPost => omitNulls(row);
+const toPost = ({ sealed: _sealed, adoptedAt: _adoptedAt, ...row }: PostRow): DailyPost => omitNulls(row);

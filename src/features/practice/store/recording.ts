@@ -46,8 +46,8 @@ export interface PriorAnswerState {
 
 /**
  * An answer "follows" the last learner in the same workspace who saw that question's solution within the past
- * five minutes. The last twenty answers are counted. A channel's daily question is exempt, because its
- * solution stays hidden until it closes.
+ * five minutes. The last twenty answers are counted. A channel's daily question is exempt, because a
+ * group answers it at about the same time.
  */
 export const COLLUSION_WINDOW = { withinMs: 5 * 60_000, answerCount: 20 } as const;
 

@@ -49,11 +49,6 @@ export interface StudyPreferences {
   readonly daysOffSchedules?: readonly StudyDaysOffSchedule[];
   /** The id of the session after which the learner was offered a study plan. */
   readonly planOfferedSessionId?: number;
-  /**
-   * Whether the learner wants direct messages about a channel's daily question: their own result, and a
-   * reminder.
-   */
-  readonly wantsDailyMessages?: boolean;
   /** The local dates of the daily reminders since the learner last did anything, oldest first. */
   readonly unansweredReminderDays?: readonly string[];
   /** Set from when the platform refuses a daily reminder until the learner has been told. */

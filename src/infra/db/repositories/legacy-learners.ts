@@ -9,7 +9,6 @@ export function upgradePreferences<Preferences extends { readonly daysOffSchedul
     limit: 'maxDailyReviews',
     rests: 'daysOffSchedules',
     offered: 'planOfferedSessionId',
-    messages: 'wantsDailyMessages',
   });
   const daysOffSchedules = preferences.daysOffSchedules?.map((schedule) =>
     renameLegacyFields(schedule, { from: 'effectiveFrom' }),

@@ -10,20 +10,17 @@ import {
   progressChartSpec,
 } from './progress.ts';
 import { type LeaderboardChartView, leaderboardChartSpec } from './ranking.ts';
-import { type AnswerDistributionView, answerDistributionChartSpec } from './spread.ts';
 import { CHART_CONTENT_WIDTH_PX, sharedChartConfig } from './style.ts';
 
 /** Maps each chart's name to the view data that it renders. */
 export interface ChartViews {
   readonly ranking: LeaderboardChartView;
-  readonly spread: AnswerDistributionView;
   readonly progress: LearnerProgressView;
   readonly group: LearnerGroupRecallView;
 }
 
 const specs: Readonly<Record<keyof ChartViews, TopLevelSpec>> = {
   ranking: leaderboardChartSpec,
-  spread: answerDistributionChartSpec,
   progress: progressChartSpec,
   group: groupRecallChartSpec,
 };

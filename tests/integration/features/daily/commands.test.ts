@@ -23,7 +23,6 @@ import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/timi
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
-import type { ChartViews } from '../../../../src/infra/render/index.ts';
 import {
   createDailySchedule,
   createRecordingLog,
@@ -197,7 +196,7 @@ describe('/daily', () => {
     expect(await new TestUser('Ana').press(`daily:mine:${id}`)).toContain('withdrawn');
     await tickAt(NOON + DAY_MS + HOUR_MS);
     expect(platform.posts.map((p) => p.edits.map((edit) => toPlainText(edit.blocks)))).toEqual([
-      [expect.stringContaining('withdrawn, so its answers don’t count')],
+      [expect.stringContaining('was withdrawn')],
       [],
     ]);
   });
@@ -210,7 +209,7 @@ describe('/daily', () => {
     const [ana, ben, cy] = [new TestUser('Ana'), new TestUser('Ben'), new TestUser('Cy')];
     const [right, reworded] = [findOptionAction('One'), findOptionAction('One for each candidate')];
     const confirmation = await ana.press(right);
-    await ben.press(reworded);
+    await new TestUser('Di').press(reworded);
     const lines = SAMPLE_QUESTION_SOURCES.choice.split('\n');
     const [first = ''] = lines.splice(
       lines.findIndex((line) => line.startsWith('- [x]')),
@@ -220,21 +219,17 @@ describe('/daily', () => {
     const edited = lines.join('\n').replace('One for each candidate', 'One for every candidate');
     activeBank = createQuestionBank([parseQuestion(edited, 'q.md')]);
     await restart();
-    expect(await ana.press('daily:mine:1')).toContain(confirmation.split('\n')[0]);
-    expect(await cy.press(right)).toMatch(/^Your answer: \*\*[A-C]\*\* One/);
-    for (const action of ['daily:mine:1', reworded])
-      expect(await ben.press(action)).toMatch(inOrder('changed', 'One for every candidate'));
+    expect(await ana.press('daily:show:1')).toBe(confirmation);
+    expect(await cy.press(right)).toMatch(/^\*\*Correct.*\(your answer\) One/s);
+    expect(await ben.press(reworded)).toMatch(inOrder('changed', 'One for every candidate'));
+    expect(await ben.press(right)).toContain('**Correct.**');
+    expect(await new TestUser('Di').press('daily:mine:1')).toMatch(inOrder('Incorrect', 'changed'));
     await tickAt(NOON + DAY_MS + HOUR_MS);
-    const closed = toPlainText(platform.posts[0]!.edits[0]!.blocks);
-    expect(closed).toMatch(inOrder(2, 'Ana, Cy.'));
-    expect(closed).toMatch(inOrder(1, 'counted', 'changed'));
-    expect(await ana.press('daily:mine:1')).toContain('**Correct.**');
-    expect(await ben.press('daily:mine:1')).toContain('changed');
-    await ben.press(listButtons(ben.reply!.blocks).find((b) => b.action.startsWith('quiz:answer'))!.action);
+    expect(toPlainText(getLastPost().reply.blocks)).toContain('3 of 4 got it: Ana, Cy, Ben.');
     expect(await loadReviewLog('Ben')).toHaveLength(1);
   });
 
-  it('is set up, posts on time, accepts and changes one-tap answers, and closes with the results', async () => {
+  it('is set up, posts on time, grades the first answer at once, and leaves the result to the next post', async () => {
     activeBank = createQuestionBank([parseQuestion(SAMPLE_QUESTION_SOURCES.choice, 'q.md')]);
     await restart();
     const response = await createManager().runCommand('/daily post 13:00 Europe/Lisbon');
@@ -252,16 +247,15 @@ describe('/daily', () => {
     const [ana, ben, cy] = [new TestUser('Ana'), new TestUser('Be*n'), new TestUser('Cy')];
     const right = findOptionAction('One');
     const wrong = findOptionAction('As many as it likes, until a leader is known');
-    const confirmation = await ana.press(wrong);
+    const verdict = await ana.press(right);
     expect(ana.reply?.private).toBe(true);
-    expect(confirmation).toMatch(/^Your answer: \*\*[A-C]\*\* As many/);
-    expect(confirmation).not.toMatch(/right|wrong|correct|✓/i);
+    expect(verdict).toMatch(inOrder('Correct', '20 points', 'streak is 1 day', 'A vote is a promise.'));
     await restart();
-    expect(await ana.press(right)).toMatch(/^Your new answer: \*\*[A-C]\*\* One/);
-    expect(await ana.press(right)).toMatch(/^Your answer/);
+    expect(await ana.press(wrong)).toMatch(inOrder('final', 'Correct'));
+    expect(await ana.runCommand('/daily now')).toBe(verdict);
     await ben.press(right);
-    expect(await cy.press(wrong)).toContain('2 other');
-    expect(await loadReviewLog('Ana')).toEqual([]);
+    expect(await cy.press(wrong)).toMatch(inOrder('Incorrect', 'no points', 'streak is 1 day'));
+    expect(await cy.press(right)).toMatch(inOrder('final', 'Incorrect'));
     const hidden = new TestUser('Hid');
     await hidden.press(right);
     await store.learners.setHidden(
@@ -270,21 +264,21 @@ describe('/daily', () => {
     );
 
     await tickAt(NOON + DAY_MS + HOUR_MS);
-    expect(platform.posts.map(({ reply }) => reply.dedupeKey?.[0])).toEqual(['d', 'r', undefined, 'd']);
-    expect(toPlainText(getLastPost().reply.blocks)).toContain('3 of 4');
+    expect(platform.posts.map(({ reply }) => reply.dedupeKey?.[0])).toEqual(['d', 't', 'd']);
+    expect(toPlainText(getLastPost().reply.blocks)).toMatch(inOrder('3 of 4', 'Ana, Be\\*n', '1 more'));
+    // The bank has one question, so yesterday's answer is also today's.
+    expect(toPlainText(getLastPost().reply.blocks)).not.toContain('answer:');
     const closed = toPlainText(post.edits.at(-1)!.blocks);
     expect(closed).toContain('level 2 · closed');
     expect(closed).toContain('A vote is a promise.');
-    expect(closed).toMatch(inOrder('3 of 4', 'Ana, Be\\*n', '1 more'));
+    expect(closed).not.toContain('Ana');
     expect(post.edits.at(-1)!.dedupeKey).toBe(post.reply.dedupeKey);
-    expect(workers.charts.spread.at(-1)).toMatchObject({ people: 4, title: 'How people answered' });
-    expect(workers.charts.spread.at(-1)?.rows.find((r) => r.right)).toMatchObject({ text: 'One', count: 3 });
 
     const [anaReview] = await loadReviewLog('Ana');
     expect(anaReview).toMatchObject({
       mode: 'daily',
       score: 1,
-      grade: 2,
+      grade: 3,
       at: NOON + HOUR_MS + MINUTE_MS,
       day: '2026-11-22',
       points: 20,
@@ -301,16 +295,14 @@ describe('/daily', () => {
       true,
     );
     await tickAt(now + MINUTE_MS);
-    for (const { edits } of platform.posts.slice(0, 2))
-      expect(toPlainText(edits.at(-1)!.blocks)).toMatch(inOrder('3 of 4', ': Be\\*n', '2 more'));
+    expect(toPlainText(getLastPost().edits.at(-1)!.blocks)).toMatch(inOrder('3 of 4', ': Be\\*n', '2 more'));
     expect(await loadReviewLog('Ana')).toHaveLength(1);
   });
 
-  it('supports every question kind and closes each with its own answer distribution', async () => {
+  it('gives every kind of question its verdict at once', async () => {
     await createManager().runCommand('/daily post at=13:00 timezone=UTC');
     const ana = new TestUser('Ana');
     const kinds = new Set<string>();
-    const views: (ChartViews['spread'] | undefined)[] = [];
     for (let day = 0; day < 5; day++) {
       await tickAt(NOON + HOUR_MS + day * DAY_MS);
       const { blocks } = getLastPost().reply;
@@ -330,7 +322,7 @@ describe('/daily', () => {
         await ana.press(action);
         for (const item of question.items)
           await ana.press(listButtons(ana.reply!.blocks).find((b) => b.label.endsWith(item))!.action);
-        expect(toPlainText(ana.reply!.blocks)).toMatch(/^Your answer: \*\*. . .\*\*/);
+        expect(toPlainText(ana.reply!.blocks)).toMatch(/^\*\*Correct/);
         kinds.add('order');
       } else if (question?.kind === 'number') {
         expect(await ana.fill(action, { number: 'many' })).toContain('Enter a single number');
@@ -343,8 +335,10 @@ describe('/daily', () => {
         await ana.press(findOptionAction('One'));
         kinds.add('choice');
       }
-      await tickAt(now + DAY_MS - MINUTE_MS);
-      views.push(workers.charts.spread.at(-1));
+      expect(toPlainText(ana.reply!.blocks)).toContain(
+        question?.kind === 'text' ? '[Grade my answer] [Request' : `streak is ${day + 1} day`,
+      );
+      if (day > 0) expect(toPlainText(blocks)).toMatch(inOrder('Yesterday’s answer', `streak is ${day} day`));
     }
     await tickAt(NOON + HOUR_MS + 5 * DAY_MS);
     expect([...kinds].sort()).toEqual(['choice', 'multi', 'number', 'order', 'text']);
@@ -355,12 +349,14 @@ describe('/daily', () => {
       'what-persists 1',
       'write-path 1',
     ]);
-    expect(workers.charts.spread).toHaveLength(4);
     // A free-text answer is not graded until its author marks it.
     const text = platform.posts.find((p) => toPlainText(p.reply.blocks).includes('nobody wins'))!;
     const button = listButtons(text.edits.at(-1)!.blocks)[0]!;
     expect(await ana.press(button.action)).toContain('> A split vote; they wait randomly.');
     const markButton = listButtons(ana.reply!.blocks).find((b) => b.label === 'Grade my answer')!;
+    expect(await ana.fill(markButton.action.replace('mark', 'write'), { words: 'A better one.' })).toContain(
+      'first answer',
+    );
     const covered = getSampleOptionKeys('text', 0, 1);
     expect(await ana.fill(markButton.action, { covered })).toContain('**Correct.**');
     expect(await loadReviewLog('Ana')).toHaveLength(5);
@@ -490,9 +486,7 @@ describe('/daily', () => {
     expect(platform.posts).toHaveLength(1);
     await tickAt(NOON + 2 * HOUR_MS);
     expect(platform.posts).toHaveLength(1);
-    expect(await new TestUser('Ana').runCommand('/daily now')).toContain(
-      'You haven’t answered this question yet',
-    );
+    expect(await new TestUser('Ana').runCommand('/daily now')).toContain('Question of the day');
   });
 
   it('takes advanced settings in a second, prefilled form for the channel it was opened for', async () => {
@@ -575,7 +569,9 @@ describe('personal schedules', () => {
     expect(platform.posts).toHaveLength(1);
     expect(getLastPost().channelRef).toMatchObject({ channel: '@Ana', isDirect: true });
     expect(toPlainText(getLastPost().reply.blocks)).toMatch(/^Your question of the day\nconsensus · level 2/);
-    expect(await ana.press(findOptionAction('One'))).toContain('**Correct.**');
+    await ana.runCommand('/daily now');
+    expect(listButtons(ana.reply!.blocks)[0]).toEqual(listButtons(getLastPost().reply.blocks)[0]);
+    expect(await ana.press(findOptionAction('One'))).toMatch(inOrder('**Correct.**', '20 points', 'streak'));
     expect(await loadReviewLog('Ana')).toHaveLength(1);
     const stopButton = listButtons(getLastPost().reply.blocks).find((b) => b.label === 'Unsubscribe')!;
     expect(await ana.press(stopButton.action)).toContain('daily question is turned off');
@@ -673,6 +669,7 @@ describe('questions generated from simulation runs', () => {
     // Even after the scenario is removed, the posted question is closed and graded.
     sims = createScenarioRegistry([]);
     await restart();
+    expect(await ana.runCommand('/daily now')).toContain('streak is 1 day');
     await tickAt(NOON + DAY_MS + HOUR_MS);
     expect(toPlainText(platform.posts[1]!.edits.at(-1)!.blocks)).toContain('· closed');
     expect(await loadReviewLog('Ana')).toHaveLength(1);

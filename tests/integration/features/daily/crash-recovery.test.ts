@@ -63,7 +63,6 @@ async function runWithCrashes(
     { platform: 'page', workspaceId: 'page', id: 'ana', name: 'Ana' },
     now,
   );
-  await store.learners.updatePreferences(ana.id, { wantsDailyMessages: true });
 
   const remainingCrashes = [...crashes];
   let incarnation = createCrashInjector(remainingCrashes.shift());
@@ -105,22 +104,18 @@ async function runWithCrashes(
         { postId: slot!.id, learner: ana.id, response, at: now, day: DAYS[0] },
         now,
       );
+      await advanceTo(now + DAILY_POST_LEASE_MS);
     }
   }
-  now = (await store.dailyPosts.findByDay(1, DAYS[1]))!.reminderAt!;
-  await advanceTo(now + DAILY_POST_LEASE_MS);
 
   const description = `${name}: ${platform.posts.map((p) => `${new Date(p.at).toISOString()} ${p.reply.dedupeKey}`)}`;
   const getPostsOfKind = (kind: string) => platform.posts.filter((p) => p.reply.dedupeKey?.startsWith(kind));
-  const getChannelsOfKind = (kind: string) => getPostsOfKind(kind).map((p) => p.channelRef.channel);
-  expect(getChannelsOfKind('r'), description).toEqual(['general', '@ana']);
+  expect(platform.posts, description).toHaveLength(3);
   expect(
     platform.posts.filter((p) => p.channelRef.thread),
     description,
   ).toHaveLength(1);
-  expect(getChannelsOfKind('c'), description).toEqual(
-    ['general', '@ana'].slice(0, crashes.length > 0 ? getChannelsOfKind('c').length : 2),
-  );
+  expect(toPlainText(platform.posts[0]!.edits[0]!.blocks), description).toContain('1 person has played');
   expect(
     getPostsOfKind('d').map((p) => p.reply.dedupeKey?.slice(1, 11)),
     description,
@@ -137,7 +132,7 @@ async function runWithCrashes(
 }
 
 describe('daily question crash recovery', () => {
-  it('posts one question and one result per local date after a crash at any step, including during recovery', async () => {
+  it('posts one question and one thread per local date after a crash at any step, including during recovery', async () => {
     const steps = await runWithCrashes('whole', [], true);
     expect(steps).toBeGreaterThan(30);
     const crashSteps = Array.from({ length: steps }, (_, at) => at);

@@ -3,7 +3,7 @@ import { HOUR_MS } from '@quorum/util';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { findPuzzle, listPuzzles } from '../../../../src/content/puzzles.ts';
-import { loadPuzzleResult } from '../../../../src/features/daily/puzzle.ts';
+import { buildClosedPuzzleBlocks } from '../../../../src/features/daily/puzzle.ts';
 import { loadCurrentStreak } from '../../../../src/features/practice/index.ts';
 import { getPuzzleSolution } from '../../../support/daily-puzzles.ts';
 import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
@@ -25,7 +25,7 @@ beforeEach(async () => {
 });
 afterEach(() => expect(group.site.errors).toEqual([]));
 
-/** Has the scheduler deliver a known puzzle, which stays open for an hour. */
+/** Has the scheduler deliver a known puzzle, which stays open for an hour. It is the last, so it will show its own result. */
 async function postPuzzle(puzzle = shelter.id) {
   const { now, site } = group;
   await group.perform(manager, '/daily post at=23:00 content=puzzles');
@@ -33,6 +33,7 @@ async function postPuzzle(puzzle = shelter.id) {
   const post = { schedule: 1, day, at: now, closesAt: now + HOUR_MS, puzzle, leaseExpiresAt: now };
   const [claimed] = await site.store.dailyPosts.claim([{ post, nextDueAt: now + 1000 * HOUR_MS }]);
   await group.advanceMinutes(0);
+  await site.store.schedules.updateDueTimes([{ id: 1, nextDueAt: undefined }]);
   return claimed!;
 }
 
@@ -68,7 +69,7 @@ it('counts only the first attempt, once it is finished', async () => {
   await postPuzzle();
   await pressPlay(ana);
   expect(await getStanding(ana)).toEqual({ points: 0, streak: 0 });
-  expect(await finish(ana, shelter, 'call')).toContain('You earned 20 points');
+  expect(await finish(ana, shelter, 'call')).toContain('You earned 20 points, and your streak is 1 day');
   await ana.sendEvent({ ...ana.lastEvent, id: 'second press' });
   await pressPlay(ana);
   await ana.press('Play again');
@@ -76,7 +77,7 @@ it('counts only the first attempt, once it is finished', async () => {
   expect(await getStanding(ana)).toEqual({ points: 20, streak: 1 });
   expect(readChannel()).not.toContain(shelter.kind.name);
   await group.advanceMinutes(24 * 60);
-  expect(readChannel()).toContain('0 of 1 solved all three parts');
+  expect(readChannel()).toContain('No one got it');
   await ana.press('Play again');
   await finish(ana);
   expect(await getStanding(ana)).toEqual({ points: 20, streak: 1 });
@@ -94,7 +95,7 @@ it('pays nothing once the attack is shown, wherever and whenever the attempt beg
     expect(await finish(user)).toContain('already shown the attack');
     expect(await getStanding(user)).toEqual({ points: 0, streak: 1 });
   }
-  expect(group.platform.posts).toHaveLength(1);
+  expect(group.platform.posts.filter(({ channelRef }) => !channelRef.thread)).toHaveLength(1);
 });
 
 it('keeps only the streak of a member who had played the puzzle before it was posted', async () => {
@@ -108,7 +109,7 @@ it('keeps only the streak of a member who had played the puzzle before it was po
   await finish(ana);
   expect(await getStanding(ana)).toEqual({ points: 30, streak: 2 });
   await group.advanceMinutes(60);
-  expect(readChannel()).toContain('No one finished a first attempt');
+  expect(readChannel()).toContain('No one got it');
 });
 
 it('pays nothing for guesses, and brings the missed kind back unnamed in another puzzle', async () => {
@@ -146,7 +147,7 @@ it('names only those who played in the channel, and removes a name that is hidde
     await finish(user);
   }
   await group.advanceMinutes(60);
-  expect(readChannel()).toContain('**1 of 1 solved all three parts**: Ana.');
+  expect(readChannel()).toContain('1 of 1 got it: Ana.');
   await ana.runCommand('/settings public=off');
   await group.advanceMinutes(1);
   expect(readChannel()).not.toMatch(/Ana|Ben/);
@@ -184,7 +185,20 @@ it('keeps an attempt out of the group’s results if an assistant made any of it
   expect(await ana.press(fix)).toContain('through an assistant');
   expect(await getStanding(ana)).toEqual({ points: 0, streak: 1 });
   await group.advanceMinutes(60);
-  expect(readChannel()).toContain('No one finished a first attempt');
+  expect(readChannel()).toContain('No one got it');
+});
+
+it('explains a puzzle in its own post, and leaves who solved it to the next one', async () => {
+  await postPuzzle();
+  await group.perform(manager, '/daily post at=23:00');
+  await pressPlay(ana);
+  await finish(ana);
+  await group.advanceMinutes(1);
+  expect(readChannel()).toContain('1 person has played');
+  await group.advanceMinutes(29 * 60);
+  expect(group.platform.posts.filter(({ channelRef }) => !channelRef.thread)).toHaveLength(2);
+  for (const part of ['The shortest attack', shelter.takeaway, '1 of 1 got it: Ana.'])
+    expect(readChannel().split(part), part).toHaveLength(2);
 });
 
 it('refuses settings that puzzles can’t follow', async () => {
@@ -194,10 +208,14 @@ it('refuses settings that puzzles can’t follow', async () => {
   expect(await ana.runCommand('/daily post at=09:00 content=puzzles')).toContain('are for channels');
 });
 
-it('fits the whole attack and a dozen long names in one Discord message', async () => {
+it('fits the whole attack and a dozen long names in one Discord message, with each sentence once', async () => {
   const post = await postPuzzle();
   for (const puzzle of sampleSweep(listPuzzles(), 3)) {
-    const blocks = await (await loadPuzzleResult(post, puzzle, group.site)).buildAnnouncement();
+    const blocks = await buildClosedPuzzleBlocks(post, puzzle, { playerCount: 12, result: '' }, group.site);
+    const sentences = toPlainText(blocks)
+      .replace(/^\d+\. .*\n/gm, '')
+      .split(/(?<=\.)\s+/);
+    expect(sentences, puzzle.id).toEqual([...new Set(sentences)]);
     expect(toPlainText(blocks), puzzle.id).toMatch(new RegExp(`\n${puzzle.answer.par}\\. .*[^…]\n`));
     expect(toPlainText(blocks).length + 12 * 40, puzzle.id).toBeLessThan(1900);
   }

@@ -144,8 +144,8 @@ describe('out-of-order time', () => {
     const { review } = await answerQuestion('Ana', true);
     const card = await store.cards.get(review.learner, question.id);
     await advanceTo(START + 25 * HOUR_MS);
-    expect(platform.posts[0]!.edits).toHaveLength(1);
-    // The later review stands: the previous day's answer is logged but does not change the card.
+    expect(platform.posts[0]!.edits).toHaveLength(2);
+    // The later review stands: closing the question does not change the card.
     expect((await store.answers.listByLearner(review.learner)).map((r) => [r.mode, r.grade])).toEqual([
       ['daily', 1],
       ['drill', 3],

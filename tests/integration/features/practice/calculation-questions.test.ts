@@ -68,5 +68,7 @@ it('is answered through a form in quizzes and daily questions, without showing t
 
   await group.perform(ana, '/daily post at=23:00 topic=consensus level=1 runs=100');
   await group.perform(ana, '/daily now');
-  expect(await group.perform(ana, 'daily:written', { fields })).toContain(`**${fields.number}**`);
+  expect(await group.perform(ana, 'daily:written', { fields })).toMatch(
+    new RegExp(`(The answer is \\*\\*|You answered )${fields.number}`),
+  );
 });

@@ -7,17 +7,14 @@ import {
   encodeSlackBlocks as encodeForSlack,
   packBlocksIntoSlackMessages,
 } from '../../../../adapters/slack/encode.ts';
-import type { MessageBlock } from '../../../../src/chat/index.ts';
+import { buttons, type MessageBlock, text } from '../../../../src/chat/index.ts';
 import { loadQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { createQuestionGeneratorRegistry } from '../../../../src/content/questions/generated.ts';
-import type { LearnerResponse, Question } from '../../../../src/content/questions/question.ts';
+import type { Question } from '../../../../src/content/questions/question.ts';
 import {
-  buildClosedPostBlocks,
-  buildDailyPostBlocks,
-  scoreDailyAnswers,
+  buildClosedQuestionBlocks,
+  buildOpenQuestionBlocks,
 } from '../../../../src/features/daily/present.ts';
-import { buildDailyResultAnnouncement } from '../../../../src/features/daily/result.ts';
-import type { DailyAnswerWithLearnerName } from '../../../../src/features/daily/store/daily-answers.ts';
 import type { DailyPost } from '../../../../src/features/daily/store/daily-posts.ts';
 import { loadScenarios, projectRoot } from '../../../../src/infra/content-loader.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
@@ -39,32 +36,6 @@ const dailyPost: DailyPost = {
   messageId: 'm',
 };
 
-const createResponse = (question: Question): LearnerResponse => {
-  switch (question.kind) {
-    case 'choice':
-      return { kind: 'choice', option: 0 };
-    case 'multi':
-      return { kind: 'multi', options: [0, 1] };
-    case 'order':
-      return { kind: 'order', order: question.items.map((_, i) => i) };
-    case 'number':
-      return { kind: 'number', value: question.answer.value, rawText: 'it' };
-    case 'text':
-      return { kind: 'text', text: 'words '.repeat(300), covered: [] };
-  }
-};
-const createAnswers = (question: Question): DailyAnswerWithLearnerName[] =>
-  Array.from({ length: 40 }, (_, i) => ({
-    postId: dailyPost.id,
-    learner: i,
-    response: createResponse(question),
-    at: 0,
-    day: dailyPost.day,
-    changeCount: 0,
-    name: `A person with a rather long name ${i}`,
-    hidden: i % 9 === 0,
-  }));
-
 function expectSingleMessage(blocks: readonly MessageBlock[]): void {
   const { parts } = encodeForDiscord(blocks, { extras: 'first', dedupeKey: 'd2026-11-22-12345678' });
   expect(parts).toHaveLength(1);
@@ -77,23 +48,23 @@ describe('a daily question fits in one message on every platform, both open and 
   const scenarios = await loadScenarios();
   const workers = createFakeWorkers(scenarios);
   const services = { workers };
-  const previousResult = { postId: 1, tally: { answerCount: 40, correctCount: 12 } };
+  const result = `12 of 40 got it: ${'A rather long name, '.repeat(8)}and 4 more.`;
+  const topThree = `**Top three this week:** ${'A rather long name (100) · '.repeat(5)}`;
+  const recap = [
+    text(
+      `**Yesterday’s answer:** ${'word '.repeat(64)}\n${result}\n${topThree}\nThe group’s streak is 100 days.`,
+    ),
+    buttons({ action: 'daily:mine:1', label: 'Previous answer' }),
+  ];
+  async function expectBothToFit(question: Question): Promise<void> {
+    expectSingleMessage([...(await buildOpenQuestionBlocks(dailyPost, question, 40, services)), ...recap]);
+    expectSingleMessage(
+      await buildClosedQuestionBlocks(dailyPost, question, { playerCount: 40, result }, 'abcdefg', services),
+    );
+  }
   it.each(sampleSweep(bank.questions, 60).map((question) => ({ id: question.id, question })))(
     'for the bank question $id',
-    async ({ question }) => {
-      expectSingleMessage(await buildDailyPostBlocks(dailyPost, question, previousResult, services));
-      expectSingleMessage(
-        await buildClosedPostBlocks(dailyPost, question, createAnswers(question), 'abcdefg', services),
-      );
-      expectSingleMessage(
-        await buildDailyResultAnnouncement(
-          dailyPost,
-          question,
-          scoreDailyAnswers(question, createAnswers(question)),
-          services,
-        ),
-      );
-    },
+    ({ question }) => expectBothToFit(question),
   );
 
   const generators = createQuestionGeneratorRegistry(scenarios, async (scenario, id, seed) =>
@@ -103,9 +74,6 @@ describe('a daily question fits in one message on every platform, both open and 
     const questionId = await generators.createInstanceId(id, createRandomStream(7, id));
     const question = questionId === undefined ? undefined : await generators.getQuestion(questionId);
     expect(['choice', 'number']).toContain(question?.kind);
-    expectSingleMessage(await buildDailyPostBlocks(dailyPost, question!, previousResult, services));
-    expectSingleMessage(
-      await buildClosedPostBlocks(dailyPost, question!, createAnswers(question!), 'abcdefg', services),
-    );
+    await expectBothToFit(question!);
   });
 });

@@ -33,14 +33,6 @@ const views: { [K in keyof ChartViews]: Record<string, ChartViews[K]> } = {
     },
     nobody: { ...titles, rows: [] },
   },
-  spread: {
-    'no marks': { ...titles, people: 1, rows: [{ mark: '', text: '', count: 1, right: true }] },
-    'long options': {
-      ...hostileTitles,
-      people: 1e5,
-      rows: createList(10, (i) => ({ mark: 'W', text: hostileText, count: i * 1e4, right: i === 3 })),
-    },
-  },
   progress: {
     nothing: {
       ...titles,
@@ -93,27 +85,6 @@ describe('a chart', () => {
       }
     },
   );
-
-  it('draws bars proportional to their share and marks the correct answer with a symbol', async () => {
-    const createRow = (text: string, count: number, right = false) => ({ mark: 'A', text, count, right });
-    const rows = [createRow('one', 1), createRow('<b>three</b>', 3, true), createRow('none', 0)];
-    const svg = await renderChartSvg('spread', { ...titles, rows, people: 4 });
-    const { strong, good, grid } = THEME_PALETTES.dark;
-    const findLongestBar = (color: string) => {
-      const paths = [...svg.matchAll(/<path d="([^"]*)" fill="(#\w+)"/g)].filter((path) => path[2] === color);
-      const widths = paths.map(([, path]) => {
-        const xs = path!
-          .match(/[\d.]+/g)!
-          .map(Number)
-          .filter((_, i) => i % 2 === 0);
-        return Math.max(...xs) - Math.min(...xs);
-      });
-      return Math.max(...widths);
-    };
-    expect(findLongestBar(strong) / findLongestBar(grid)).toBeCloseTo(0.25, 2);
-    expect(findLongestBar(good) / findLongestBar(grid)).toBeCloseTo(0.75, 2);
-    expect(svg).toContain('✓ &lt;b&gt;three&lt;/b&gt;');
-  });
 
   it('reserves as much space for the “you” label as for a note', async () => {
     const first = { rank: 1, name: 'Ana', points: 10, isViewer: true };

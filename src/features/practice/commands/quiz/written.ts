@@ -21,6 +21,7 @@ import {
   parseAnswerGradingForm,
 } from '../../forms.ts';
 import type { QuizItem } from '../../learning.ts';
+import { isFinalAnswer } from '../../present.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import {
   ALREADY_ANSWERED_MESSAGE,
@@ -98,6 +99,7 @@ async function handleWrittenAnswer(
 }
 
 export function assertDraftIsEditable(item: QuizItem): void {
+  if (isFinalAnswer(item)) throw new UserError(ALREADY_ANSWERED_MESSAGE);
   if (item.sessionItem.sharedChannel)
     throw new UserError('You can’t edit your answer while it’s waiting for a peer review.');
 }

@@ -1,0 +1,58 @@
+/** Adds saved answers to the answer log, which gives them their points. */
+
+import {
+  fromStoredResponse,
+  getQuestionKindHandler,
+  type Question,
+  toQuestionAnswer,
+} from '../../content/questions/index.ts';
+import { getWorkspaceScope } from '../../infra/db/index.ts';
+import type { DailyPostingServices } from './post.ts';
+import { getPostShuffleSeed } from './present.ts';
+import type { DailyAnswer } from './store/daily-answers.ts';
+import type { DailyPost } from './store/daily-posts.ts';
+
+/**
+ * Grades an answer once, however many callers try. It counts for the post's channel and for the time when it was given.
+ * A free-text answer becomes a draft for its author to grade.
+ *
+ * @returns The id of the practice session that holds the result, or `undefined` if its author has been erased.
+ */
+export async function gradeDailyAnswer(
+  post: DailyPost,
+  question: Question,
+  answer: DailyAnswer,
+  { store, learning }: Pick<DailyPostingServices, 'store' | 'learning'>,
+): Promise<number | undefined> {
+  if (answer.session !== undefined) return answer.session;
+  const [schedule, learner] = await Promise.all([
+    store.schedules.get(post.schedule),
+    store.learners.get(answer.learner),
+  ]);
+  if (!schedule || !learner) return undefined;
+  const item = await learning.startPostedSession(
+    learner.id,
+    post.question ?? question.id,
+    question,
+    getPostShuffleSeed(post.id),
+    answer.at,
+  );
+  let session = item.sessionItem.session.id;
+  const response = fromStoredResponse(question, answer.response);
+  const { manualGrading } = getQuestionKindHandler(question);
+  const writtenAnswer = toQuestionAnswer(question, response);
+  if (manualGrading && writtenAnswer) await learning.saveDraft(item, manualGrading.getText(writtenAnswer));
+  // If the chosen option no longer exists, the session stays unanswered and asks the question again.
+  else if (response.kind !== 'removed-option') {
+    const { review } = await learning.submitAnswer(item, response, {
+      learner,
+      scope: getWorkspaceScope(schedule.channelRef),
+      channel: schedule.channelRef.channel,
+      eventKey: `daily ${post.id} ${learner.id}`,
+      now: answer.at,
+      day: answer.day,
+    });
+    session = review.session ?? session;
+  }
+  return store.dailyPosts.claimGradingSession(post.id, learner.id, session);
+}

@@ -1,0 +1,132 @@
+/** What a post says about the one before it: its answer, who got it, the week's top three and the group's streak. */
+
+import { DAY_MS, formatCountWithNoun, truncateAtWord } from '@quorum/util';
+import { disambiguateNames, escapeDisplayName, shortenDisplayName } from '../../chat/display-names.ts';
+import { buttons, type ChannelRef, type MessageBlock, text } from '../../chat/index.ts';
+import {
+  getOutcomeForScore,
+  getQuestionKindHandler,
+  getShuffledOptionOrder,
+} from '../../content/questions/index.ts';
+import { getWorkspaceScope } from '../../infra/db/index.ts';
+import { addDays } from '../../lib/time/index.ts';
+import { dropFormerMembers, getLeaderboardPeriodKey, takeCurrentMembers } from '../practice/index.ts';
+import type { DailyPostingServices } from './post.ts';
+import { getPostedQuestion } from './post-content.ts';
+import { buildOwnAnswerButton, getPostShuffleSeed } from './present.ts';
+import { getPostedPuzzle, listSolvers } from './puzzle.ts';
+import type { DailyPost } from './store/daily-posts.ts';
+
+const MAX_ANSWER_LENGTH = 320;
+const MAX_NAMED_WINNERS = 8;
+/** A larger tie is counted instead, because naming only some of its members would rank them. */
+const MAX_NAMED_TIE = 3;
+const MAX_BOARD_ROWS = 200;
+/** This bounds the calls to the platform when the leaders have left. */
+const MAX_CHECKED_RANKS = 10;
+
+type Members = readonly { readonly learner: number; readonly name: string }[];
+
+const formatNames = (members: Members, among: Members): string =>
+  disambiguateNames(members, among)
+    .map(({ name }) => escapeDisplayName(shortenDisplayName(name)))
+    .join(', ');
+
+/** Returns no blocks for a schedule's first post, or while the previous one is open. */
+export async function buildRecap(
+  post: DailyPost,
+  channelRef: ChannelRef,
+  services: DailyPostingServices,
+): Promise<MessageBlock[]> {
+  const { store, learning, now } = services;
+  const previous = await store.dailyPosts.findPrevious(post.schedule, post.day);
+  if (previous?.closesAt === undefined || previous.closesAt > now()) return [];
+  // A new week's leaderboard is nearly empty, so its first post shows the week before.
+  const isSameWeek =
+    getLeaderboardPeriodKey('week', previous.at) === getLeaderboardPeriodKey('week', post.at);
+  const week = getLeaderboardPeriodKey('week', isSameWeek ? post.at : post.at - 7 * DAY_MS);
+  const [question, board, players, streak] = await Promise.all([
+    getPostedQuestion(previous, learning),
+    store.leaderboards.listTop({ scope: getWorkspaceScope(channelRef), period: week }, MAX_BOARD_ROWS),
+    store.dailyPosts.listAnswers(previous.id),
+    store.dailyPosts.countGroupStreak(post.schedule, post.day),
+  ]);
+  const among = [...board, ...players.filter(({ hidden }) => !hidden)];
+  const [result, topThree] = await Promise.all([
+    describeResult(previous, channelRef, services, board),
+    describeTopThree(board, among, channelRef, services),
+  ]);
+  // A narrow schedule can ask the same question twice in a row.
+  const isRepeated = previous.question === post.question && previous.puzzle === post.puzzle;
+  const answer = isRepeated
+    ? undefined
+    : (getPostedPuzzle(previous)?.kind.name ??
+      (question &&
+        getQuestionKindHandler(question).formatShortSolution(
+          question,
+          getShuffledOptionOrder(question, getPostShuffleSeed(previous.id)),
+        )));
+  const isYesterday = previous.day === addDays(post.day, -1);
+  const lines = [
+    answer &&
+      `**${isYesterday ? 'Yesterday’s' : 'Previous'} answer:** ${truncateAtWord(answer, MAX_ANSWER_LENGTH)}`,
+    answer ? result : result && `**${isYesterday ? 'Yesterday' : 'Last time'}:** ${result}`,
+    topThree && `**Top three ${isSameWeek ? 'this' : 'last'} week:** ${topThree}`,
+    streak > 0 && `The group’s streak is ${formatCountWithNoun(streak, 'day')}.`,
+  ].filter(Boolean);
+  if (lines.length === 0) return [];
+  return [
+    text(lines.join('\n')),
+    ...(answer ? [buttons({ ...buildOwnAnswerButton(previous), label: 'Previous answer' })] : []),
+  ];
+}
+
+/**
+ * Says who got a post right, or returns an empty string if nothing was graded. Hidden and former members are only counted.
+ * @param others The other members in the same message, whose names may look alike.
+ */
+export async function describeResult(
+  post: DailyPost,
+  channelRef: ChannelRef,
+  services: DailyPostingServices,
+  others: Members = [],
+): Promise<string> {
+  const players = await services.store.dailyPosts.listAnswers(post.id);
+  if (!players.some(({ score }) => post.puzzle || score !== null)) return '';
+  const winners = post.puzzle
+    ? await listSolvers(post, post.puzzle, players, services.store)
+    : players.filter(({ score }) => getOutcomeForScore(score ?? 0) === 'right');
+  if (winners.length === 0) return 'No one got it on the first try.';
+  const visible = winners.filter(({ hidden }) => !hidden);
+  const { members } = await takeCurrentMembers(visible, MAX_NAMED_WINNERS, channelRef, services);
+  const tally = `${winners.length} of ${players.length} got it`;
+  if (members.length === 0) return `${tally}.`;
+  const names = formatNames(members, [...others, ...players.filter(({ hidden }) => !hidden)]);
+  const unnamedCount = winners.length - members.length;
+  return `${tally}: ${names}${unnamedCount > 0 ? ` and ${unnamedCount} more` : ''}.`;
+}
+
+async function describeTopThree(
+  board: readonly (Members[number] & { readonly points: number })[],
+  among: Members,
+  channelRef: ChannelRef,
+  services: DailyPostingServices,
+): Promise<string> {
+  const places: string[] = [];
+  let rank = 1;
+  for (const [points, rows] of [...Map.groupBy(board, (row) => row.points)].slice(0, MAX_CHECKED_RANKS)) {
+    if (rank > 3) break;
+    const tied = rows.length > MAX_NAMED_WINNERS ? rows : await dropFormerMembers(rows, channelRef, services);
+    if (tied.length === 0) continue;
+    const isCut = points === board[MAX_BOARD_ROWS - 1]?.points;
+    const names =
+      tied.length > MAX_NAMED_TIE
+        ? `${isCut ? 'at least ' : ''}${tied.length} members`
+        : formatNames(tied, among);
+    places.push(
+      `${names} (${rank === 1 ? formatCountWithNoun(points, 'point') : points}${tied.length > 1 ? ' each' : ''})`,
+    );
+    rank += tied.length;
+  }
+  return places.join(' · ');
+}

@@ -1,0 +1,127 @@
+/**
+ * Edits a channel's post: its count and names while it is open, and its explanation when it closes. Only the scheduler
+ * does this, so a burst of answers costs one edit a minute, and a late count can't overwrite the explanation.
+ */
+
+import { MINUTE_MS } from '@quorum/util';
+import { getLocalDate } from '../../bot/learner-days.ts';
+import type { Outbox, PostedMessage } from '../../chat/adapter.ts';
+import { buttons, type ChannelRef, type Reply, text } from '../../chat/index.ts';
+import { postOnce } from '../../chat/post-once.ts';
+import { gradeDailyAnswer } from './grading.ts';
+import { buildChannelPost, DAILY_POST_LEASE_MS } from './post.ts';
+import { buildClosedPost, type DailyClosingServices, getPostedQuestion } from './post-content.ts';
+import { buildOwnAnswerButton, getPostDedupeKey } from './present.ts';
+import { describeResult } from './recap.ts';
+import type { DailyPost } from './store/daily-posts.ts';
+
+/** The attempts are limited and spaced out because the message may have been deleted. */
+const MAX_CLOSE_ATTEMPTS = 6;
+const REFRESH_RETRY_DELAY_MS = 15 * MINUTE_MS;
+
+/** Grades the answers that a crash or version 1.1 left ungraded. */
+async function gradeLeftoverAnswers(post: DailyPost, services: DailyClosingServices): Promise<void> {
+  const question = await getPostedQuestion(post, services.learning);
+  if (question === undefined) return;
+  const answers = await services.store.dailyPosts.listAnswers(post.id);
+  await Promise.all(answers.map((answer) => gradeDailyAnswer(post, question, answer, services)));
+}
+
+/** Brings an open post up to date. If it changes again in the meantime, it stays due. */
+export async function refreshDailyPost(post: DailyPost, services: DailyClosingServices): Promise<void> {
+  const { store, now, log } = services;
+  await gradeLeftoverAnswers(post, services);
+  const schedule = await store.schedules.get(post.schedule);
+  const outbox = schedule && services.outbox(schedule.channelRef.platform);
+  if (!schedule || !outbox || post.messageId === undefined) return;
+  try {
+    if (schedule.suspendedAt === undefined)
+      await outbox.edit(
+        { channelRef: schedule.channelRef, messageId: post.messageId },
+        { blocks: await buildChannelPost(post, schedule, services), dedupeKey: getPostDedupeKey(post) },
+      );
+    await store.dailyPosts.finishRefresh(post);
+  } catch (error) {
+    log?.warn({ err: error, postId: post.id }, 'failed to update an open daily question');
+    await store.dailyPosts.finishRefresh(post, now() + REFRESH_RETRY_DELAY_MS);
+  }
+}
+
+/** Reveals the solution, and opens a discussion if anyone played. Every step is safe to repeat after a crash. */
+export async function closeDailyPost(post: DailyPost, services: DailyClosingServices): Promise<void> {
+  const { store, now, log } = services;
+  await gradeLeftoverAnswers(post, services);
+  const schedule = await store.schedules.get(post.schedule);
+  if (schedule === undefined || post.messageId === undefined) return;
+  if (schedule.suspendedAt !== undefined) return store.dailyPosts.markRevealed(post.id, now());
+  const { channelRef, nextDueAt, pausedUntil = '', timezone } = schedule;
+  const outbox = services.outbox(channelRef.platform);
+  if (outbox === undefined) return;
+  const needsThread =
+    (post.threadOpenedAt ?? post.resultMessageId ?? channelRef.thread) === undefined &&
+    (await store.dailyPosts.countAnswers(post.id)) > 0;
+  // Without a thread nothing new is posted, so the attempt does not need to be recorded.
+  const leaseExpiresAt = needsThread ? now() + DAILY_POST_LEASE_MS : post.leaseExpiresAt;
+  if (needsThread && !(await store.dailyPosts.renewLease(post, leaseExpiresAt))) return;
+  const posted = { channelRef, messageId: post.messageId };
+  const loadResult = () => describeResult(post, channelRef, services);
+  const revealSolution = async () => {
+    // The next post carries the result, so this one does only if none is coming.
+    const isLast = nextDueAt === undefined || pausedUntil > getLocalDate(timezone, now());
+    const blocks = await buildClosedPost(post, services, isLast ? await loadResult() : '');
+    const closed = { blocks, dedupeKey: getPostDedupeKey(post) };
+    if (!needsThread) return outbox.edit(posted, closed);
+    await editAndOpenDiscussion(post, posted, closed, outbox);
+    await store.dailyPosts.markThreadOpened(post.id, now());
+  };
+  // A result that version 1.1 posted by itself may name a member who has since hidden.
+  const updateSeparateResult = async ({ resultMessageId: messageId }: DailyPost) => {
+    if (messageId === undefined) return;
+    const blocks = [
+      text(`**Results for ${post.day}**\n${await loadResult()}`),
+      buttons(buildOwnAnswerButton(post)),
+    ];
+    await outbox.edit({ channelRef, messageId }, { blocks });
+  };
+  try {
+    await runAllDespiteErrors([revealSolution, () => updateSeparateResult(post)]);
+    await store.dailyPosts.markRevealed(post.id, now());
+  } catch (error) {
+    log?.warn({ err: error, postId: post.id }, 'failed to update a closed daily question');
+    if (post.attemptCount >= MAX_CLOSE_ATTEMPTS) await store.dailyPosts.markRevealed(post.id, now());
+    else
+      await store.dailyPosts.renewLease(
+        { id: post.id, leaseExpiresAt },
+        now() + MINUTE_MS * 2 ** post.attemptCount,
+      );
+  }
+}
+
+/** The prompt is posted separately, so that a retry can find it and so that it never lands in the channel itself. */
+async function editAndOpenDiscussion(
+  post: DailyPost,
+  posted: PostedMessage,
+  closed: Reply,
+  outbox: Outbox,
+): Promise<void> {
+  let threadRef: ChannelRef | undefined;
+  const onOpened = async (opened: ChannelRef) => {
+    threadRef = opened;
+  };
+  const title = `Discussion: ${post.puzzle ? 'puzzle' : 'question'} for ${post.day}`;
+  await outbox.edit(posted, { ...closed, thread: { title, firstMessage: [], onOpened } });
+  if (!threadRef) return;
+  const prompt = post.puzzle
+    ? 'Have you seen this bug in a real system?'
+    : 'How would you explain this to an interviewer in two sentences?';
+  // On Discord, a message keeps its key in a button.
+  const blocks = [text(prompt), buttons(buildOwnAnswerButton(post))];
+  await postOnce(outbox, threadRef, { blocks, dedupeKey: `t${post.day}-${post.id}` }, post.attemptCount > 0);
+}
+
+/** Runs the steps in sequence, even if some fail, and then throws the first error. */
+export async function runAllDespiteErrors(steps: readonly (() => Promise<unknown>)[]): Promise<void> {
+  const failures: unknown[] = [];
+  for (const step of steps) await step().catch((error) => failures.push(error));
+  if (failures.length > 0) throw failures[0];
+}

@@ -1,0 +1,129 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { toPlainText } from '../../../../src/chat/index.ts';
+import { buildTodaysPostBlocks } from '../../../../src/features/daily/index.ts';
+import {
+  CORRECT_CHOICE_KEY,
+  createGroupMember,
+  type GroupMember,
+  listControls,
+  TestStudyGroup,
+} from '../../../support/group.ts';
+import { inOrder } from '../../../support/replies.ts';
+
+const DAY_MINUTES = 24 * 60;
+const mia = createGroupMember('Mia', { isManager: true });
+const [ana, ben, cy] = [createGroupMember('Ana'), createGroupMember('Ben'), createGroupMember('Cy')];
+let group: TestStudyGroup;
+
+// The first post comes on a Thursday, and later ones have other questions.
+beforeEach(async () => {
+  group = await TestStudyGroup.open();
+  for (const line of ['post at=18:00 level=2 runs=0 days=mon-fri', 'now', 'post level=3-5'])
+    await group.perform(mia, `/daily ${line}`);
+});
+afterEach(() => expect(group.site.errors).toEqual([]));
+
+const answer = (member: GroupMember) => group.perform(member, `daily:answer:1:${CORRECT_CHOICE_KEY}`);
+const listPosts = () => group.platform.posts.filter(({ channelRef }) => !channelRef.thread);
+const readPosts = () => listPosts().map(({ reply, edits }) => toPlainText((edits.at(-1) ?? reply).blocks));
+const listReviews = async (member: GroupMember) =>
+  group.site.store.answers.listByLearner(await group.getLearnerId(member));
+
+it('puts an answer on today’s leaderboard at once', async () => {
+  expect(await answer(ana)).toContain('You earned 20 points');
+  expect(await group.perform(ben, '/leaderboard day')).toMatch(inOrder('Ana', 20));
+});
+
+it('gives simultaneous presses the verdict of one answer', async () => {
+  const options = group.controls.filter(({ action }) => action.startsWith('daily:answer'));
+  const replies = await Promise.all(options.map((option) => group.attempt(ana, option)));
+  const texts = replies.map((reply) => toPlainText(reply!.blocks));
+  expect(texts.filter((text) => !text.includes('already played'))).toHaveLength(1);
+  expect(new Set(texts.map((text) => text.slice(text.indexOf('**')))).size).toBe(1);
+  expect(await listReviews(ana)).toHaveLength(1);
+});
+
+it('credits an answer once if its request fails halfway', async () => {
+  const { answers, dailyPosts } = group.site.store;
+  vi.spyOn(answers, 'record').mockRejectedValueOnce(new Error('died'));
+  vi.spyOn(dailyPosts, 'claimGradingSession').mockRejectedValueOnce(new Error('died'));
+  for (const member of [ana, ben])
+    await group.attempt(member, { kind: 'press', action: `daily:answer:1:${CORRECT_CHOICE_KEY}` });
+  expect(group.site.errors.splice(0)).toHaveLength(2);
+  await group.advanceMinutes(1);
+  for (const member of [ana, ben]) {
+    expect(await listReviews(member)).toMatchObject([{ points: 20 }]);
+    expect(await group.perform(member, '/daily now')).toContain('20 points');
+  }
+});
+
+it('edits the post once for a burst of answers, and counts a large tie', async () => {
+  await Promise.all(Array.from({ length: 20 }, (_, i) => answer(createGroupMember(`Member ${i}`))));
+  for (const minutes of [1, 1]) await group.advanceMinutes(minutes);
+  expect(listPosts()[0]!.edits).toHaveLength(1);
+  expect(readPosts()[0]).toContain('20 people have played');
+  await group.advanceMinutes(DAY_MINUTES);
+  expect(readPosts()[1]).toMatch(inOrder('20 of 20', '12 more', '20 members (20 points each)'));
+});
+
+it('removes members who hide, erase their data or leave, even if they never played', async () => {
+  for (const member of [ana, ben]) await answer(member);
+  await group.earnPoints(cy);
+  await group.advanceMinutes(DAY_MINUTES);
+  expect(readPosts()[1]).toMatch(
+    inOrder('Yesterday’s answer:** One', 'got it: Ana, Ben.', 'Ana, Ben, Cy (20 points each)', '1 day'),
+  );
+  await group.perform(cy, '/settings public=off');
+  await group.advanceMinutes(1);
+  expect(readPosts()[1]).toContain('Ana, Ben (20');
+  Object.assign(group.platform, { isWorkspaceMember: async ({ id }: { id: string }) => id !== 'Ben' });
+  await group.site.store.learners.erase(await group.getLearnerId(ana));
+  await group.advanceMinutes(1);
+  expect(readPosts().join()).not.toMatch(/Ana|Ben|Cy/);
+  expect(group.platform.posts).toHaveLength(3);
+});
+
+it('keeps the group’s streak over downtime and days off, until nobody plays a post', async () => {
+  await answer(ana);
+  await group.advanceMinutes(4 * DAY_MINUTES);
+  expect(readPosts()[1]).toMatch(inOrder('Previous answer:', 'last week', 'Ana', 'streak is 1 day'));
+  for (let i = 0; i < 4; i++) await group.advanceMinutes(DAY_MINUTES / 4);
+  expect(readPosts()).toHaveLength(3);
+  expect(readPosts()[2]).not.toMatch(/streak|got it/);
+});
+
+it('shows the result in the closed post when the schedule is paused', async () => {
+  await answer(ana);
+  await group.perform(mia, '/daily pause 2027-01-07');
+  await group.advanceMinutes(DAY_MINUTES);
+  expect(await group.perform(mia, '/daily now')).toContain('2027-01-07');
+  expect(readPosts()).toEqual([expect.stringContaining('1 of 1 got it: Ana.')]);
+});
+
+it('shows yesterday’s post while it is open, and closes it if the next one comes early', async () => {
+  await group.advanceMinutes(12 * 60);
+  expect(await group.perform(mia, '/daily now')).toContain('How many votes');
+  expect(readPosts()).toHaveLength(1);
+  await group.perform(mia, 'daily:early');
+  expect(readPosts()[1]).toContain('Yesterday’s answer');
+  expect(await answer(ana)).toContain('wasn’t recorded');
+});
+
+it('says why a question that was just answered elsewhere earns nothing', async () => {
+  await group.earnPoints(ana);
+  expect(await answer(ana)).toMatch(inOrder('Correct', 'no points', 'before'));
+});
+
+it('offers today’s post elsewhere, but only to those who can read its channel', async () => {
+  const atHome = createGroupMember('Ana', {}, { channel: 'D1', isDirect: true });
+  const learner = await group.site.store.learners.getOrCreate(ana.user, group.now);
+  const build = () => buildTodaysPostBlocks({ ...group.site.services, ...atHome, learner });
+  await group.attempt(atHome, (await build()).flatMap(listControls)[0]!);
+  expect(await listReviews(ana)).toMatchObject([{ channel: 'general' }]);
+  expect((await build()).flatMap(listControls)).toMatchObject([{ action: 'daily:mine:1' }]);
+  expect(await group.perform(createGroupMember('Ana', {}, { channel: 'random' }), '/daily now')).toContain(
+    '#general',
+  );
+  group.nonMembers.add('Ana');
+  expect(await build()).toEqual([]);
+});
