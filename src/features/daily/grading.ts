@@ -8,6 +8,7 @@ import {
 } from '../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
 import type { DailyPostingServices } from './post.ts';
+import { getPostedQuestion } from './post-content.ts';
 import { getPostShuffleSeed } from './present.ts';
 import type { DailyAnswer } from './store/daily-answers.ts';
 import type { DailyPost } from './store/daily-posts.ts';
@@ -55,4 +56,12 @@ export async function gradeDailyAnswer(
     session = review.session ?? session;
   }
   return store.dailyPosts.claimGradingSession(post.id, learner.id, session);
+}
+
+/** Grades the answers that a crash or version 1.1 left ungraded. */
+export async function gradeLeftoverAnswers(post: DailyPost, services: DailyPostingServices): Promise<void> {
+  const question = await getPostedQuestion(post, services.learning);
+  if (question === undefined) return;
+  const answers = await services.store.dailyPosts.listAnswers(post.id);
+  await Promise.all(answers.map((answer) => gradeDailyAnswer(post, question, answer, services)));
 }

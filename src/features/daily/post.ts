@@ -13,6 +13,7 @@ import { isGeneratedQuestionId, type Question, toReviewCardId } from '../../cont
 import type { JobRunner } from '../../infra/workers/job.ts';
 import { addDays, getLocalMinuteOfDay } from '../../lib/time/index.ts';
 import { type LearningService, renderQuizItem } from '../practice/index.ts';
+import { gradeLeftoverAnswers } from './grading.ts';
 import { type QuestionCandidate, rankQuestionsLeastUsedFirst, shouldUseGeneratedQuestion } from './pick.ts';
 import { buildOpenPost, getPostedQuestion } from './post-content.ts';
 import { getPostDedupeKey } from './present.ts';
@@ -315,6 +316,7 @@ async function buildPostContent(
     const previous = await store.dailyPosts.findPrevious(schedule.id, post.day);
     if (previous && (previous.closesAt ?? 0) > now())
       await store.dailyPosts.setClosingTime(previous.id, now());
+    if (previous && previous.revealedAt === undefined) await gradeLeftoverAnswers(previous, services);
     return buildChannelPost(post, schedule, services);
   }
   const learner = owner === undefined ? undefined : await store.learners.get(owner);

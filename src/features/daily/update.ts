@@ -8,9 +8,9 @@ import { getLocalDate } from '../../bot/learner-days.ts';
 import type { Outbox, PostedMessage } from '../../chat/adapter.ts';
 import { buttons, type ChannelRef, type Reply, text } from '../../chat/index.ts';
 import { postOnce } from '../../chat/post-once.ts';
-import { gradeDailyAnswer } from './grading.ts';
+import { gradeLeftoverAnswers } from './grading.ts';
 import { buildChannelPost, DAILY_POST_LEASE_MS } from './post.ts';
-import { buildClosedPost, type DailyClosingServices, getPostedQuestion } from './post-content.ts';
+import { buildClosedPost, type DailyClosingServices } from './post-content.ts';
 import { buildOwnAnswerButton, getPostDedupeKey } from './present.ts';
 import { describeResult } from './recap.ts';
 import type { DailyPost } from './store/daily-posts.ts';
@@ -18,14 +18,6 @@ import type { DailyPost } from './store/daily-posts.ts';
 /** The attempts are limited and spaced out because the message may have been deleted. */
 const MAX_CLOSE_ATTEMPTS = 6;
 const REFRESH_RETRY_DELAY_MS = 15 * MINUTE_MS;
-
-/** Grades the answers that a crash or version 1.1 left ungraded. */
-async function gradeLeftoverAnswers(post: DailyPost, services: DailyClosingServices): Promise<void> {
-  const question = await getPostedQuestion(post, services.learning);
-  if (question === undefined) return;
-  const answers = await services.store.dailyPosts.listAnswers(post.id);
-  await Promise.all(answers.map((answer) => gradeDailyAnswer(post, question, answer, services)));
-}
 
 /** Brings an open post up to date. If it changes again in the meantime, it stays due. */
 export async function refreshDailyPost(post: DailyPost, services: DailyClosingServices): Promise<void> {
