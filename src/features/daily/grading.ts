@@ -7,9 +7,9 @@ import {
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
-import type { DailyPostingServices } from './post.ts';
 import { getPostedQuestion } from './post-content.ts';
 import { getPostShuffleSeed } from './present.ts';
+import type { DailyPostingServices } from './services.ts';
 import type { DailyAnswer } from './store/daily-answers.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 

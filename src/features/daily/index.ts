@@ -15,7 +15,6 @@
 export { SET_UP_BUTTON } from './actions.ts';
 export { buildScheduleListReply } from './commands/list.ts';
 export { buildSetupForm } from './commands/start.ts';
-export { buildTodaysPostBlocks } from './commands/today.ts';
 export { createRateLimitedOutbox } from './pacing.ts';
 export {
   getPersonalScheduleOptions,
@@ -24,6 +23,7 @@ export {
   preparePersonalSchedule,
   stopPersonalSchedule,
 } from './personal.ts';
+export { buildTodaysPostBlocks } from './post-content.ts';
 export { describeReminder } from './reminder.ts';
 export { createDailyScheduler, type DailyScheduler } from './scheduler.ts';
 export type { DailyServices, ReminderPlanSource } from './services.ts';

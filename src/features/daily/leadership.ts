@@ -7,7 +7,8 @@
 import type { ClusterCoordination, NamedLease } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import { getCurrentWorkClaim, runWithWorkClaim } from '../../chat/request-context.ts';
-import { DAILY_POST_LEASE_MS, type DailyPostingServices } from './post.ts';
+import { DAILY_POST_LEASE_MS } from './post.ts';
+import type { DailyPostingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 
 export function createSchedulerLeadership(cluster: ClusterCoordination) {

@@ -1,17 +1,19 @@
 /** Loads what a channel's post shows, whether it has a question or a puzzle. */
 
-import type { ScenarioRegistry } from '@quorum/sim';
-import type { MessageBlock } from '../../chat/index.ts';
+import { canReadChannel } from '../../bot/access.ts';
+import type { RequestContext } from '../../bot/command.ts';
+import { buttons, type MessageBlock } from '../../chat/index.ts';
 import type { Question } from '../../content/questions/index.ts';
 import { getQuestionRunActionId, type LearningService } from '../practice/index.ts';
-import type { DailyPostingServices } from './post.ts';
-import { buildClosedQuestionBlocks, buildOpenQuestionBlocks, buildWithdrawnPostBlocks } from './present.ts';
+import {
+  buildClosedQuestionBlocks,
+  buildOpenQuestionBlocks,
+  buildOwnAnswerButton,
+  buildWithdrawnPostBlocks,
+} from './present.ts';
 import { buildClosedPuzzleBlocks, buildOpenPuzzleBlocks, getPostedPuzzle } from './puzzle.ts';
+import type { DailyClosingServices, DailyPostingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
-
-export interface DailyClosingServices extends DailyPostingServices {
-  readonly scenarios: ScenarioRegistry;
-}
 
 /** Returns the question as it was posted. */
 export async function getPostedQuestion(
@@ -53,4 +55,34 @@ export async function buildClosedPost(
     await getQuestionRunActionId(question, services),
     services,
   );
+}
+
+type MemberContext = Pick<RequestContext, 'user' | 'channelRef' | 'learner'> &
+  Pick<DailyPostingServices, 'store' | 'learning' | 'workers' | 'now' | 'outbox'>;
+
+/** Each check is a call to the platform. */
+const MAX_CHECKED_CHANNELS = 10;
+
+/** Finds the newest open post that the member is known to be able to read. */
+export async function findReadablePost(context: MemberContext) {
+  const { store, channelRef, now } = context;
+  for (const open of await store.dailyPosts.listOpen(channelRef, now(), MAX_CHECKED_CHANNELS))
+    if (await canReadChannel(open.channelRef, context).catch(() => false)) return open;
+  return undefined;
+}
+
+/**
+ * Builds the newest open post that a member can read in the request's workspace, or no blocks if there is none. It
+ * writes nothing. Its buttons also work from a direct message or Slack's Home tab, and once the member has played, one
+ * button for their result replaces them.
+ */
+export async function buildTodaysPostBlocks(context: MemberContext): Promise<MessageBlock[]> {
+  const { post } = (await findReadablePost(context)) ?? {};
+  if (!post) return [];
+  const blocks = await buildOpenPost(post, context);
+  if (!(await context.store.dailyPosts.findAnswer(post.id, context.learner.id))) return blocks;
+  return [
+    ...blocks.filter(({ kind }) => kind !== 'buttons' && kind !== 'select'),
+    buttons(buildOwnAnswerButton(post)),
+  ];
 }

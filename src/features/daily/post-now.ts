@@ -1,7 +1,7 @@
 import { getLocalDate } from '../../bot/learner-days.ts';
 import { withManualPostLease } from './leadership.ts';
-import { type DailyPostingServices, deliverDailyPost, prepareDailyPost } from './post.ts';
-import type { DailyServices } from './services.ts';
+import { deliverDailyPost, prepareDailyPost } from './post.ts';
+import type { DailyPostingServices, DailyServices } from './services.ts';
 import type { DailySchedule } from './store/schedules.ts';
 
 /**

@@ -7,10 +7,9 @@
 import { createRandomStream } from '@quorum/sim';
 import { MINUTE_MS } from '@quorum/util';
 import { getLearnerStudyDate, getLocalDate, isRestDay } from '../../bot/learner-days.ts';
-import type { AppLogger, Outbox } from '../../chat/adapter.ts';
-import { buttons, footnote, type MessageBlock, type Platform, text } from '../../chat/index.ts';
+import type { Outbox } from '../../chat/adapter.ts';
+import { buttons, footnote, type MessageBlock, text } from '../../chat/index.ts';
 import { isGeneratedQuestionId, type Question, toReviewCardId } from '../../content/questions/index.ts';
-import type { JobRunner } from '../../infra/workers/job.ts';
 import { addDays, getLocalMinuteOfDay } from '../../lib/time/index.ts';
 import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
@@ -20,7 +19,7 @@ import { getPostDedupeKey } from './present.ts';
 import { getPostedPuzzle, pickPuzzle } from './puzzle.ts';
 import { buildRecap } from './recap.ts';
 import { buildOptOutButtons, buildReminder, recordReminder } from './reminder.ts';
-import type { DailyStore, ReminderPlanSource } from './services.ts';
+import type { DailyPostingServices, DailyStore } from './services.ts';
 import type { DailyPost, NewDailyPost } from './store/daily-posts.ts';
 import type { DailySchedule } from './store/schedules.ts';
 import {
@@ -31,18 +30,6 @@ import {
   type ScheduleOccurrence,
   type ScheduleTiming,
 } from './timing.ts';
-
-export interface DailyPostingServices {
-  readonly store: DailyStore;
-  readonly learning: LearningService;
-  readonly planAdvisor: ReminderPlanSource;
-  readonly workers: JobRunner;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
-  /** Returns the outbox of a platform, or `undefined` while it is not connected. */
-  outbox(platform: Platform): Outbox | undefined;
-  readonly log?: AppLogger;
-}
 
 /** How long other processes leave a claim alone. It is longer than any successful post takes. */
 export const DAILY_POST_LEASE_MS = 3 * MINUTE_MS;

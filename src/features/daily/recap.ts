@@ -11,10 +11,10 @@ import {
 import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { dropFormerMembers, getLeaderboardPeriodKey, takeCurrentMembers } from '../practice/index.ts';
-import type { DailyPostingServices } from './post.ts';
 import { getPostedQuestion } from './post-content.ts';
 import { buildOwnAnswerButton, getPostShuffleSeed } from './present.ts';
 import { getPostedPuzzle, listSolvers } from './puzzle.ts';
+import type { DailyPostingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 
 const MAX_ANSWER_LENGTH = 320;

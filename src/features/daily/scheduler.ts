@@ -10,7 +10,7 @@ import { startMinuteTicker } from '../../infra/minute-ticker.ts';
 import { dispatchDuePosts } from './dispatcher.ts';
 import { createSchedulerLeadership, expireAbandonedPostClaims } from './leadership.ts';
 import { computeNextDueTime } from './post.ts';
-import type { DailyClosingServices } from './post-content.ts';
+import type { DailyClosingServices } from './services.ts';
 
 export interface DailyScheduler {
   /**

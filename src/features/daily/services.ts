@@ -1,6 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
-import type { Outbox } from '../../chat/adapter.ts';
+import type { AppLogger, Outbox } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type {
@@ -9,6 +9,7 @@ import type {
   LearnerRepository,
   TransactionalStore,
 } from '../../infra/db/index.ts';
+import type { JobRunner } from '../../infra/workers/job.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type {
   AnswerRepository,
@@ -74,3 +75,12 @@ export interface DailyServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type DailyContext = RequestContext & DailyServices;
+
+/** What the scheduler needs to send a post. */
+export interface DailyPostingServices
+  extends Pick<DailyServices, 'store' | 'learning' | 'planAdvisor' | 'now' | 'outbox'> {
+  readonly workers: JobRunner;
+  readonly log?: AppLogger;
+}
+
+export type DailyClosingServices = DailyPostingServices & Pick<DailyServices, 'scenarios'>;

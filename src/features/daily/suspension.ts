@@ -1,7 +1,8 @@
 /** Schedules are suspended when a workspace removes the bot, and they resume when it is added again. */
 import type { WorkspaceMembership } from '../../chat/adapter.ts';
 import type { WorkspaceIdentity } from '../../infra/db/index.ts';
-import { computeNextDueTime, type DailyPostingServices } from './post.ts';
+import { computeNextDueTime } from './post.ts';
+import type { DailyPostingServices } from './services.ts';
 
 export async function resumeWorkspaceSchedules(
   workspace: WorkspaceIdentity,

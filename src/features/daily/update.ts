@@ -10,9 +10,10 @@ import { buttons, type ChannelRef, type Reply, text } from '../../chat/index.ts'
 import { postOnce } from '../../chat/post-once.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
 import { buildChannelPost, DAILY_POST_LEASE_MS } from './post.ts';
-import { buildClosedPost, type DailyClosingServices } from './post-content.ts';
+import { buildClosedPost } from './post-content.ts';
 import { buildOwnAnswerButton, getPostDedupeKey } from './present.ts';
 import { describeResult } from './recap.ts';
+import type { DailyClosingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 
 /** The attempts are limited and spaced out because the message may have been deleted. */

@@ -1,61 +1,28 @@
 /** Finds today's post for a member, wherever they ask for it. */
 
 import { capitalize } from '@quorum/util';
-import { canReadChannel } from '../../../bot/access.ts';
-import { type RequestContext, UserError } from '../../../bot/command.ts';
+import { UserError } from '../../../bot/command.ts';
 import { getLocalDate } from '../../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import {
   buttons,
   formatChannelTag,
   formatTimeTag,
-  type MessageBlock,
   privateReply,
   type Reply,
   text,
 } from '../../../chat/index.ts';
 import { renderQuizItem } from '../../practice/index.ts';
 import { dailyActions } from '../actions.ts';
-import { buildOpenPost } from '../post-content.ts';
+import { findReadablePost } from '../post-content.ts';
 import { postTodaysQuestionNow } from '../post-now.ts';
-import { buildOwnAnswerButton } from '../present.ts';
-import type { DailyContext, DailyServices } from '../services.ts';
+import type { DailyContext } from '../services.ts';
 import type { DailySchedule } from '../store/schedules.ts';
 import { showPostOrVerdict } from './answers.ts';
 import { resolveNamedOrCurrentChannel } from './resolve-schedule.ts';
 import { getPostNoun } from './setup.ts';
 
-type MemberContext = Pick<RequestContext, 'user' | 'channelRef' | 'learner'> &
-  Pick<DailyServices, 'store' | 'learning' | 'workers' | 'now' | 'outbox'>;
-
-/** Each check is a call to the platform. */
-const MAX_CHECKED_CHANNELS = 10;
-
 const buildQuizButton = () => buttons({ action: crossFeatureActions.quiz.start.id(), label: 'Start a quiz' });
-
-/** Finds the newest open post that the member is known to be able to read. */
-async function findReadablePost(context: MemberContext) {
-  const { store, channelRef, now } = context;
-  for (const open of await store.dailyPosts.listOpen(channelRef, now(), MAX_CHECKED_CHANNELS))
-    if (await canReadChannel(open.channelRef, context).catch(() => false)) return open;
-  return undefined;
-}
-
-/**
- * Builds the newest open post that a member can read in the request's workspace, or no blocks if there is none. It
- * writes nothing. Its buttons also work from a direct message or Slack's Home tab, and once the member has played, one
- * button for their result replaces them.
- */
-export async function buildTodaysPostBlocks(context: MemberContext): Promise<MessageBlock[]> {
-  const { post } = (await findReadablePost(context)) ?? {};
-  if (!post) return [];
-  const blocks = await buildOpenPost(post, context);
-  if (!(await context.store.dailyPosts.findAnswer(post.id, context.learner.id))) return blocks;
-  return [
-    ...blocks.filter(({ kind }) => kind !== 'buttons' && kind !== 'select'),
-    buttons(buildOwnAnswerButton(post)),
-  ];
-}
 
 /**
  * Shows the channel's current post, or the member's verdict if they have played it. For a manager, it sends a schedule's

@@ -104,7 +104,7 @@ async function runWithCrashes(
         { postId: slot!.id, learner: ana.id, response, at: now, day: DAYS[0] },
         now,
       );
-      await advanceTo(now + DAILY_POST_LEASE_MS);
+      await advanceTo(now + 2 * DAILY_POST_LEASE_MS);
     }
   }
 
