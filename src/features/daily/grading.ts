@@ -17,20 +17,21 @@ import type { DailyPost } from './store/daily-posts.ts';
  * Grades an answer once, however many callers try. It counts for the post's channel and for the time when it was given.
  * A free-text answer becomes a draft for its author to grade.
  *
- * @returns The id of the practice session that holds the result, or `undefined` if its author has been erased.
+ * @returns The id of the practice session that holds the result, unless its author has been erased, and the first time
+ *   a sentence about any points that were withheld.
  */
 export async function gradeDailyAnswer(
   post: DailyPost,
   question: Question,
   answer: DailyAnswer,
   { store, learning }: Pick<DailyPostingServices, 'store' | 'learning'>,
-): Promise<number | undefined> {
-  if (answer.session !== undefined) return answer.session;
+): Promise<{ readonly session?: number; readonly pointsNotice?: string }> {
+  if (answer.session !== undefined) return { session: answer.session };
   const [schedule, learner] = await Promise.all([
     store.schedules.get(post.schedule),
     store.learners.get(answer.learner),
   ]);
-  if (!schedule || !learner) return undefined;
+  if (!schedule || !learner) return {};
   const item = await learning.startPostedSession(
     learner.id,
     post.question ?? question.id,
@@ -39,13 +40,14 @@ export async function gradeDailyAnswer(
     answer.at,
   );
   let session = item.sessionItem.session.id;
+  let pointsNotice: string | undefined;
   const response = fromStoredResponse(question, answer.response);
   const { manualGrading } = getQuestionKindHandler(question);
   const writtenAnswer = toQuestionAnswer(question, response);
   if (manualGrading && writtenAnswer) await learning.saveDraft(item, manualGrading.getText(writtenAnswer));
   // If the chosen option no longer exists, the session stays unanswered and asks the question again.
   else if (response.kind !== 'removed-option') {
-    const { review } = await learning.submitAnswer(item, response, {
+    const answered = await learning.submitAnswer(item, response, {
       learner,
       scope: getWorkspaceScope(schedule.channelRef),
       channel: schedule.channelRef.channel,
@@ -53,9 +55,10 @@ export async function gradeDailyAnswer(
       now: answer.at,
       day: answer.day,
     });
-    session = review.session ?? session;
+    session = answered.review.session ?? session;
+    pointsNotice = answered.pointsNotice;
   }
-  return store.dailyPosts.claimGradingSession(post.id, learner.id, session);
+  return { session: await store.dailyPosts.claimGradingSession(post.id, learner.id, session), pointsNotice };
 }
 
 /** Grades the answers that a crash or version 1.1 left ungraded. */

@@ -149,16 +149,17 @@ function buildAnswerControls(
 /** Builds a member's private verdict. The other options, the sources and the diagram are behind a button. */
 export function buildVerdictBlocks(
   post: DailyPost,
-  { question, review, response, outcome, displayOrder }: AnsweredQuizItem,
+  { question, review, response, outcome, displayOrder, pointsNotice }: AnsweredQuizItem,
   streakDays: number,
 ): MessageBlock[] {
   const verdict = { right: 'Correct', partial: 'Partially correct', wrong: 'Incorrect' }[outcome];
   const streak = `streak is ${formatCountWithNoun(streakDays, 'day')}`;
   const isRepeat = outcome !== 'wrong' && (review.cardBefore?.due ?? 0) > review.at;
+  const noPoints = `You earned no points${isRepeat ? ' because you’ve answered this question before' : ''}.`;
   const credit =
     review.points > 0
-      ? `You earned ${formatCountWithNoun(review.points, 'point')}, and your ${streak}.`
-      : `You earned no points${isRepeat ? ' because you’ve answered this question before' : ''}. Your ${streak}.`;
+      ? `You earned ${formatCountWithNoun(review.points, 'point')}, and your ${streak}. ${pointsNotice ?? ''}`.trim()
+      : `${pointsNotice ?? noPoints} Your ${streak}.`;
   const reasons = getQuestionKindHandler(question)
     .getFeedback(question, toQuestionAnswer(question, response), displayOrder)
     .flatMap((reason) => (reason.isEssential ? [reason.text] : []));

@@ -10,7 +10,7 @@ import {
 } from '../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { addDays } from '../../lib/time/index.ts';
-import { dropFormerMembers, getLeaderboardPeriodKey, takeCurrentMembers } from '../practice/index.ts';
+import { getLeaderboardPeriodKey, loadRanking, takeCurrentMembers } from '../practice/index.ts';
 import { getPostedQuestion } from './post-content.ts';
 import { buildOwnAnswerButton, getPostShuffleSeed } from './present.ts';
 import { getPostedPuzzle, listSolvers } from './puzzle.ts';
@@ -19,18 +19,11 @@ import type { DailyPost } from './store/daily-posts.ts';
 
 const MAX_ANSWER_LENGTH = 320;
 const MAX_NAMED_WINNERS = 8;
-/** A larger tie is counted instead, because naming only some of its members would rank them. */
-const MAX_NAMED_TIE = 3;
-const MAX_BOARD_ROWS = 200;
-/** This bounds the calls to the platform when the leaders have left. */
-const MAX_CHECKED_RANKS = 10;
+/** A tie that would need more rows is counted instead. */
+const TOP_THREE = { lastRank: 3, maxRows: 5 };
 
-type Members = readonly { readonly learner: number; readonly name: string }[];
-
-const formatNames = (members: Members, among: Members): string =>
-  disambiguateNames(members, among)
-    .map(({ name }) => escapeDisplayName(shortenDisplayName(name)))
-    .join(', ');
+const formatNames = (members: readonly { readonly name: string }[]): string =>
+  members.map(({ name }) => escapeDisplayName(shortenDisplayName(name))).join(', ');
 
 /** Returns no blocks for a schedule's first post, or while the previous one is open. */
 export async function buildRecap(
@@ -45,17 +38,20 @@ export async function buildRecap(
   const isSameWeek =
     getLeaderboardPeriodKey('week', previous.at) === getLeaderboardPeriodKey('week', post.at);
   const week = getLeaderboardPeriodKey('week', isSameWeek ? post.at : post.at - 7 * DAY_MS);
-  const [question, board, players, streak] = await Promise.all([
+  const board = { scope: getWorkspaceScope(channelRef), period: week };
+  const [question, { rows }, streak] = await Promise.all([
     getPostedQuestion(previous, learning),
-    store.leaderboards.listTop({ scope: getWorkspaceScope(channelRef), period: week }, MAX_BOARD_ROWS),
-    store.dailyPosts.listAnswers(previous.id),
+    loadRanking(board, { store, now, outbox: services.outbox, channelRef }, TOP_THREE),
     store.dailyPosts.countGroupStreak(post.schedule, post.day),
   ]);
-  const among = [...board, ...players.filter(({ hidden }) => !hidden)];
-  const [result, topThree] = await Promise.all([
-    describeResult(previous, channelRef, services, board),
-    describeTopThree(board, among, channelRef, services),
-  ]);
+  const leaders = rows.flatMap(({ learner, name }) => (learner === undefined ? [] : [{ learner, name }]));
+  const result = await describeResult(previous, channelRef, services, leaders);
+  const topThree = [...Map.groupBy(rows, (row) => row.points)]
+    .map(([points, tied], index) => {
+      const isTie = tied.length > 1 || tied[0]?.learner === undefined;
+      return `${formatNames(tied)} (${index === 0 ? formatCountWithNoun(points, 'point') : points}${isTie ? ' each' : ''})`;
+    })
+    .join(' · ');
   // A narrow schedule can ask the same question twice in a row.
   const isRepeated = previous.question === post.question && previous.puzzle === post.puzzle;
   const answer = isRepeated
@@ -89,7 +85,7 @@ export async function describeResult(
   post: DailyPost,
   channelRef: ChannelRef,
   services: DailyPostingServices,
-  others: Members = [],
+  others: readonly { readonly learner: number; readonly name: string }[] = [],
 ): Promise<string> {
   const players = await services.store.dailyPosts.listAnswers(post.id);
   if (!players.some(({ score }) => post.puzzle || score !== null)) return '';
@@ -101,32 +97,9 @@ export async function describeResult(
   const { members } = await takeCurrentMembers(visible, MAX_NAMED_WINNERS, channelRef, services);
   const tally = `${winners.length} of ${players.length} got it`;
   if (members.length === 0) return `${tally}.`;
-  const names = formatNames(members, [...others, ...players.filter(({ hidden }) => !hidden)]);
+  const names = formatNames(
+    disambiguateNames(members, [...others, ...players.filter(({ hidden }) => !hidden)]),
+  );
   const unnamedCount = winners.length - members.length;
   return `${tally}: ${names}${unnamedCount > 0 ? ` and ${unnamedCount} more` : ''}.`;
-}
-
-async function describeTopThree(
-  board: readonly (Members[number] & { readonly points: number })[],
-  among: Members,
-  channelRef: ChannelRef,
-  services: DailyPostingServices,
-): Promise<string> {
-  const places: string[] = [];
-  let rank = 1;
-  for (const [points, rows] of [...Map.groupBy(board, (row) => row.points)].slice(0, MAX_CHECKED_RANKS)) {
-    if (rank > 3) break;
-    const tied = rows.length > MAX_NAMED_WINNERS ? rows : await dropFormerMembers(rows, channelRef, services);
-    if (tied.length === 0) continue;
-    const isCut = points === board[MAX_BOARD_ROWS - 1]?.points;
-    const names =
-      tied.length > MAX_NAMED_TIE
-        ? `${isCut ? 'at least ' : ''}${tied.length} members`
-        : formatNames(tied, among);
-    places.push(
-      `${names} (${rank === 1 ? formatCountWithNoun(points, 'point') : points}${tied.length > 1 ? ' each' : ''})`,
-    );
-    rank += tied.length;
-  }
-  return places.join(' · ');
 }

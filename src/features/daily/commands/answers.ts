@@ -263,14 +263,14 @@ export async function showPostOrVerdict(
   if (post.puzzle) return playPostedPuzzle(post, context);
   const question = await getPostedQuestion(post, learning);
   if (!question) return buildWithdrawnPostBlocks(post);
-  const session = await gradeDailyAnswer(post, question, answer, context);
+  const { session, pointsNotice } = await gradeDailyAnswer(post, question, answer, context);
   const item = session === undefined ? undefined : await learning.findItem(session, 0, now(), question);
   if (!item) throw createPostNotFoundError();
   if (!item.review)
     return item.sessionItem.draft === undefined
       ? buildQuestionBlocks(item, ANSWER_OPTIONS_CHANGED_MESSAGE)
       : buildDraftAnswerBlocks(item, context);
-  const answered = learning.toAnsweredItem({ ...item, review: item.review });
+  const answered = { ...learning.toAnsweredItem({ ...item, review: item.review }), pointsNotice };
   if (!isDetailed && item.review.undoneAt === undefined)
     return buildVerdictBlocks(post, answered, (await loadCurrentStreak(store, learner, now())).lengthDays);
   return [
