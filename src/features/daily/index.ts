@@ -9,12 +9,10 @@
  * 4. `personal.ts` schedules private questions and reminders, and `reminder.ts` decides what a reminder says.
  * 5. `leadership.ts` decides which process posts, `dispatcher.ts` in which order, and `pacing.ts` how fast.
  * 6. `suspension.ts` suspends the schedules of a server that has removed the bot.
- * 7. `commands/` sets schedules up and takes answers, and `store/` holds them.
+ * 7. `setup/` has a schedule's forms and settings, `commands/` takes answers, and `store/` holds them.
  */
 
 export { SET_UP_BUTTON } from './actions.ts';
-export { buildScheduleListReply } from './commands/list.ts';
-export { buildSetupForm } from './commands/start.ts';
 export { createRateLimitedOutbox } from './pacing.ts';
 export {
   getPersonalScheduleOptions,
@@ -27,6 +25,8 @@ export { buildTodaysPostBlocks } from './post-content.ts';
 export { describeReminder } from './reminder.ts';
 export { createDailyScheduler, type DailyScheduler } from './scheduler.ts';
 export type { DailyServices, ReminderPlanSource } from './services.ts';
+export { buildScheduleListReply } from './setup/list.ts';
+export { buildSetupForm } from './setup/start.ts';
 export type { DailyAnswerRepository } from './store/daily-answers.ts';
 export type { DailyPostRepository } from './store/daily-posts.ts';
 export type { DailySchedule, ScheduleRepository } from './store/schedules.ts';

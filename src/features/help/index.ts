@@ -1,5 +1,5 @@
 /**
- * `/help`, which is generated from the definitions of the other commands. All of it is in
+ * `/help` and Slack's Home tab. All of it is in
  * `commands/index.ts`.
  */
 

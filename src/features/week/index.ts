@@ -6,9 +6,9 @@
  * 1. `lifecycle.ts` opens and closes weeks once a minute, and `delivery.ts` sends and updates their posts.
  * 2. `entries.ts` keeps each member's best design, and `ranking.ts` turns the entries into results.
  * 3. `posts.ts` and `summary.ts` build the one weekly post, which has the new problem and last week's results.
- * 4. `commands/` has the organizer's setup and the members' private replies, and `store/` holds it all.
+ * 4. `setup.ts` has the organizer's actions, `commands/` has the members' private replies, and `store/` holds it all.
  */
 
-export { buildWeekSettingsReply } from './commands/setup.ts';
 export { createWeekSubmissionListener } from './entries.ts';
 export type { WeekServices } from './services.ts';
+export { buildWeekSettingsReply } from './setup.ts';

@@ -10,6 +10,7 @@ import {
   press,
   run,
   startInDiscord,
+  startInSlack,
   waitForChange,
 } from '../../support/guest-bot.ts';
 
@@ -110,6 +111,23 @@ it('checks each action’s own permission, however it is reached [AUTH-7]', asyn
   ])
     expect(await group.attempt(channelManager, input)).toMatchObject({ isRejection: true });
   expect(group.site.errors).toEqual([]);
+});
+
+it('shows today’s post, the streak, the rank and an interview on Slack’s Home tab', async () => {
+  const { organizer, member, waitForOutcome } = await startInSlack(await openServices());
+  await run(organizer, '/daily post at=23:00 level=2 runs=0', /Schedule created/);
+  const post = await waitForChange(member, /Question of the day/, () => organizer.command('/daily'));
+  await waitForOutcome(member.openHome);
+  await waitForChange(member, /You earned 20/, () =>
+    member.pressHome(/([A-E])\W* One$/m.exec(post.text)![1]!),
+  );
+  await waitForOutcome(member.openHome);
+  expect(member.home()).toEqual({
+    text: expect.stringMatching(/#1.*20 points.*1 day.*Question of the day/s),
+    buttons: ['My answer', 'Simulate', 'Start an interview', 'Leaderboard', 'All commands'],
+  });
+  for (const label of member.home()!.buttons)
+    expect(await waitForOutcome(() => member.pressHome(label)), label).not.toHaveProperty('isRejection');
 });
 
 it('greets a Discord server where it may write, and not after an outage', async () => {

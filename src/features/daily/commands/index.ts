@@ -34,16 +34,13 @@ import {
 } from '../personal.ts';
 import { computeNextDueTime } from '../post.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
-import { DAILY_CONTENTS, type DailySchedule } from '../store/schedules.ts';
-import { resumeWorkspaceSchedules, syncSchedulesWithWorkspaces } from '../suspension.ts';
-import { dailyAnswerHandlers } from './answers.ts';
 import {
   buildAdvancedScheduleForm,
   buildContentForm,
   buildScheduleForm,
   parseScheduleForm,
-} from './forms.ts';
-import { buildScheduleControls, buildScheduleListReply, buildScheduleReply } from './list.ts';
+} from '../setup/forms.ts';
+import { buildScheduleControls, buildScheduleListReply, buildScheduleReply } from '../setup/list.ts';
 import {
   channelManagerPolicy,
   getScheduleId,
@@ -52,7 +49,7 @@ import {
   resolveNamedOrCurrentChannel,
   resolveScheduleChannel,
   scheduleManagerPolicy,
-} from './resolve-schedule.ts';
+} from '../setup/resolve-schedule.ts';
 import {
   type DailySetupCommandInput,
   describeNextPostTime,
@@ -61,8 +58,11 @@ import {
   parsePauseEndDate,
   parseScheduleSettings,
   saveSchedule,
-} from './setup.ts';
-import { startScheduleHandler } from './start.ts';
+} from '../setup/settings.ts';
+import { startScheduleHandler } from '../setup/start.ts';
+import { DAILY_CONTENTS, type DailySchedule } from '../store/schedules.ts';
+import { resumeWorkspaceSchedules, syncSchedulesWithWorkspaces } from '../suspension.ts';
+import { dailyAnswerHandlers } from './answers.ts';
 import { postEarly, showOrPostTodaysQuestion } from './today.ts';
 
 const channelOption = z

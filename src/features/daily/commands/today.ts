@@ -17,10 +17,10 @@ import { dailyActions } from '../actions.ts';
 import { findReadablePost } from '../post-content.ts';
 import { postTodaysQuestionNow } from '../post-now.ts';
 import type { DailyContext } from '../services.ts';
+import { resolveNamedOrCurrentChannel } from '../setup/resolve-schedule.ts';
+import { getPostNoun } from '../setup/settings.ts';
 import type { DailySchedule } from '../store/schedules.ts';
 import { showPostOrVerdict } from './answers.ts';
-import { resolveNamedOrCurrentChannel } from './resolve-schedule.ts';
-import { getPostNoun } from './setup.ts';
 
 const buildQuizButton = () => buttons({ action: crossFeatureActions.quiz.start.id(), label: 'Start a quiz' });
 

@@ -15,7 +15,8 @@ import { createCommandButton, createSubcommandButton } from '../../../bot/comman
 import { createStartInterviewButton, crossFeatureActions } from '../../../bot/links.ts';
 import { buttons, footnote, heading, type Reply, reply, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { SET_UP_BUTTON } from '../../daily/index.ts';
+import { buildTodaysPostBlocks, SET_UP_BUTTON } from '../../daily/index.ts';
+import { describeStanding } from '../../practice/index.ts';
 import type { HelpServices } from '../services.ts';
 
 const helpActions = defineActions('help', { all: noArgs });
@@ -40,6 +41,7 @@ const helpCommand: Command<HelpServices> = defineCommand({
   examples: ['/help design'],
   run({ command: name }, context): Promise<Reply> | Reply {
     const { commands, channelRef } = context;
+    if (context.chatEvent.kind === 'home') return buildHomeTab(context);
     const requested =
       name === undefined ? undefined : commands.find((c) => c.name === name.replace(/^\//, '').toLowerCase());
     if (name !== undefined && requested === undefined) {
@@ -91,6 +93,27 @@ async function buildOverview({ channelRef, user, store }: RequestContext & HelpS
       },
       ...(isInGroup ? [createCommandButton('/leaderboard', 'Leaderboard')] : []),
       { action: helpActions.all.id(), label: 'All commands' },
+    ),
+  );
+}
+
+/** Builds Slack's Home tab. It belongs to no channel, so its buttons answer in a direct message. */
+async function buildHomeTab(context: RequestContext & HelpServices): Promise<Reply> {
+  const [post, standing] = await Promise.all([buildTodaysPostBlocks(context), describeStanding(context)]);
+  return reply(
+    heading('Today'),
+    text(standing),
+    ...post,
+    heading('Practice'),
+    buttons(
+      ...(post.length === 0 ? [createSubcommandButton('/daily now', 'Today’s question')] : []),
+      createCommandButton('/simulate', 'Simulate'),
+      { action: crossFeatureActions.mock.solo.id(), label: 'Start an interview' },
+      createCommandButton('/leaderboard', 'Leaderboard'),
+      { action: helpActions.all.id(), label: 'All commands' },
+    ),
+    footnote(
+      'These buttons answer in the Messages tab. For a team interview, use `/mock start format=panel` in your group’s channel.',
     ),
   );
 }

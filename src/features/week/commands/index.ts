@@ -20,6 +20,7 @@ import { weekActions } from '../actions.ts';
 import { joinWeek } from '../entries.ts';
 import { advanceWeeks, listWeeklyProblems } from '../lifecycle.ts';
 import type { WeekContext, WeekServices } from '../services.ts';
+import { nextSubcommand, startSubcommand, stopSubcommand } from '../setup.ts';
 import type { Week } from '../store/weeks.ts';
 import { buildSummaryReply } from '../summary.ts';
 import {
@@ -28,7 +29,6 @@ import {
   buildEntryBlocks,
   buildResultsReply,
 } from './replies.ts';
-import { nextSubcommand, startSubcommand, stopSubcommand } from './setup.ts';
 
 type WeekInteraction = ActionInteraction<{ readonly weekId: number }>;
 

@@ -2,17 +2,17 @@
 
 import { getElementOrThrow } from '@quorum/util';
 import * as z from 'zod';
-import { canManageChannel } from '../../../bot/access.ts';
+import { canManageChannel } from '../../bot/access.ts';
 import {
   type AuthorizationPolicy,
   defineSubcommand,
   PermissionError,
   UserError,
   unwrapOrThrow,
-} from '../../../bot/command.ts';
-import { createSubcommandButton } from '../../../bot/command-buttons.ts';
-import { parseTimezoneOrThrow } from '../../../bot/timezone-prompt.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
+} from '../../bot/command.ts';
+import { createSubcommandButton } from '../../bot/command-buttons.ts';
+import { parseTimezoneOrThrow } from '../../bot/timezone-prompt.ts';
+import { escapeDisplayName } from '../../chat/display-names.ts';
 import {
   buttons,
   footnote,
@@ -22,22 +22,22 @@ import {
   privateReply,
   type Reply,
   text,
-} from '../../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
+} from '../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
+import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
 import {
   formatTimeOfDay,
   formatWeekdays,
   parseTimeOfDay,
   parseWeekdays,
-} from '../../../lib/time/parse-and-format.ts';
-import { createGroupCopy, isOwnProblemId } from '../../design/index.ts';
-import { deliverDuePosts } from '../delivery.ts';
-import { advanceSchedule, listWeeklyProblems } from '../lifecycle.ts';
-import { describeRanking } from '../posts.ts';
-import { describeWeeklyProblem } from '../problem.ts';
-import type { WeekContext, WeekServices } from '../services.ts';
-import type { WeekSchedule } from '../store/weeks.ts';
+} from '../../lib/time/parse-and-format.ts';
+import { createGroupCopy, isOwnProblemId } from '../design/index.ts';
+import { deliverDuePosts } from './delivery.ts';
+import { advanceSchedule, listWeeklyProblems } from './lifecycle.ts';
+import { describeRanking } from './posts.ts';
+import { describeWeeklyProblem } from './problem.ts';
+import type { WeekContext, WeekServices } from './services.ts';
+import type { WeekSchedule } from './store/weeks.ts';
 
 const DEFAULT_WEEKDAY = 1;
 const DEFAULT_MINUTE_OF_DAY = 9 * 60;

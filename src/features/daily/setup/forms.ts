@@ -11,7 +11,7 @@ import { formatDateRanges, formatTimeOfDay } from '../../../lib/time/parse-and-f
 import { dailyActions } from '../actions.ts';
 import type { DailyServices } from '../services.ts';
 import { DAILY_CONTENTS, type DailySchedule } from '../store/schedules.ts';
-import { type DailySetupCommandInput, formatAnswerWindow } from './setup.ts';
+import { type DailySetupCommandInput, formatAnswerWindow } from './settings.ts';
 
 /** Returns the id of the button that opens the main schedule form. */
 export const buildScheduleFormActionId = (schedule: DailySchedule): string =>

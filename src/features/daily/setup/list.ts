@@ -16,7 +16,7 @@ import { dailyActions, SET_UP_BUTTON } from '../actions.ts';
 import type { DailyContext } from '../services.ts';
 import type { DailySchedule } from '../store/schedules.ts';
 import { buildAdvancedScheduleActionId, buildScheduleFormActionId } from './forms.ts';
-import { describeNextPostTime, describeSchedule } from './setup.ts';
+import { describeNextPostTime, describeSchedule } from './settings.ts';
 
 /** Builds the buttons shown under a schedule to those who may change it. */
 export const buildScheduleControls = (schedule: DailySchedule): MessageBlock => {

@@ -24,7 +24,7 @@ import { postTodaysQuestionNow } from '../post-now.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
 import { buildContentField, parseScheduleForm } from './forms.ts';
 import { assertManagesChannel } from './resolve-schedule.ts';
-import { getPostNoun, parseScheduleSettings, saveSchedule } from './setup.ts';
+import { getPostNoun, parseScheduleSettings, saveSchedule } from './settings.ts';
 
 /** Builds the form, or returns `undefined` if its submission is already certain to be refused. */
 export function buildSetupForm({ user, channelRef, timezone }: ChatEvent): Form | undefined {
