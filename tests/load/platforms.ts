@@ -122,7 +122,8 @@ export function wrapFakeDiscord({ world, gateway }: FakeDiscordServer): LoadTest
         const client = createDiscordTestUser(world, gateway, name, guild(workspace), name === manager);
         const perform = async (act: UserAction) => {
           latest.delete(client.id);
-          await act({ ...client, command: (line) => client.command(line, { at }) });
+          // A mention is never acknowledged, so a flow couldn't tell whether to repeat it.
+          await act({ ...client, command: (line) => client.command(line, { at, isCached: true }) });
           const open = latest.get(client.id);
           // Plain messages are not acknowledged. Their author only sees them appear in the thread.
           if (!open || open.acked) return true;

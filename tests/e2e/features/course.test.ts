@@ -68,6 +68,8 @@ it('shows the course in the Slack App Home', async () => {
   await ben.command('/learn saga');
   await ben.waitForMessages((seen) => seen.length > 0);
   await ben.openHome();
+  await expectHomeToContain('Today');
+  await ben.pressHome('Course');
   await expectHomeToContain('You left off');
   await ben.pressHome('Continue Saga');
   await expectHomeToContain('page 1 of');
@@ -89,6 +91,6 @@ it('makes the commands in a lesson clickable in the web app’s chat', async () 
   await chat.locator('img[data-name="raft-figure-8.png"]').last().waitFor();
 
   await sendComposerMessage(page, '/help');
-  await clickButton('/privacy');
+  for (const name of ['All commands', '/privacy export']) await clickButton(name);
   expect(await getComposer(page).inputValue()).toBe('/privacy');
 });

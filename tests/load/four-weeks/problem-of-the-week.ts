@@ -278,9 +278,9 @@ export function createWeeklyStoryline(simulation: Simulation): Storyline {
   const events = new Map<number, () => Promise<unknown>>([
     [0, () => organize(`/week start day=mon at=09:00 timezone=${TIMEZONE} problem=payments`)],
     [30, () => inEachGroup((group) => submitInPeace(group, group.members.slice(0, 10), 0))],
-    [first + 1, () => organize('/week next payments')],
+    [first + 1, () => organize('/week next problem=payments')],
     [second - 1, () => simulation.restart(0)],
-    [third - 1, () => organize('/week next payments').then(() => runBurst(2))],
+    [third - 1, () => organize('/week next problem=payments').then(() => runBurst(2))],
     [third + 30, () => inEachGroup((group) => submitInPeace(group, group.members.slice(-10), 3))],
     [third + 31, () => organize('/week stop')],
     [fourth - 1, () => simulation.restart(3 * HOUR_MS)],

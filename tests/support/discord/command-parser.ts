@@ -38,6 +38,16 @@ export function toPickerCommand(world: FakeDiscordState, line: string): string |
   return command === line && UNLISTED_SUBCOMMAND.test(line.replace(/ \w+[=:].*/s, '')) ? undefined : command;
 }
 
+/** Builds the data for `/name subcommand option=value` that a client sends while it still has version 1.1's commands. */
+export function buildCachedSubcommand(world: FakeDiscordState, line: string): DiscordJson {
+  const [name, subcommand, ...pairs] = line.slice(1).split(' ');
+  const { id } = [...world.commands.values()].flat().find((command) => command.name === name)!;
+  const options = pairs
+    .map((pair) => pair.split('='))
+    .map(([key, value]) => ({ name: key, type: Option.String, value }));
+  return { data: { id, name, type: 1, options: [{ name: subcommand, type: Option.Subcommand, options }] } };
+}
+
 /** Parses `/name [subcommand] value name=value "two words"`, or Discord's own `name:value`, into interaction data. */
 export function parseSlashCommand(
   world: FakeDiscordState,

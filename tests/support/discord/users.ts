@@ -17,7 +17,12 @@ import {
   toFieldName,
   toVisibleDiscordMessage,
 } from './client.ts';
-import { getInteractionContext, parseSlashCommand, toPickerCommand } from './command-parser.ts';
+import {
+  buildCachedSubcommand,
+  getInteractionContext,
+  parseSlashCommand,
+  toPickerCommand,
+} from './command-parser.ts';
 import type {
   DiscordJson,
   FakeDiscordChannel,
@@ -40,6 +45,8 @@ export interface DiscordTestUser extends TestChatUser {
     options?: {
       readonly files?: Readonly<Record<string, TestUpload>>;
       readonly direct?: boolean;
+      /** Sends a subcommand that has left the picker as an outdated client would, instead of as a mention. */
+      readonly isCached?: boolean;
       /**
        * Another channel to use. If the bot is not a member there, the user is assumed to have installed the
        * app personally.
@@ -199,11 +206,13 @@ export function createDiscordTestUser(
     async command(line, options = {}) {
       const channel = options.at ?? (options.direct ? world.direct(user.id) : world.main);
       const command = toPickerCommand(world, line);
-      if (command === undefined) return write(channel, `<@${world.bot.id}> ${line}`);
+      if (command === undefined && !options.isCached) return write(channel, `<@${world.bot.id}> ${line}`);
       interact(
         InteractionType.ApplicationCommand,
         channel,
-        parseSlashCommand(world, channel, command, options.files),
+        command
+          ? parseSlashCommand(world, channel, command, options.files)
+          : buildCachedSubcommand(world, line),
       );
     },
     async press(target, label) {

@@ -110,10 +110,10 @@ async function buildHomeTab(context: RequestContext & HelpServices): Promise<Rep
       createCommandButton('/simulate', 'Simulate'),
       { action: crossFeatureActions.mock.solo.id(), label: 'Start an interview' },
       createCommandButton('/leaderboard', 'Leaderboard'),
-      { action: helpActions.all.id(), label: 'All commands' },
+      { action: crossFeatureActions.learn.home.id(), label: 'Course' },
     ),
     footnote(
-      'These buttons answer in the Messages tab. For a team interview, use `/mock start format=panel` in your group’s channel.',
+      'I answer in the Messages tab. For a team interview, use `/mock start format=panel` in your group’s channel.',
     ),
   );
 }

@@ -61,7 +61,7 @@ describe('course commands', () => {
     await ana.runCommand('/learn');
     expect(await ana.press('Take the placement quiz')).toContain('1 of 6');
     await ana.press('I don’t know');
-    await ana.sendEvent({ kind: 'home' });
+    await ana.runCommand('/learn');
     expect(await ana.press('Take the placement quiz')).toContain('1 of 5');
     for (let remaining = 4; remaining >= 0; remaining--) {
       await ana.press('I don’t know');
@@ -79,7 +79,7 @@ describe('course commands', () => {
     const ben = createUser('Ben');
     const benOnDiscord = createUser('Ben', 'discord');
     await benOnDiscord.runCommand('/learn raft');
-    const code = /link (?:code=)?([\w-]+)\*/.exec(await benOnDiscord.runCommand('/settings link'))![1];
+    const code = /code is \*\*([\w-]+)/.exec(await benOnDiscord.runCommand('/settings link'))![1];
     await ben.runCommand('/learn Raft');
     await ben.press('Next ▶');
     await restart();
