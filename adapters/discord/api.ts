@@ -12,10 +12,16 @@ import {
 } from 'discord.js';
 import { retry } from '../../src/lib/retry.ts';
 import type { DiscordInteraction } from './decode.ts';
-import type { DiscordMessagePart } from './encode.ts';
 import { createMessageNonce } from './encode.ts';
 import type { DiscordFollowUpTracker } from './follow-up-tracker.ts';
 import { DISCORD_ERROR_CODES, DISCORD_LIMITS } from './limits.ts';
+import {
+  countDiscordMessageFiles,
+  type DiscordMessagePart,
+  getDiscordMessageText,
+  toCreateBody,
+  toEditBody,
+} from './message.ts';
 import { type DiscordRestClients, isDiscordCallOutcomeUnknown } from './rest-clients.ts';
 
 /**
@@ -35,8 +41,8 @@ export function createDiscordApi(
   const matchesPart = (raw: DiscordInteraction, part: DiscordMessagePart) => (m: APIMessage) =>
     m.interaction_metadata?.id === raw.id &&
     ((m.flags ?? 0) & MessageFlags.Loading) === 0 &&
-    m.content.trim() === part.body.content.trim() &&
-    m.attachments.length === part.files.length;
+    getDiscordMessageText(m) === getDiscordMessageText(part.body) &&
+    countDiscordMessageFiles(m) === part.files.length;
 
   /** Looks for an existing follow-up in the channel's history, using the interaction id that it carries. */
   async function findInHistory(
@@ -97,8 +103,12 @@ export function createDiscordApi(
       });
     },
 
-    async editOriginal(raw: DiscordInteraction, { body, files }: DiscordMessagePart): Promise<APIMessage> {
-      return (await interactionRest.patch(getOriginalRoute(raw), { body, files, auth: false })) as APIMessage;
+    async editOriginal(raw: DiscordInteraction, part: DiscordMessagePart): Promise<APIMessage> {
+      return (await interactionRest.patch(getOriginalRoute(raw), {
+        body: toEditBody(part),
+        files: part.files,
+        auth: false,
+      })) as APIMessage;
     },
 
     async deleteOriginal(raw: DiscordInteraction): Promise<void> {
@@ -119,7 +129,7 @@ export function createDiscordApi(
       isPrivate: boolean,
       isRetry = false,
     ): Promise<APIMessage> {
-      const body = { ...part.body, flags: isPrivate ? MessageFlags.Ephemeral : undefined };
+      const body = toCreateBody(part, isPrivate);
       const route = Routes.webhook(applicationId, raw.token);
       const query = new URLSearchParams({ wait: 'true' });
       const existing =
@@ -142,24 +152,21 @@ export function createDiscordApi(
     },
 
     /** Posts a message. Discord ignores a repeat of the same `key` in the same channel for a few minutes. */
-    async post(
-      channel: string,
-      { body, files }: DiscordMessagePart,
-      key: string,
-      partIndex: number,
-      replyTo?: string,
-    ) {
+    async post(channel: string, part: DiscordMessagePart, key: string, partIndex: number, replyTo?: string) {
       const message_reference = replyTo ? { message_id: replyTo, fail_if_not_exists: false } : undefined;
       const dedupeFields = { nonce: createMessageNonce(channel, key, partIndex), enforce_nonce: true };
       const sent = await rest.post(Routes.channelMessages(channel), {
-        body: { ...body, ...dedupeFields, message_reference },
-        files,
+        body: { ...toCreateBody(part), ...dedupeFields, message_reference },
+        files: part.files,
       });
       return sent as APIMessage;
     },
 
-    async edit(channel: string, message: string, { body, files }: DiscordMessagePart): Promise<APIMessage> {
-      return (await rest.patch(Routes.channelMessage(channel, message), { body, files })) as APIMessage;
+    async edit(channel: string, message: string, part: DiscordMessagePart): Promise<APIMessage> {
+      return (await rest.patch(Routes.channelMessage(channel, message), {
+        body: toEditBody(part),
+        files: part.files,
+      })) as APIMessage;
     },
 
     async remove(channel: string, message: string): Promise<void> {

@@ -1,34 +1,23 @@
 import { createHash } from 'node:crypto';
 import {
   type APIApplicationCommandOptionChoice,
+  type APIMessage,
   type APIMessageTopLevelComponent,
   ButtonStyle,
   ComponentType,
   type RawFile,
-  type RESTAPIAttachment,
 } from 'discord.js';
 import { chunk } from 'es-toolkit/array';
 import type { Button, MessageBlock, SelectOption } from '../../src/chat/index.ts';
 import { footnote } from '../../src/chat/index.ts';
 import { DISCORD_LIMITS } from './limits.ts';
+import {
+  canFitInOneMessage,
+  createTextDisplay,
+  type DiscordMessagePart,
+  getDiscordMessageText,
+} from './message.ts';
 import { renderBlocksAsDiscordTexts, truncateAtSentence } from './text.ts';
-
-/** One Discord message, consisting of its JSON body and its files. */
-export interface DiscordMessagePart {
-  readonly body: {
-    readonly content: string;
-    readonly components: APIMessageTopLevelComponent[];
-    /** This is always present, because on an edit it also lists which existing files to keep (none). */
-    readonly attachments: RESTAPIAttachment[];
-    /** Limits who is notified, so that a name in ordinary text never pings anyone. */
-    readonly allowed_mentions: {
-      readonly parse: [];
-      readonly users?: readonly string[];
-      readonly roles?: readonly string[];
-    };
-  };
-  readonly files: RawFile[];
-}
 
 export interface EncodedDiscordReply {
   readonly parts: readonly DiscordMessagePart[];
@@ -41,149 +30,172 @@ export interface EncodedDiscordReply {
 
 type ActionRow = Extract<APIMessageTopLevelComponent, { type: ComponentType.ActionRow }>;
 
+/** A top-level component, with the file that it shows. */
+interface LayoutItem {
+  readonly component: APIMessageTopLevelComponent;
+  readonly file?: RawFile & { readonly description?: string };
+}
+
 /**
- * Encodes a reply as one Discord message, or several if it is too long. `extras` selects the part that
- * carries the images and buttons: `last` for a new reply, and `first` or an index when a message is edited in
- * place.
+ * Encodes a reply as one Discord message that shows the blocks in their order. If the text needs several messages,
+ * the images and buttons stay together, because a click can edit only its own message. `extras` selects the part that
+ * carries them: `last` for a new reply, and `first` or an index when a message is edited in place.
  *
  * The deduplication key must be searchable in the history, but Discord forgets nonces within minutes. The key
- * is therefore appended to the first component's custom_id or, failing that, added as a footnote.
+ * is therefore appended to a custom_id in the main part or, failing that, added to it as a footnote.
  */
 export function encodeDiscordReply(
-  blocks: readonly MessageBlock[],
-  options: { readonly extras: 'first' | 'last' | number; readonly dedupeKey?: string },
+  replyBlocks: readonly MessageBlock[],
+  { extras, dedupeKey }: { readonly extras: 'first' | 'last' | number; readonly dedupeKey?: string },
 ): EncodedDiscordReply {
-  const pendingKey: PendingDedupeKey = { key: options.dedupeKey };
-  const { files, tooLarge } = collectFiles(blocks);
-  const rowGroups = buildActionRows(blocks, pendingKey);
-  const textBlocks = [...blocks, ...tooLarge];
-  if (pendingKey.key !== undefined) textBlocks.push(footnote(`ref \`${pendingKey.key}\``));
-  const texts = renderBlocksAsDiscordTexts(textBlocks);
-  const fileGroups = chunk(files, DISCORD_LIMITS.files);
-
-  const extras = Array.from({ length: Math.max(rowGroups.length, fileGroups.length) }, (_, i) => ({
-    rows: rowGroups[i] ?? [],
-    files: fileGroups[i] ?? [],
-  }));
-  const userIds = blocks.flatMap((block) =>
-    block.kind === 'mention' ? block.users.map(({ id }) => id) : [],
-  );
-  const roles = blocks.flatMap((block) => (block.kind === 'mention' && block.group) || []);
-  const createPart = createPartFactory(userIds, roles);
-  const textParts = texts.map((content) => createPart(content, [], []));
-  const preferredIndex =
-    options.extras === 'first' ? 0 : options.extras === 'last' ? texts.length : options.extras;
+  const blocks = replyBlocks.map(replaceOversizedFile);
+  const keyNote = dedupeKey === undefined ? '' : `-# ref \`${dedupeKey}\``;
+  const keyItems = keyNote === '' ? [] : [createTextItem(keyNote)];
+  const texts = renderBlocksAsDiscordTexts(blocks, DISCORD_LIMITS.componentText - keyNote.length);
+  const preferredIndex = extras === 'first' ? 0 : extras === 'last' ? texts.length : extras;
   const mainPartIndex = Math.max(0, Math.min(preferredIndex, texts.length - 1));
-  const carrier = extras.shift();
-  if (!carrier) return { parts: textParts, mainPartIndex };
-  const parts = texts.length === 0 ? [createPart('', [], [])] : textParts;
-  parts[mainPartIndex] = createPart(texts[mainPartIndex] ?? '', carrier.rows, carrier.files);
-  return { parts: [...parts, ...extras.map((e) => createPart('', e.rows, e.files))], mainPartIndex };
+
+  const messages = texts.map((content) => [createTextItem(content)]);
+  const packMainPart = (key?: string) => {
+    const items = layOutBlocks(blocks, key);
+    const nonText = items.filter(({ component }) => component.type !== ComponentType.TextDisplay);
+    return packItems(texts.length <= 1 ? items : [...(messages[mainPartIndex] ?? []), ...nonText], keyItems);
+  };
+  let [main = [], ...overflow] = packMainPart(dedupeKey);
+  if (extractDedupeKey({ components: listComponents(main) }) !== dedupeKey) {
+    [main = [], ...overflow] = packMainPart();
+    main.push(...keyItems);
+  }
+  if (main.length > 0) messages.splice(mainPartIndex, 1, main, ...overflow);
+  return { parts: messages.map((message) => createPart(message, blocks)), mainPartIndex };
 }
 
-interface OutgoingFile {
-  readonly name: string;
-  readonly bytes: Uint8Array;
-  readonly mime?: string;
-  readonly alt?: string;
+/** Reads the deduplication key from one of the bot's messages, in either format. */
+export function extractDedupeKey(
+  message: Partial<Pick<APIMessage, 'components' | 'content'>>,
+): string | undefined {
+  for (const row of message.components ?? []) {
+    for (const component of 'components' in row ? row.components : []) {
+      const dedupeKey =
+        'custom_id' in component ? parseDiscordCustomId(component.custom_id).dedupeKey : undefined;
+      if (dedupeKey !== undefined) return dedupeKey;
+    }
+  }
+  return /(?:^|\n)-# ref `([^`\n]+)`$/.exec(getDiscordMessageText(message))?.[1];
 }
 
-const createPartFactory =
-  (userIds: readonly string[], roles: readonly string[]) =>
-  (content: string, components: ActionRow[], files: readonly OutgoingFile[]): DiscordMessagePart => ({
+const createTextItem = (content: string): LayoutItem => ({ component: createTextDisplay(content) });
+const listComponents = (items: readonly LayoutItem[]) => items.map(({ component }) => component);
+
+/** Converts blocks to components in the same order. Adjacent blocks of text share one. */
+function layOutBlocks(blocks: readonly MessageBlock[], dedupeKey: string | undefined): LayoutItem[] {
+  const createId = createCustomIdFactory(dedupeKey);
+  const items: LayoutItem[] = [];
+  let textStart = 0;
+  for (const [i, block] of blocks.entries()) {
+    const nonText =
+      block.kind === 'image' || block.kind === 'file'
+        ? [encodeFile(block, items)]
+        : buildActionRows(block, createId).map((component) => ({ component }));
+    if (nonText.length === 0 && i < blocks.length - 1) continue;
+    items.push(...renderBlocksAsDiscordTexts(blocks.slice(textStart, i + 1)).map(createTextItem), ...nonText);
+    textStart = i + 1;
+  }
+  return items;
+}
+
+/** Fills messages in order, leaving room for `reserved` in each. */
+function packItems(items: readonly LayoutItem[], reserved: readonly LayoutItem[]): LayoutItem[][] {
+  const messages: LayoutItem[][] = [];
+  for (const item of items) {
+    const last = messages.at(-1);
+    if (last && canFitInOneMessage(listComponents([...last, item, ...reserved]))) last.push(item);
+    else messages.push([item]);
+  }
+  return messages;
+}
+
+function createPart(items: readonly LayoutItem[], blocks: readonly MessageBlock[]): DiscordMessagePart {
+  const files = items.flatMap(({ file }) => file ?? []);
+  const mentions = blocks.filter((block) => block.kind === 'mention');
+  const userIds = mentions.flatMap(({ users }) => users.map(({ id }) => id));
+  const roles = mentions.flatMap(({ group }) => group || []);
+  return {
     body: {
-      content,
-      components,
-      attachments: files.map((f, i) => ({
-        id: String(i),
-        filename: f.name,
-        description: f.alt === undefined ? undefined : truncateAtSentence(f.alt, DISCORD_LIMITS.altText),
-      })),
+      components: listComponents(items),
+      attachments: files.map(({ name, description }, i) => ({ id: String(i), filename: name, description })),
       allowed_mentions: {
         parse: [],
         ...(userIds.length > 0 && { users: userIds.slice(0, DISCORD_LIMITS.mentions) }),
         ...(roles.length > 0 && { roles }),
       },
     },
-    files: files.map((f) => ({ name: f.name, data: Buffer.from(f.bytes), contentType: f.mime })),
-  });
-
-function collectFiles(blocks: readonly MessageBlock[]): { files: OutgoingFile[]; tooLarge: MessageBlock[] } {
-  const files: OutgoingFile[] = [];
-  const tooLarge: MessageBlock[] = [];
-  for (const block of blocks) {
-    if (block.kind !== 'image' && block.kind !== 'file') continue;
-    if (block.bytes.length > DISCORD_LIMITS.fileBytes) {
-      const formatMegabytes = (n: number) => (n / 1024 / 1024).toFixed(1);
-      tooLarge.push(
-        footnote(
-          `${block.name} is ${formatMegabytes(block.bytes.length)} MB, which is over Discord's ${formatMegabytes(DISCORD_LIMITS.fileBytes)} MB limit.`,
-        ),
-      );
-    } else {
-      files.push(
-        block.kind === 'image'
-          ? { name: block.name, bytes: block.bytes, mime: block.mime, alt: block.alt }
-          : { name: block.name, bytes: block.bytes },
-      );
-    }
-  }
-  return { files, tooLarge };
-}
-
-interface PendingDedupeKey {
-  key: string | undefined;
-}
-
-/** Groups action rows into messages of at most five rows. Each custom_id is unique within its message. */
-function buildActionRows(blocks: readonly MessageBlock[], pendingKey: PendingDedupeKey): ActionRow[][] {
-  const messages: ActionRow[][] = [];
-  let used = new Set<string>();
-  const add = (make: (id: (action: string) => string) => ActionRow) => {
-    let rows = messages.at(-1);
-    if (!rows || rows.length === DISCORD_LIMITS.rows) {
-      rows = [];
-      messages.push(rows);
-      used = new Set();
-    }
-    rows.push(
-      make((action) => {
-        const id = createDiscordCustomId(action, used, pendingKey.key);
-        if (parseDiscordCustomId(id).dedupeKey !== undefined) pendingKey.key = undefined;
-        used.add(id);
-        return id;
-      }),
-    );
+    files,
   };
-  for (const block of blocks) {
-    if (block.kind === 'buttons')
-      for (const buttons of chunk(block.buttons, DISCORD_LIMITS.buttonsInRow))
-        add((id) => ({
-          type: ComponentType.ActionRow,
-          components: buttons.map((x) => encodeButton(x, id(x.action))),
-        }));
-    if (block.kind === 'select') {
-      const lists = chunk(block.options, DISCORD_LIMITS.options);
-      for (const [i, options] of lists.entries()) {
-        const suffix = lists.length === 1 ? '' : ` (${i + 1} of ${lists.length})`;
-        add((id) => ({
-          type: ComponentType.ActionRow,
-          components: [
-            {
-              type: ComponentType.StringSelect,
-              custom_id: id(block.action),
-              placeholder:
-                truncateAtSentence(block.placeholder, DISCORD_LIMITS.placeholder - suffix.length) + suffix,
-              options: options.map(encodeDiscordSelectOption),
-              min_values: Math.min(block.min ?? 1, options.length),
-              max_values: Math.min(block.max ?? 1, options.length),
-            },
-          ],
-        }));
-      }
-    }
-  }
-  return messages;
+}
+
+function replaceOversizedFile(block: MessageBlock): MessageBlock {
+  if (!('bytes' in block) || block.bytes.length <= DISCORD_LIMITS.fileBytes) return block;
+  const formatMegabytes = (n: number) => (n / 1024 / 1024).toFixed(1);
+  return footnote(
+    `${block.name} is ${formatMegabytes(block.bytes.length)} MB, which is over Discord's ${formatMegabytes(DISCORD_LIMITS.fileBytes)} MB limit.`,
+  );
+}
+
+function encodeFile(
+  block: Extract<MessageBlock, { kind: 'image' | 'file' }>,
+  earlier: readonly LayoutItem[],
+): LayoutItem {
+  // A component refers to its file by name, so the name must be unique, and one that Discord won't rewrite.
+  let name = block.name.replace(/[^\w.-]/g, '_');
+  while (earlier.some(({ file }) => file?.name === name)) name = `${earlier.length}-${name}`;
+  const media = { url: `attachment://${name}` };
+  const file = { name, data: Buffer.from(block.bytes) };
+  if (block.kind === 'file') return { component: { type: ComponentType.File, file: media }, file };
+  const description = truncateAtSentence(block.alt, DISCORD_LIMITS.altText) || undefined;
+  return {
+    // Each image has its own gallery, because a gallery of several crops them.
+    component: { type: ComponentType.MediaGallery, items: [{ media, description }] },
+    file: { ...file, contentType: block.mime, description },
+  };
+}
+
+/** Returns a function that creates unique custom_ids, and puts the key in the first one that has room for it. */
+function createCustomIdFactory(dedupeKey: string | undefined): (action: string) => string {
+  const used = new Set<string>();
+  let pendingKey = dedupeKey;
+  return (action) => {
+    const id = createDiscordCustomId(action, used, pendingKey);
+    if (parseDiscordCustomId(id).dedupeKey !== undefined) pendingKey = undefined;
+    used.add(id);
+    return id;
+  };
+}
+
+function buildActionRows(block: MessageBlock, createId: (action: string) => string): ActionRow[] {
+  if (block.kind === 'buttons')
+    return chunk(block.buttons, DISCORD_LIMITS.buttonsInRow).map((buttons) => ({
+      type: ComponentType.ActionRow,
+      components: buttons.map((button) => encodeButton(button, createId(button.action))),
+    }));
+  if (block.kind !== 'select') return [];
+  return chunk(block.options, DISCORD_LIMITS.options).map((options, i, lists) => {
+    const suffix = lists.length === 1 ? '' : ` (${i + 1} of ${lists.length})`;
+    return {
+      type: ComponentType.ActionRow,
+      components: [
+        {
+          type: ComponentType.StringSelect,
+          custom_id: createId(block.action),
+          placeholder:
+            truncateAtSentence(block.placeholder, DISCORD_LIMITS.placeholder - suffix.length) + suffix,
+          options: options.map(encodeDiscordSelectOption),
+          min_values: Math.min(block.min ?? 1, options.length),
+          max_values: Math.min(block.max ?? 1, options.length),
+        },
+      ],
+    };
+  });
 }
 
 const STYLES = { primary: ButtonStyle.Primary, danger: ButtonStyle.Danger } as const;

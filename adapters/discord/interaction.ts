@@ -24,10 +24,10 @@ import { runWithCurrentChatEvent } from '../../src/chat/request-context.ts';
 import { throttleLatest } from '../../src/chat/throttle.ts';
 import { hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
 import { type DiscordInteraction, decodeAutocomplete, decodeInteraction, isEphemeral } from './decode.ts';
-import { type DiscordMessagePart, encodeAutocompleteChoices, encodeDiscordReply } from './encode.ts';
+import { encodeAutocompleteChoices, encodeDiscordReply, extractDedupeKey } from './encode.ts';
 import { encodeDiscordForm } from './form.ts';
 import { DISCORD_ERROR_CODES, DISCORD_LIMITS } from './limits.ts';
-import { extractDedupeKey } from './outbox.ts';
+import { type DiscordMessagePart, prependLine } from './message.ts';
 import { rejectInteractionAsBusy } from './overload.ts';
 import { isDiscordCallOutcomeUnknown } from './rest-clients.ts';
 import type { DiscordReplyDestination, DiscordServices } from './services.ts';
@@ -242,11 +242,10 @@ export function createInteractionHandler(services: DiscordServices) {
       return undefined;
     }
     // Nothing else shows whose question this answers, so name the user without pinging them.
-    const content = `-# <@${event.user.id}>\n${part.body.content}`;
-    const shouldNameUser = partIndex === 0 && !needsDirectMessage && content.length <= DISCORD_LIMITS.text;
+    const shouldNameUser = partIndex === 0 && !needsDirectMessage;
     return api.post(
       targetChannel,
-      shouldNameUser ? { ...part, body: { ...part.body, content } } : part,
+      shouldNameUser ? prependLine(part, `-# <@${event.user.id}>`) : part,
       raw.id,
       partIndex,
     );

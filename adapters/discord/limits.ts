@@ -12,8 +12,15 @@ export const DISCORD_LIMITS = {
   perSecond: 50,
   /** https://docs.discord.com/developers/events/gateway#session-start-limit-object */
   identifyMs: 5_000,
-  /** https://docs.discord.com/developers/resources/message#create-message */
+  /** The text of a plain message. See https://docs.discord.com/developers/resources/message#create-message. */
   text: 2000,
+  /**
+   * The text of all of a message's components together. The reference omits this limit, but Discord enforces it with
+   * `COMPONENT_DISPLAYABLE_TEXT_SIZE_EXCEEDED`.
+   */
+  componentText: 4000,
+  /** This counts each row and each button in it. See https://docs.discord.com/developers/components/reference. */
+  components: 40,
   files: 10,
   /**
    * The size of one file on a server without boosts. See
@@ -25,8 +32,9 @@ export const DISCORD_LIMITS = {
   nonce: 25,
   /** https://docs.discord.com/developers/resources/message#allowed-mentions-object */
   mentions: 100,
-  /** https://docs.discord.com/developers/components/reference#action-row */
+  /** The action rows of a plain message. */
   rows: 5,
+  /** https://docs.discord.com/developers/components/reference#action-row */
   buttonsInRow: 5,
   /** https://docs.discord.com/developers/components/reference#anatomy-of-a-component */
   customId: 100,

@@ -5,7 +5,7 @@ import type { ChannelRef, ChatUser, MessageBlock, Reply, ReplyThread } from '../
 import { type DiscordApi, hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
 import type { DiscordApplication } from './application.ts';
 import { getDisplayName } from './decode.ts';
-import { encodeDiscordReply, parseDiscordCustomId } from './encode.ts';
+import { encodeDiscordReply, extractDedupeKey } from './encode.ts';
 import type { GuildCache } from './guilds.ts';
 import { DISCORD_ERROR_CODES, DISCORD_LIMITS } from './limits.ts';
 import {
@@ -184,19 +184,4 @@ export function createDiscordOutbox(
     send,
     openThread,
   };
-}
-
-/**
- * Reads the deduplication key from one of the bot's messages. It is in a component's custom_id or in the
- * final footnote.
- */
-export function extractDedupeKey(message: Pick<APIMessage, 'components' | 'content'>): string | undefined {
-  for (const row of message.components ?? []) {
-    for (const component of 'components' in row ? row.components : []) {
-      const dedupeKey =
-        'custom_id' in component ? parseDiscordCustomId(component.custom_id).dedupeKey : undefined;
-      if (dedupeKey !== undefined) return dedupeKey;
-    }
-  }
-  return /(?:^|\n)-# ref `([^`\n]+)`$/.exec(message.content)?.[1];
 }

@@ -148,7 +148,7 @@ function toFragment(block: MessageBlock): MarkdownFragment | undefined {
           ...block.users.map(({ id, name }) => (/^\d+$/.test(id) ? `<@${id}>` : escapeAllMarkup(name))),
         ].join(' '),
       );
-    // These blocks have no text. They become files and action rows in encode.ts.
+    // These blocks have no text. They become other components in encode.ts.
     case 'image':
     case 'buttons':
     case 'select':
@@ -161,7 +161,7 @@ function toFragment(block: MessageBlock): MarkdownFragment | undefined {
 /** Renders the blocks' text as messages of at most `limit` characters each, without dropping any. */
 export function renderBlocksAsDiscordTexts(
   blocks: readonly MessageBlock[],
-  limit: number = DISCORD_LIMITS.text,
+  limit: number = DISCORD_LIMITS.componentText,
 ): string[] {
   const pages: string[] = [];
   let page = '';

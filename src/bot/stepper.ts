@@ -5,7 +5,7 @@ import { type Button, buttons, type MessageBlock } from '../chat/index.ts';
 
 /** A longer label is cut off on a phone. */
 export const MAX_BUTTON_LABEL_LENGTH = 30;
-/** Discord allows five rows of five buttons, and the controls need one of them. */
+/** Discord allows five buttons in a row, and more than four rows of moves would fill a phone's screen. */
 const ROW_LENGTH = 5;
 const MAX_MOVE_BUTTONS = 4 * ROW_LENGTH;
 

@@ -55,7 +55,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
   discord: {
     name: 'Discord',
     maxFieldLength: 4000,
-    maxMessageLength: 2000,
+    maxMessageLength: 4000,
     truncatesLongFields: true,
     formatCommand: (command) => command,
     managerDescription: 'a member with the Manage Channels or Manage Server permission',

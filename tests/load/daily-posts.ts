@@ -3,7 +3,7 @@
  * real rate limits and counts the posts.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { extractDedupeKey } from '../../adapters/discord/outbox.ts';
+import { extractDedupeKey } from '../../adapters/discord/encode.ts';
 import { openStore } from '../../src/app/store/index.ts';
 import type { BenchmarkResult } from '../support/benchmark-result.ts';
 import { createDailySchedule } from '../support/daily.ts';

@@ -26,7 +26,7 @@ import { isCoreLesson, isInterview, type ScheduledDay, type StudyTask, sumMinute
 import type { PlanSources } from './services.ts';
 import { QUIZ_LENGTH } from './tasks.ts';
 
-/** A week of full-time study has to fit in one Discord message, which has 2,000 characters including its heading. */
+/** A week of full-time study has to fit in one plain Discord message, which has 2,000 characters with its heading. */
 const MAX_WEEK_LENGTH = 1900;
 /** A plan that uses less than this share of the learner's time says so. */
 const MIN_USED_SHARE = 0.8;

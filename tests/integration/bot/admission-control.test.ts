@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import * as z from 'zod';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
+import { getDiscordMessageText } from '../../../adapters/discord/message.ts';
 import { startCpuOverloadDetector } from '../../../src/app/event-loop-lag.ts';
 import type { AppServices } from '../../../src/app/services.ts';
 import { openStore } from '../../../src/app/store/index.ts';
@@ -181,7 +182,7 @@ describe('a user who is rejected under load', () => {
     expect(retryMessage).toMatchObject({ private: true, text: expect.stringContaining('ends here') });
     await ana.mention('slow');
     const getAllContent = () =>
-      [...server.world.messages.values()].map(({ message }) => message.content).join();
+      [...server.world.messages.values()].map(({ message }) => getDiscordMessageText(message)).join();
     await expect
       .poll(getAllContent, { timeout: 60_000 })
       .toMatch(/About your message in <#\d+>: .*I can’t accept this one/);

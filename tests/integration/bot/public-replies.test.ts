@@ -1,6 +1,7 @@
 import { sumBy } from 'es-toolkit';
 import { expect, it, vi } from 'vitest';
 import { encodeDiscordReply } from '../../../adapters/discord/encode.ts';
+import { getDiscordMessageText } from '../../../adapters/discord/message.ts';
 import { type MessageBlock, toPlainText } from '../../../src/chat/index.ts';
 import { getProblemCatalog, INTERVIEW_STAGE_IDS, loadRubric } from '../../../src/content/problems/index.ts';
 import { listJudgedTitles, requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
@@ -18,7 +19,10 @@ const ben = createGroupMember('Ben', {}, { platform: 'discord' });
 const anaAlone = { ...ana, channelRef: { ...ana.channelRef, isDirect: true } };
 
 const measure = (blocks: readonly MessageBlock[]) => ({
-  characters: sumBy(encodeDiscordReply(blocks, { extras: 'last' }).parts, ({ body }) => body.content.length),
+  characters: sumBy(
+    encodeDiscordReply(blocks, { extras: 'last' }).parts,
+    ({ body }) => getDiscordMessageText(body).length,
+  ),
   controls: sumBy(blocks, (block) =>
     block.kind === 'buttons' ? block.buttons.length : Number(block.kind === 'select'),
   ),

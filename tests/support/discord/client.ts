@@ -1,6 +1,7 @@
 import { type APIMessage, ComponentType, MessageFlags } from 'discord.js';
 import type { TestUpload, VisibleMessage } from '../../contracts/adapter.ts';
 import { uploadAttachment } from './cdn.ts';
+import { getDisplayedText, listDisplayedFiles } from './components.ts';
 import type { DiscordJson } from './entities.ts';
 import type { FakeDiscordState } from './state.ts';
 
@@ -34,11 +35,11 @@ export function toVisibleDiscordMessage(world: FakeDiscordState, message: APIMes
   const channel = world.channels.get(message.channel_id);
   return {
     id: message.id,
-    text: message.content,
+    text: getDisplayedText(message),
     private: ((message.flags ?? 0) & MessageFlags.Ephemeral) !== 0 || channel?.person !== undefined,
-    images: message.attachments
-      .filter((a) => a.content_type?.startsWith('image/'))
-      .map((a) => ({ name: a.filename, alt: a.description ?? '', bytes: world.files.get(a.id)!.bytes })),
+    images: listDisplayedFiles(message)
+      .filter(({ id }) => world.files.get(id)!.type.startsWith('image/'))
+      .map(({ id, name, alt }) => ({ name, alt, bytes: world.files.get(id)!.bytes })),
     buttons: getMessageComponents(message).flatMap((c) =>
       c.type === ComponentType.Button ? [c.label ?? ''] : [],
     ),

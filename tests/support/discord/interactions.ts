@@ -2,13 +2,7 @@ import { InteractionResponseType, InteractionType, MessageFlags } from 'discord.
 import type { DiscordJson, OpenInteraction, StoredDiscordMessage } from './entities.ts';
 import type { DiscordRestCall, DiscordRouteTuple } from './http.ts';
 import { type DiscordMessageWriter, validateRequestBody } from './message-writer.ts';
-import {
-  checkDiscordMessage,
-  checkModal,
-  createInvalidFormError,
-  createNotFoundError,
-  DiscordRejectionError,
-} from './rules.ts';
+import { checkModal, createInvalidFormError, createNotFoundError, DiscordRejectionError } from './rules.ts';
 import type { FakeDiscordState } from './state.ts';
 
 /**
@@ -89,12 +83,15 @@ export function createInteractionRoutes(
     const only = getEphemeralViewer(interaction, data.flags);
     const channel = channelOfInteraction(interaction);
     if (type === InteractionResponseType.ChannelMessageWithSource) {
-      checkDiscordMessage(data);
       interaction.original = (
         await create(channel, call, data, { only, ...getInteractionFields(interaction) })
       ).id;
       interaction.acked = 'message';
     } else if (type === InteractionResponseType.DeferredChannelMessageWithSource) {
+      if (Number(data.flags ?? 0) & ~MessageFlags.Ephemeral) {
+        const message = 'A deferred reply accepts only the EPHEMERAL flag.';
+        throw createInvalidFormError({ flags: { _errors: [{ code: 'BASE_TYPE_CHOICES', message }] } });
+      }
       const flags = MessageFlags.Loading;
       const stored = world.addMessage(
         channel,
@@ -162,11 +159,7 @@ export function createInteractionRoutes(
 
   const followUp = async (call: DiscordRestCall) => {
     const interaction = requireInteraction(call);
-    const body = validateRequestBody(
-      'POST /webhooks/{webhook_id}/{webhook_token}',
-      call,
-      checkDiscordMessage,
-    );
+    const body = validateRequestBody('POST /webhooks/{webhook_id}/{webhook_token}', call);
     const original = world.messages.get(interaction.original ?? '');
     // The first follow-up to a deferred reply replaces that reply and keeps its visibility.
     if (interaction.acked === 'loading' && original && (original.message.flags ?? 0) & MessageFlags.Loading)
@@ -199,7 +192,6 @@ export function createInteractionRoutes(
         const body = validateRequestBody(
           'PATCH /webhooks/{webhook_id}/{webhook_token}/messages/{message_id}',
           c,
-          checkDiscordMessage,
         );
         return { body: await finishLoading(stored, c, body) };
       },

@@ -1,8 +1,14 @@
 import { type APIMessage, GatewayIntentBits, MessageFlags } from 'discord.js';
+import { resolveAttachments } from './components.ts';
 import type { DiscordJson, FakeDiscordChannel, StoredDiscordMessage } from './entities.ts';
 import type { FakeDiscordGateway } from './gateway.ts';
 import type { DiscordRestCall } from './http.ts';
-import { checkFileSizes, checkMessageNotEmpty, createInvalidFormError } from './rules.ts';
+import {
+  checkDiscordMessage,
+  checkFileSizes,
+  checkMessageNotEmpty,
+  createInvalidFormError,
+} from './rules.ts';
 import { findMessageSchemaErrors, findRequestSchemaErrors } from './schema.ts';
 import { assignComponentIds, type FakeDiscordState } from './state.ts';
 
@@ -57,12 +63,19 @@ export function createMessageWriter(world: FakeDiscordState, gateway: FakeDiscor
       content: body.content === undefined ? message.content : String(body.content ?? '').trim(),
       components: body.components === undefined ? message.components : assignComponentIds(body.components),
       attachments: world.attach(message, body, files),
-      embeds: message.embeds,
+      embeds: (body.embeds === undefined ? message.embeds : body.embeds) ?? [],
+      // An edit can set this flag, but never remove it.
+      flags: (message.flags ?? 0) | (Number(body.flags ?? 0) & MessageFlags.IsComponentsV2),
     };
+    checkDiscordMessage(
+      next,
+      next.attachments.map(({ filename }) => filename),
+    );
     checkMessageNotEmpty(next);
     checkFileSizes(files);
     await world.storeFiles(next.attachments, files);
     Object.assign(message, next, skipEditTimestamp ? {} : { edited_timestamp: new Date().toISOString() });
+    resolveAttachments(message);
     announce('MESSAGE_UPDATE', stored);
     return assertValidMessage(message);
   };
@@ -73,11 +86,17 @@ export function createMessageWriter(world: FakeDiscordState, gateway: FakeDiscor
     body: DiscordJson,
     extra: { only?: string; nonce?: string; [key: string]: unknown } = {},
   ): Promise<APIMessage> => {
+    const attachments = world.attach({ channel_id: channel.id, attachments: [] }, body, files);
+    checkDiscordMessage(
+      body,
+      attachments.map(({ filename }) => filename),
+    );
     checkMessageNotEmpty({ ...body, attachments: files });
     checkFileSizes(files);
     const flags = Number(body.flags ?? 0) & SENDABLE_FLAGS;
-    const stored = world.addMessage(channel, world.bot, { ...body, flags }, { ...extra, files });
-    await world.storeFiles(stored.message.attachments, files);
+    const stored = world.addMessage(channel, world.bot, { ...body, flags }, { ...extra, attachments });
+    resolveAttachments(stored.message);
+    await world.storeFiles(attachments, files);
     announce('MESSAGE_CREATE', stored, body.nonce ? { nonce: body.nonce } : {});
     return assertValidMessage(stored.message);
   };

@@ -11,7 +11,7 @@ import type { FakeDiscordGateway } from './gateway.ts';
 import type { DiscordRestCall, DiscordRouteTuple } from './http.ts';
 import { type DiscordMessageWriter, validateRequestBody } from './message-writer.ts';
 import { buildChannelPayload } from './payloads.ts';
-import { checkDiscordMessage, createNotFoundError, DiscordRejectionError } from './rules.ts';
+import { createNotFoundError, DiscordRejectionError } from './rules.ts';
 import type { FakeDiscordState } from './state.ts';
 
 const createPermissionError = () => new DiscordRejectionError(403, 50013, 'Missing Permissions');
@@ -43,7 +43,7 @@ export function createMessageRoutes(
 
   const post = async (call: DiscordRestCall) => {
     const channel = requireChannel(call.params[0]!);
-    const body = validateRequestBody('POST /channels/{channel_id}/messages', call, checkDiscordMessage);
+    const body = validateRequestBody('POST /channels/{channel_id}/messages', call);
     if (channel.person && world.usersBlockingDms.has(channel.person))
       throw new DiscordRejectionError(403, 50007, 'Cannot send messages to this user');
     const thread = channel.parent !== undefined;
@@ -144,11 +144,7 @@ export function createMessageRoutes(
         if (stored.only) throw createNotFoundError(10008, 'Message');
         if (stored.message.author.id !== world.bot.id)
           throw new DiscordRejectionError(403, 50005, 'Cannot edit a message authored by another user');
-        const body = validateRequestBody(
-          'PATCH /channels/{channel_id}/messages/{message_id}',
-          c,
-          checkDiscordMessage,
-        );
+        const body = validateRequestBody('PATCH /channels/{channel_id}/messages/{message_id}', c);
         return { body: await edit(stored, c, body) };
       },
     ],

@@ -1,4 +1,5 @@
 import { ComponentType, MessageFlags } from 'discord.js';
+import { flattenComponents, listDisplayedTexts, listMediaItems } from './components.ts';
 import type { DiscordJson } from './entities.ts';
 import { addFormError, type DiscordFormErrors } from './schema.ts';
 
@@ -33,9 +34,16 @@ interface Component extends DiscordJson {
 const MAX_CONTENT_LENGTH = 2000;
 const MAX_ROWS = 5;
 const MAX_ROW_WIDTH = 5;
+const MAX_COMPONENTS = 40;
+const MAX_COMPONENT_TEXT_LENGTH = 4000;
 
-/** @throws DiscordRejectionError if the content is too long or the components are invalid. */
-export function checkDiscordMessage(body: DiscordJson): void {
+/**
+ * Checks a message as it would be after a request.
+ *
+ * @param fileNames The names of its attachments.
+ * @throws DiscordRejectionError if the content is too long or the components are invalid.
+ */
+export function checkDiscordMessage(body: DiscordJson, fileNames: readonly string[]): void {
   const errors: DiscordFormErrors = {};
   const content = body.content;
   if (typeof content === 'string' && [...content].length > MAX_CONTENT_LENGTH)
@@ -47,7 +55,8 @@ export function checkDiscordMessage(body: DiscordJson): void {
     );
   const components = (body.components ?? []) as Component[];
   const usesComponentsV2 = ((Number(body.flags ?? 0) as MessageFlags) & MessageFlags.IsComponentsV2) !== 0;
-  if (!usesComponentsV2) {
+  if (usesComponentsV2) checkComponentsV2(errors, body, fileNames);
+  else {
     if (components.length > MAX_ROWS)
       addFormError(
         errors,
@@ -63,6 +72,10 @@ export function checkDiscordMessage(body: DiscordJson): void {
           'UNION_TYPE_CHOICES',
           'Only an action row may stand here.',
         );
+    }
+  }
+  for (const [i, row] of components.entries()) {
+    if (row.type === ComponentType.ActionRow) {
       const cells = row.components ?? [];
       const width = cells.reduce((sum, c) => sum + (c.type === ComponentType.Button ? 1 : MAX_ROW_WIDTH), 0);
       if (width > MAX_ROW_WIDTH || width === 0)
@@ -77,6 +90,37 @@ export function checkDiscordMessage(body: DiscordJson): void {
   }
   checkIds(errors, components);
   if (Object.keys(errors).length > 0) throw createInvalidFormError(errors);
+}
+
+/** https://docs.discord.com/developers/components/reference */
+function checkComponentsV2(errors: DiscordFormErrors, body: DiscordJson, fileNames: readonly string[]): void {
+  const refuse = (code: string, message: string) => addFormError(errors, ['components'], code, message);
+  for (const field of ['content', 'embeds', 'sticker_ids', 'poll'])
+    if (Object.keys(body[field] ?? {}).length > 0)
+      addFormError(
+        errors,
+        [field],
+        'MESSAGE_CANNOT_USE_LEGACY_FIELDS_WITH_COMPONENTS_V2',
+        `The '${field}' field cannot be used when using MessageFlags.IS_COMPONENTS_V2`,
+      );
+  if (flattenComponents(body).length > MAX_COMPONENTS)
+    refuse(
+      'COMPONENT_MAX_TOTAL_COMPONENTS_EXCEEDED',
+      `Total number of components cannot exceed ${MAX_COMPONENTS}`,
+    );
+  if ([...listDisplayedTexts(body).join('')].length > MAX_COMPONENT_TEXT_LENGTH)
+    refuse(
+      'COMPONENT_DISPLAYABLE_TEXT_SIZE_EXCEEDED',
+      `Components displayable text size exceeds maximum size of ${MAX_COMPONENT_TEXT_LENGTH}`,
+    );
+  const references = listMediaItems(body).flatMap(
+    ({ media }) => /^attachment:\/\/(.*)/.exec(media.url)?.[1] ?? [],
+  );
+  if (references.some((name) => !fileNames.includes(name)))
+    refuse('UNFURLED_MEDIA_ITEM_REFERENCED_ATTACHMENT_NOT_FOUND', 'The referenced attachment was not found.');
+  // Discord hides such a file instead of refusing it, which a test could overlook.
+  if (fileNames.some((name, i) => !references.includes(name) || fileNames.indexOf(name) !== i))
+    refuse('ATTACHMENT_NOT_SHOWN', 'No component shows this attachment.');
 }
 
 function checkCell(errors: DiscordFormErrors, path: (string | number)[], c: Component): void {

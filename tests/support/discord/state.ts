@@ -8,6 +8,7 @@ import {
   MessageType,
   PermissionFlagsBits,
 } from 'discord.js';
+import { getDisplayedText } from './components.ts';
 import type {
   DiscordJson,
   FakeDiscordChannel,
@@ -184,9 +185,9 @@ export class FakeDiscordState {
     channel: FakeDiscordChannel,
     author: APIUser,
     body: DiscordJson,
-    more: { only?: string; nonce?: string; files?: readonly File[]; [key: string]: unknown } = {},
+    more: { only?: string; nonce?: string; [key: string]: unknown } = {},
   ): StoredDiscordMessage {
-    const { only, nonce, files, ...extra } = more;
+    const { only, nonce, ...extra } = more;
     const id = this.nextSnowflake();
     const content = String(body.content ?? '').trim();
     const message = {
@@ -199,8 +200,8 @@ export class FakeDiscordState {
       edited_timestamp: null,
       tts: false,
       pinned: false,
-      mention_everyone: /@(everyone|here)\b/.test(content) && canMention(body, 'everyone'),
-      mentions: [...content.matchAll(/<@!?(\d+)>/g)]
+      mention_everyone: /@(everyone|here)\b/.test(getDisplayedText(body)) && canMention(body, 'everyone'),
+      mentions: [...getDisplayedText(body).matchAll(/<@!?(\d+)>/g)]
         .filter(([, id]) => canMention(body, 'users', id))
         .flatMap(([, id]) => this.users.get(id!) ?? []),
       mention_roles: [...content.matchAll(/<@&(\d+)>/g)]
@@ -215,7 +216,6 @@ export class FakeDiscordState {
     const stored: StoredDiscordMessage = { message, only };
     this.messages.set(id, stored);
     if (nonce) this.nonces.set(nonce, id);
-    if (files) message.attachments = this.attach(message, body, files);
     return stored;
   }
 
@@ -223,7 +223,11 @@ export class FakeDiscordState {
    * Returns a message's attachments after a request: those that it retains by id, plus the newly uploaded
    * files.
    */
-  attach(message: APIMessage, body: DiscordJson, files: readonly File[]): APIAttachment[] {
+  attach(
+    message: Pick<APIMessage, 'attachments' | 'channel_id'>,
+    body: DiscordJson,
+    files: readonly File[],
+  ): APIAttachment[] {
     const listed = (body.attachments ?? []) as {
       id: string | number;
       filename?: string;
@@ -267,7 +271,7 @@ export function assignComponentIds(components: unknown): unknown[] {
     for (const key of ['components', 'component', 'accessory']) if (key in out) out[key] = visit(out[key]);
     return out;
   };
-  return visit(components ?? []) as unknown[];
+  return visit(structuredClone(components ?? [])) as unknown[];
 }
 
 function canMention(body: DiscordJson, mentionType: string, id = ''): boolean {

@@ -153,7 +153,7 @@ describe('exactly-once replies on Discord despite network failures', () => {
   const EDIT = { method: 'PATCH', path: /@original$|%40original$/ } as const;
   const ACK = { method: 'POST', path: /callback$/ } as const;
   const FOLLOW_UP = { method: 'POST', path: /^\/webhooks\// } as const;
-  const longText = `${'words and words. '.repeat(150)}the end`;
+  const longText = `${'words and words. '.repeat(300)}the end`;
   const failures: [
     string,
     Parameters<FakeDiscordServer['fail']>[0],

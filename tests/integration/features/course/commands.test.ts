@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { validateAndResolveRunConfig } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
+import { getDiscordMessageText } from '../../../../adapters/discord/message.ts';
 import { parseArticleToRichText } from '../../../../adapters/web/rich-text.ts';
 import { type AppCore, createAppCore } from '../../../../src/app/create-core.ts';
 import { createBot } from '../../../../src/bot/index.ts';
@@ -134,7 +135,7 @@ describe('course commands', () => {
         const { parts } = encodeDiscordReply(dev.reply!.blocks, { extras: 'first' });
         expect
           .soft(
-            parts.map(({ body }) => body.content.length <= 2000),
+            parts.map(({ body }) => getDiscordMessageText(body).length <= 2000),
             `${lesson.id}: ${id}`,
           )
           .toEqual([true]);

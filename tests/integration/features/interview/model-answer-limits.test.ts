@@ -2,6 +2,7 @@
 
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
+import { getDiscordMessageText, toCreateBody } from '../../../../adapters/discord/message.ts';
 import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../../../adapters/slack/encode.ts';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { sequenceRenderJob } from '../../../../src/features/design/jobs.ts';
@@ -41,10 +42,13 @@ it.each(getProblemCatalog().problems)(
       const { blocks } = reader.reply!;
       const footer = `page ${i + 1} of ${pages.length}`;
 
-      const discord = encodeDiscordReply(blocks, { extras: 'last' }).parts.map(({ body }) => body);
+      const discord = encodeDiscordReply(blocks, { extras: 'last' }).parts.map((part) => toCreateBody(part));
       for (const body of discord) {
         expect(findRequestSchemaErrors('POST /channels/{channel_id}/messages', body), footer).toBeUndefined();
-        checkDiscordMessage(body);
+        checkDiscordMessage(
+          body,
+          body.attachments.map(({ filename }) => filename!),
+        );
       }
       const verdict = designPath?.startsWith('rejected/')
         ? 'Rejected by'
@@ -57,11 +61,14 @@ it.each(getProblemCatalog().problems)(
         ...listLines(below),
         footer,
       ];
-      expect(toLetters(discord.map(({ content }) => content).join('')), footer).toMatch(
+      expect(toLetters(discord.map(getDiscordMessageText).join('')), footer).toMatch(
         new RegExp(lines.map(toLetters).filter(Boolean).join('.*')),
       );
       // The buttons and the list of sections each take a row of the last message.
-      expect(discord.at(-1)!.components, footer).toHaveLength(2);
+      expect(
+        discord.at(-1)!.components.filter((row) => 'components' in row),
+        footer,
+      ).toHaveLength(2);
 
       const slack = packBlocksIntoSlackMessages(encodeSlackBlocks(blocks, () => 'F0123456789'));
       for (const message of slack)

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { encodeDiscordReply, parseDiscordCustomId } from '../../../../adapters/discord/encode.ts';
 import { DISCORD_LIMITS } from '../../../../adapters/discord/limits.ts';
+import { getDiscordMessageText } from '../../../../adapters/discord/message.ts';
 import { renderBlocksAsDiscordTexts, truncateAtSentence } from '../../../../adapters/discord/text.ts';
 import type { MessageBlock } from '../../../../src/chat/index.ts';
 import { buttons, code, footnote, heading, privateReply, reply, text } from '../../../../src/chat/index.ts';
@@ -56,7 +57,7 @@ describe('messages on Discord', () => {
       mime: 'image/png',
       alt: story.join(' '),
     };
-    const { ana, server } = await setUpDiscordTest({
+    const { ana } = await setUpDiscordTest({
       handle: () =>
         reply(
           heading('Story'),
@@ -79,13 +80,13 @@ describe('messages on Discord', () => {
       ...seen.slice(1).map(() => [0, 0]),
       [1, 1],
     ]);
-    const { attachments } = server.world.messages.get(seen.at(-1)!.id)!.message;
-    expect(attachments[0]!.description).toMatch(/^Sentence 0 .* then\. …$/);
-    expect(attachments[0]!.description!.length).toBeLessThanOrEqual(DISCORD_LIMITS.altText);
+    const { alt } = seen.at(-1)!.images[0]!;
+    expect(alt).toMatch(/^Sentence 0 .* then\. …$/);
+    expect(alt.length).toBeLessThanOrEqual(DISCORD_LIMITS.altText);
   });
 
   it('support more buttons, options and duplicate actions than fit in one message', async () => {
-    const manyButtons = Array.from({ length: 27 }, (_, i) => ({ action: 'same:action', label: `B${i}` }));
+    const manyButtons = Array.from({ length: 37 }, (_, i) => ({ action: 'same:action', label: `B${i}` }));
     const options = Array.from({ length: 30 }, (_, i) => ({ value: `v${i}`, label: `O${i}` }));
     const { ana, bot } = await setUpDiscordTest({
       handle: (i) =>
@@ -202,7 +203,7 @@ describe('encoding', () => {
       fc.property(fc.array(block, { maxLength: 5 }), (blocks) => {
         const encodedPages = renderBlocksAsDiscordTexts(blocks);
         expect(
-          encodedPages.every((p) => p.length <= DISCORD_LIMITS.text && !/[\ud800-\udbff]$/.test(p)),
+          encodedPages.every((p) => p.length <= DISCORD_LIMITS.componentText && !/[\ud800-\udbff]$/.test(p)),
         ).toBe(true);
         const stripFormatting = (s: string) => s.replace(/-# |```|\s/g, '');
         expect(stripFormatting(encodedPages.join(''))).toBe(
@@ -254,7 +255,7 @@ describe('a message with a dedupe key', () => {
     async (partCount) => {
       const { adapter, server } = await setUpDiscordTest();
       const createParagraphs = (n: number, version: number) =>
-        Array.from({ length: n }, (_, i) => `${version}${i}`.repeat(700));
+        Array.from({ length: n }, (_, i) => `${version}${i}`.repeat(1400));
       const createReplyWithKey = (paragraphs: string[]) => ({
         blocks: [
           ...paragraphs.map((content) => text(content)),
@@ -269,7 +270,9 @@ describe('a message with a dedupe key', () => {
       await adapter.post(getMainDiscordChannel(server), reply(text('another')));
       for (const [version, n] of [3, 3, 1].entries()) {
         await adapter.edit(posted, createReplyWithKey(createParagraphs(n, version)));
-        const shown = [...server.world.messages.values()].map(({ message }) => message.content);
+        const shown = [...server.world.messages.values()].map(({ message }) =>
+          getDiscordMessageText(message),
+        );
         expect(shown.filter((content) => content !== 'another')).toEqual(createParagraphs(n, version));
         expect(shown).toContain('another');
         expect(await adapter.findByDedupeKey(getMainDiscordChannel(server), 'long')).toEqual(posted);

@@ -3,6 +3,7 @@ import { createRandomStream, generateRunQuestion } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { encodeDiscordReply as encodeForDiscord } from '../../../../adapters/discord/encode.ts';
 import { DISCORD_LIMITS } from '../../../../adapters/discord/limits.ts';
+import { getDiscordMessageText } from '../../../../adapters/discord/message.ts';
 import {
   encodeSlackBlocks as encodeForSlack,
   packBlocksIntoSlackMessages,
@@ -39,7 +40,7 @@ const dailyPost: DailyPost = {
 function expectSingleMessage(blocks: readonly MessageBlock[]): void {
   const { parts } = encodeForDiscord(blocks, { extras: 'first', dedupeKey: 'd2026-11-22-12345678' });
   expect(parts).toHaveLength(1);
-  expect(parts[0]!.body.content.length).toBeLessThanOrEqual(DISCORD_LIMITS.text);
+  expect(getDiscordMessageText(parts[0]!.body).length).toBeLessThanOrEqual(DISCORD_LIMITS.text);
   expect(packBlocksIntoSlackMessages(encodeForSlack(blocks, () => 'F1'))).toHaveLength(1);
 }
 

@@ -3,6 +3,7 @@ import { chooseRunsToCompare, createRunConfig, type RunSummary, summarizeRun } f
 import { describe, expect, it } from 'vitest';
 import { encodeDiscordReply as encodeForDiscord } from '../../../../adapters/discord/encode.ts';
 import { DISCORD_LIMITS } from '../../../../adapters/discord/limits.ts';
+import { getDiscordMessageText } from '../../../../adapters/discord/message.ts';
 import {
   encodeSlackBlocks as encodeForSlack,
   packBlocksIntoSlackMessages,
@@ -23,7 +24,7 @@ import { FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
 const expectSingleMessage = (blocks: readonly MessageBlock[]): void => {
   const { parts } = encodeForDiscord(blocks, { extras: 'first', dedupeKey: 'r' });
   expect(parts).toHaveLength(1);
-  expect(parts[0]!.body.content.length).toBeLessThanOrEqual(DISCORD_LIMITS.text);
+  expect(getDiscordMessageText(parts[0]!.body).length).toBeLessThanOrEqual(DISCORD_LIMITS.text);
   expect(packBlocksIntoSlackMessages(encodeForSlack(blocks, () => 'F1'))).toHaveLength(1);
 };
 

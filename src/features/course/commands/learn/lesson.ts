@@ -38,10 +38,7 @@ interface LessonPageOptions {
   readonly isAnswerShown?: boolean;
 }
 
-/**
- * Renders a page and saves it as the reader's position. It uses at most five rows of controls, which is
- * Discord's limit.
- */
+/** Renders a page and saves it as the reader's position. */
 export async function renderAndBookmarkLessonPage(
   { lesson, page }: LessonPageRef,
   context: CourseContext,
