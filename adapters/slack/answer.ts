@@ -265,9 +265,15 @@ export function createSlackResponder(services: {
     }
   };
 
+  const sendNotice = (delivery: DecodedSlackPayload, notice: Reply) =>
+    sendEphemeral(delivery, encodeWithoutFiles(notice)).catch((error: unknown) =>
+      log.info({ err: error }, 'failed to send a notice'),
+    );
+
   return {
     publishHome,
-    createStatus: (ackMode, delivery) => createSlackBusyIndicator(ackMode, delivery, outbox, log),
+    createStatus: (ackMode, delivery) =>
+      createSlackBusyIndicator(ackMode, delivery, services, (note) => sendNotice(delivery, note)),
     createProgress(delivery) {
       const linkToProgress = async (posted: PostedMessage) =>
         sendEphemeral(
@@ -277,12 +283,9 @@ export function createSlackResponder(services: {
       return createProgressMessage(delivery.event, linkToProgress, services);
     },
     showQueueNotice: (delivery, { blocks }) =>
-      sendEphemeral(
-        delivery,
-        encodeWithoutFiles({
-          blocks: [...blocks, footnote('I’ll send you the result in a direct message.')],
-        }),
-      ).catch((error: unknown) => log.info({ err: error }, 'failed to send a notice')),
+      sendNotice(delivery, {
+        blocks: [...blocks, footnote('I’ll send you the result in a direct message.')],
+      }),
     replyByDirectMessage: (delivery, reply) =>
       postDirectMessage(delivery, reply).then(Boolean, (error: unknown) => {
         log.warn({ err: error }, 'failed to send a direct message');

@@ -38,7 +38,7 @@ export function createSlackPayloadProcessor({
     let queueNotice: Promise<void> | undefined;
     const reply = await bot.handle(enriched.event, (notice) => {
       if (notice.isQueueNotice && isEphemeral) queueNotice = responder.showQueueNotice(enriched, notice);
-      status.update(notice.progress ? EMPTY_REPLY : notice);
+      status.update(notice.progress || queueNotice ? EMPTY_REPLY : notice);
       if (notice.progress) progress.update(notice);
       releaseTurn();
     });

@@ -1,5 +1,13 @@
 import type { AppLogger } from '../../src/chat/adapter.ts';
-import { type AckMode, footnote, type Reply } from '../../src/chat/index.ts';
+import {
+  type AckMode,
+  type ChannelRef,
+  type ChatEvent,
+  EMPTY_REPLY,
+  footnote,
+  type Reply,
+  reply,
+} from '../../src/chat/index.ts';
 import type { DecodedSlackPayload } from './decode.ts';
 import { replaceSlackStatusLine } from './encode.ts';
 import type { SlackOutbox } from './outbox.ts';
@@ -8,17 +16,19 @@ import { postToResponseUrl } from './respond.ts';
 /** How long a user waits before the busy indicator appears. */
 const STATUS_DELAY_MS = 1000;
 const STATUS_TEXT = '⏳ Working on it…';
+/** A note can't be removed, so it waits longer than Slack takes to process an image. */
+const NOTE_DELAY_MS = 4000;
+export const SLOW_REPLY_NOTE = 'This is taking a little longer than usual.';
 
 /**
- * Indicates that a reply is being prepared, and never outlives the work. A new reply gets a temporary
- * message, and a message that will be edited gets a status line. Both work wherever the bot can post, whereas
- * assistant.threads.setStatus works only in threads. Ephemeral replies get no indicator because it could not
- * be removed: chat.delete does not support them, and a command's response_url cannot replace messages
+ * Tells the user, and nobody else, that a reply is being prepared. In a direct conversation, a new reply gets a
+ * temporary message, and a message that will be edited gets a status line. In a channel, the user gets an ephemeral
+ * note, which stays: chat.delete does not support those, and a command's response_url cannot replace messages
  * (https://github.com/slackapi/bolt-js/issues/2287).
  */
 export interface SlackBusyIndicator {
   /**
-   * Replaces the temporary message's text, typically with the reason for the wait and a cancel button. An
+   * Replaces the indicator's text, typically with the reason for the wait and a cancel button. An
    * empty reply stops the indicator from appearing.
    */
   update(notice: Reply): void;
@@ -34,25 +44,85 @@ interface VisibleStatus {
   remove(): Promise<unknown>;
 }
 
+/** @param sendNote Sends an ephemeral message to the user, and never rejects. */
 export function createSlackBusyIndicator(
   ackMode: AckMode,
   delivery: DecodedSlackPayload,
-  outbox: SlackOutbox,
+  { outbox, log }: { readonly outbox: SlackOutbox; readonly log: AppLogger },
+  sendNote: (note: Reply) => Promise<void>,
+): SlackBusyIndicator {
+  const { event, surface } = delivery;
+  const { channelRef, user, crashedAttemptCount = 0 } = event;
+  // A user who did not address the bot is not waiting for a reply.
+  const isOverheard = event.kind === 'message' && event.overheard;
+  if (surface.home || isOverheard || (ackMode.type !== 'reply' && ackMode.type !== 'update'))
+    return NO_INDICATOR;
+  const isEphemeral =
+    surface.ephemeral || (ackMode.type === 'reply' && ackMode.private && !channelRef.isDirect);
+  if (channelRef.isDirect && !isEphemeral) {
+    const show = () =>
+      ackMode.type === 'reply' ? postTemporaryMessage(event, outbox) : addStatusLine(delivery, log);
+    return createRemovableIndicator(
+      show,
+      { delayMs: STATUS_DELAY_MS, mayExist: crashedAttemptCount > 0 },
+      log,
+    );
+  }
+  if (crashedAttemptCount === 0)
+    return createNoteIndicator(sendNote, isEphemeral ? EMPTY_REPLY : reply(footnote(SLOW_REPLY_NOTE)));
+  if (isEphemeral) return NO_INDICATOR;
+  // The first attempt's note can't be looked up, so another could double it. A direct message is removed afterward.
+  const direct: ChannelRef = {
+    platform: 'slack',
+    workspaceId: user.workspaceId,
+    channel: user.id,
+    isDirect: true,
+  };
+  const show = () => postTemporaryMessage({ ...event, channelRef: direct }, outbox);
+  return createRemovableIndicator(show, { delayMs: NOTE_DELAY_MS, mayExist: crashedAttemptCount > 1 }, log);
+}
+
+const NO_INDICATOR: SlackBusyIndicator = { update() {}, async beforeSend() {}, async end() {} };
+
+function createNoteIndicator(
+  sendNote: (note: Reply) => Promise<void>,
+  defaultNote: Reply,
+): SlackBusyIndicator {
+  const dueAt = performance.now() + NOTE_DELAY_MS;
+  let timer: NodeJS.Timeout | undefined;
+  let sending = Promise.resolve();
+  const update = (note: Reply) => {
+    clearTimeout(timer);
+    const send = () => {
+      sending = sending.then(() => sendNote(note));
+    };
+    if (note.blocks.length > 0) timer = setTimeout(send, Math.max(0, dueAt - performance.now()));
+  };
+  const end = () => {
+    clearTimeout(timer);
+    return sending;
+  };
+  update(defaultNote);
+  return { update, beforeSend: end, end };
+}
+
+function createRemovableIndicator(
+  show: () => Promise<VisibleStatus | undefined>,
+  { delayMs, mayExist }: { readonly delayMs: number; readonly mayExist: boolean },
   log: AppLogger,
 ): SlackBusyIndicator {
-  const show = chooseDisplayMethod(ackMode, delivery, outbox, log);
   let visible: Promise<VisibleStatus | undefined> | undefined;
   const logFailure = (error: unknown) => {
     log.info({ err: error }, 'failed to set or clear a status');
     return undefined;
   };
   const appear = () => {
-    visible ??= show?.().catch(logFailure);
+    visible ??= show().catch(logFailure);
   };
   // After a crash, look for the previous process's indicator immediately, so that it is removed even if the
   // reply is fast.
-  if (delivery.event.crashedAttemptCount !== undefined) appear();
-  const timer = show && setTimeout(appear, STATUS_DELAY_MS);
+  if (mayExist) appear();
+  const timer = setTimeout(appear, delayMs);
   const end = async (shouldKeep: (status: VisibleStatus) => boolean) => {
     clearTimeout(timer);
     const status = await visible;
@@ -64,7 +134,7 @@ export function createSlackBusyIndicator(
     update(notice) {
       clearTimeout(timer);
       if (notice.blocks.length === 0) return;
-      visible = Promise.resolve(visible ?? show?.())
+      visible = Promise.resolve(visible ?? show())
         .then(async (status) => {
           await status?.update?.(notice).catch(logFailure);
           return status;
@@ -79,29 +149,23 @@ export function createSlackBusyIndicator(
   };
 }
 
-function chooseDisplayMethod(
-  ackMode: AckMode,
-  { event, surface }: DecodedSlackPayload,
+async function postTemporaryMessage(
+  { id, crashedAttemptCount, channelRef }: ChatEvent,
   outbox: SlackOutbox,
+): Promise<VisibleStatus> {
+  const posted = await outbox.post(channelRef, reply(footnote(STATUS_TEXT)), {
+    id: `${id}:status`,
+    crashedAttemptCount,
+  });
+  return { update: (notice) => outbox.edit(posted, notice), remove: () => outbox.remove(posted) };
+}
+
+async function addStatusLine(
+  { surface }: DecodedSlackPayload,
   log: AppLogger,
-): (() => Promise<VisibleStatus>) | undefined {
-  const { id, crashedAttemptCount, channelRef } = event;
-  if (surface.home || surface.ephemeral) return undefined;
-  // The user did not address the bot, so they are not waiting for a reply.
-  if (event.kind === 'message' && event.overheard) return undefined;
-  if (ackMode.type === 'reply' && (channelRef.isDirect || !ackMode.private))
-    return async () => {
-      const posted = await outbox.post(
-        channelRef,
-        { blocks: [footnote(STATUS_TEXT)] },
-        { id: `${id}:status`, crashedAttemptCount },
-      );
-      return { update: (notice) => outbox.edit(posted, notice), remove: () => outbox.remove(posted) };
-    };
+): Promise<VisibleStatus | undefined> {
   const { responseUrl: url, currentBlocks } = surface;
-  if (ackMode.type !== 'update' || url === undefined || currentBlocks === undefined) return undefined;
-  return async () => {
-    await postToResponseUrl(url, replaceSlackStatusLine(currentBlocks, STATUS_TEXT), true, log);
-    return { remove: () => postToResponseUrl(url, replaceSlackStatusLine(currentBlocks), true, log) };
-  };
+  if (url === undefined || currentBlocks === undefined) return undefined;
+  await postToResponseUrl(url, replaceSlackStatusLine(currentBlocks, STATUS_TEXT), true, log);
+  return { remove: () => postToResponseUrl(url, replaceSlackStatusLine(currentBlocks), true, log) };
 }

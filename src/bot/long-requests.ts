@@ -12,6 +12,7 @@ import {
   reply,
   text,
 } from '../chat/index.ts';
+import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import {
   getCurrentWorkClaim,
   getParkingListener,
@@ -64,7 +65,8 @@ export function createLongRequestTracker(
     async run(event, onProgress, erased, work) {
       const cancelActionId = getCancelActionId(event);
       // If the bot restarted after the user clicked Cancel, the request must not start over.
-      if (event.crashedAttemptCount && (await deliveries.isHandled(cancelActionId))) return CANCELED_REPLY;
+      if (event.crashedAttemptCount && (await deliveries.isHandled(cancelActionId)))
+        return buildCanceledReply(event);
       const controller = new AbortController();
       const owner = getAccountKey(event.user);
       let announcement: Promise<NamedLease | undefined> | undefined;
@@ -98,7 +100,7 @@ export function createLongRequestTracker(
       try {
         return await runAsRequester(requester, work);
       } catch (error) {
-        if (controller.signal.aborted && !lost?.aborted) return CANCELED_REPLY;
+        if (controller.signal.aborted && !lost?.aborted) return buildCanceledReply(event);
         throw error;
       } finally {
         active.delete(cancelActionId);
@@ -123,7 +125,8 @@ export function createLongRequestTracker(
   };
 }
 
-const CANCELED_REPLY = reply(text('Canceled.'));
+const buildCanceledReply = ({ channelRef }: ChatEvent): Reply =>
+  (PLATFORM_TRAITS[channelRef.platform].hasPrivateProgress ? privateReply : reply)(text('Canceled.'));
 
 /** The id is deterministic, so a Cancel button that was shown before a restart still works afterward. */
 const getCancelActionId = (event: ChatEvent): string =>

@@ -26,6 +26,8 @@ interface PlatformTraits {
   readonly deliversOnlyWhileOpen?: true;
   /** True if the platform doesn't tell the bot a user's time zone. */
   readonly hidesTimezone?: true;
+  /** True if only the sender sees that a request is in progress, so nobody else should hear that it was canceled. */
+  readonly hasPrivateProgress?: true;
   /** The most characters that a form's text field can hold. */
   readonly maxFieldLength: number;
   /** The most characters in one message, where that is few enough to affect a layout. */
@@ -67,6 +69,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
   },
   slack: {
     name: 'Slack',
+    hasPrivateProgress: true,
     maxFieldLength: 3000,
     truncatesLongFields: true,
     formatCommand: (command) => command.replace(/^\//, '/quorum '),

@@ -1,5 +1,7 @@
 /** Compares the messages on the platforms and the users' data exports with what each episode expects. */
+
 import { POSSIBLE_DUPLICATE_NOTICE } from '../../adapters/slack/answer.ts';
+import { SLOW_REPLY_NOTE } from '../../adapters/slack/status.ts';
 import { type CountRange, type Episode, QUEUE_NOTICE_PATTERN, RETRY_REQUEST_PATTERN } from './episode.ts';
 import { findUserExport, sumColumn } from './flows.ts';
 import type { PostedBotMessage } from './platforms.ts';
@@ -33,14 +35,18 @@ export const auditEpisodes = (
   ...auditStoredData(episodes),
 ];
 
+/** Matches the notes that stay in Slack after a slow request. */
+const SLOW_NOTE_PATTERN = new RegExp(`^(?:${SLOW_REPLY_NOTE}|This is a long run)`);
+
 function auditMessages(episode: Episode, uncertainWindows: readonly UncertainWindow[]): AuditFinding[] {
   if (episode.lost) return [{ kind: 'lost', description: episode.lost }];
   const matchers = [...episode.expected.values()];
-  const isNotice = ({ text, buttons }: PostedBotMessage) =>
+  const isNotice = ({ text, buttons, only }: PostedBotMessage) =>
     RETRY_REQUEST_PATTERN.test(text) ||
     // On Discord, a form that was turned away comes back in a second message.
     (buttons.includes('Back to form') && /^(?:You wrote:|$)/.test(text)) ||
-    (episode.platform.name === 'Slack' && QUEUE_NOTICE_PATTERN.test(text));
+    (episode.platform.name === 'Slack' &&
+      (QUEUE_NOTICE_PATTERN.test(text) || (only !== undefined && SLOW_NOTE_PATTERN.test(text))));
   const shown = episode.listMessages().filter((message) => !isNotice(message));
   const byMatcher = Map.groupBy(shown, (message) => matchers.find((matcher) => matcher.matches(message)));
   const isSlack = episode.platform.name === 'Slack';

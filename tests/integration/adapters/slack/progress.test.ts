@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { SLOW_REPLY_NOTE } from '../../../../adapters/slack/status.ts';
 import { buttons, privateReply, type Reply, text } from '../../../../src/chat/index.ts';
 import type { VisibleMessage } from '../../../contracts/adapter.ts';
 import type { SlackTestChat } from '../../../support/slack/driver.ts';
@@ -35,17 +36,26 @@ describe('progress indicator on Slack', () => {
   it.each([
     ['a command', (c: SlackTestChat) => c.person('Ana').command('/run')],
     ['a mention', (c: SlackTestChat) => c.person('Ana').mention('run')],
-    ['a direct message', (c: SlackTestChat) => c.person('Ana').writeInThread('run')],
-  ])('appears after %s and is removed before the reply', { tags: 'slow' }, async (_, sendRequest) => {
+  ])('is private after %s in a channel', { tags: 'slow' }, async (_, sendRequest) => {
+    const { promise, resolve } = Promise.withResolvers<Reply>();
+    chat = await startSlackOverSocket(createScriptedSlackBot({ run: () => promise }));
+    await sendRequest(chat);
+    await chat.person('Ana').waitForMessages(containsText(SLOW_REPLY_NOTE));
+    resolve({ blocks: [text('it ran')] });
+    await chat.person('Ana').waitForMessages(containsText('it ran'));
+    expect(getTextHistory(({ only }) => !only)).toEqual(['it ran']);
+  });
+
+  it('appears after a direct message and is removed before the reply', { tags: 'slow' }, async () => {
     chat = await startSlackOverSocket(
       createScriptedSlackBot({ run: { blocks: [text('it ran'), createImageBlock('the story')] } }),
     );
-    await sendRequest(chat);
+    await chat.person('Ana').writeInThread('run');
     await chat.person('Ana').waitForMessages(containsText('it ran'));
     expect(getTextHistory()).toEqual([`⏳ ${WORKING}…`, 'gone', 'it ran the story']);
   });
 
-  it('appears in the message being updated, which is restored when the reply is private', {
+  it('appears in the direct message being updated, which is restored when the reply is private', {
     tags: 'slow',
   }, async () => {
     const first = [
@@ -61,7 +71,7 @@ describe('progress indicator on Slack', () => {
       }),
     );
     const ana = chat.person('Ana');
-    await ana.command('/open');
+    await ana.writeInThread('open');
     const [message] = await ana.waitForMessages(containsText('step 1'));
     await ana.press(message!, 'Refuse');
     await ana.waitForMessages((seen) => containsText('not now')(seen) && !containsText(WORKING)(seen));
@@ -75,7 +85,7 @@ describe('progress indicator on Slack', () => {
       `step 1 one ⏳ ${WORKING}…`,
       'step 2 two',
     ]);
-    expect(getTextHistory(({ only }) => only === ana.user.id)).toEqual(['not now']);
+    expect(seen.filter(({ id }) => id !== message?.id)).toMatchObject([{ text: 'not now', private: true }]);
   });
 
   it('shows App Home as text until its image is ready', async () => {
