@@ -151,8 +151,9 @@ export function createHomeView(blocks: readonly SlackBlock[]): types.HomeView {
   return { type: 'home', blocks: makeActionIdsUnique(blocks.slice(0, SLACK_LIMITS.viewBlocks)) };
 }
 
+/** Without `expand`, Slack may fold a long section behind “Show more”, and hide what the next press depends on. */
 export function createSlackSectionBlock(text: string): types.SectionBlock {
-  return { type: 'section', text: { type: 'mrkdwn', text, verbatim: true } };
+  return { type: 'section', text: { type: 'mrkdwn', text, verbatim: true }, expand: true };
 }
 
 function contextBlock(text: string): types.ContextBlock {

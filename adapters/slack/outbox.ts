@@ -19,6 +19,7 @@ import {
   type SlackApiClients,
 } from './api.ts';
 import {
+  createSlackSectionBlock,
   type ImageIdLookup,
   packBlocksIntoSlackMessages,
   type SlackBlockEncoder,
@@ -323,10 +324,7 @@ const getImageFileIds = ({ blocks }: SlackMessage): string[] =>
 function replaceImagesWithAltText(message: SlackMessage): SlackMessage {
   const blocks = message.blocks.flatMap((block): SlackMessage['blocks'] =>
     block.type === 'image'
-      ? splitMrkdwn(escapeMrkdwn(block.alt_text), SLACK_LIMITS.section).map((text) => ({
-          type: 'section',
-          text: { type: 'mrkdwn', text, verbatim: true },
-        }))
+      ? splitMrkdwn(escapeMrkdwn(block.alt_text), SLACK_LIMITS.section).map(createSlackSectionBlock)
       : [block],
   );
   return { text: message.text, blocks: blocks.slice(0, SLACK_LIMITS.blocks) };

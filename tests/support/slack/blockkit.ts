@@ -116,6 +116,8 @@ class BlockKitValidator {
       case 'section':
         if (block.text === undefined) this.addError('missing required field: text', pointer);
         else this.checkText(block.text, `${pointer}/text`, 3000);
+        if (typeof (block.expand ?? true) !== 'boolean')
+          this.addError('must be a boolean', `${pointer}/expand`);
         break;
       case 'header':
         this.checkPlainText(block.text, `${pointer}/text`, 150);

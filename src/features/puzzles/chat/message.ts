@@ -114,7 +114,7 @@ function buildFailureSections({ lastFix, ...view }: PuzzleView): Section[] {
     const steps = formatSteps(counterexample.map((step) => ({ ...step, line: undefined })));
     return [
       {
-        rank: 0,
+        rank: 1,
         lines: [
           `❌ **“${lastFix.label}” still breaks a requirement:** ${requirement ?? ''}`,
           headline,
@@ -129,12 +129,12 @@ function buildFailureSections({ lastFix, ...view }: PuzzleView): Section[] {
   if (attack.isGivenUp)
     return [
       {
-        rank: 0,
+        rank: 1,
         lines: [`**The shortest attack takes ${moves}.** ${headline}`, ...formatSteps(counterexample)],
       },
     ];
   return [
-    { rank: 0, lines: [`✅ **You broke it in ${moves}** (par ${attack.par}). ${headline}`, AUTOPLAY_NOTE] },
+    { rank: 1, lines: [`✅ **You broke it in ${moves}** (par ${attack.par}). ${headline}`, AUTOPLAY_NOTE] },
     { rank: 2, lines: formatSteps(attack.steps).slice(attack.firstNewStep) },
     buildTablesSection(attack, 2),
   ];
@@ -146,7 +146,7 @@ function presentFix(turn: Turn): Stage {
   const options = fixes.flatMap(({ label, diff, isTried }, index): Section[] => {
     const lines =
       wording === 'english' ? [] : diff.flatMap((line) => wrapCode(line.slice(2), line.slice(0, 2)));
-    return isTried ? [] : [pin(`**Fix ${index + 1}:** ${label}`), { rank: 1, isCode: true, lines }];
+    return isTried ? [] : [pin(`**Fix ${index + 1}:** ${label}`), { rank: 0, isCode: true, lines }];
   });
   return {
     name: 'Fix it',

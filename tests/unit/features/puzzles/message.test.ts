@@ -56,6 +56,37 @@ function listTooWide(block: MessageBlock): string[] {
     .filter((word) => word.length > CODE_COLUMNS);
 }
 
+/** The first page has the code that the next press depends on, and Slack folds none of it. */
+function expectChoicesOnFirstPage(
+  { stage, design, fixes, lastFix, attack }: PuzzleView,
+  page: MessageBlock[],
+) {
+  const squeeze = (source: string) => source.replace(/\s/g, '');
+  const needed = {
+    call: design.split('\n'),
+    break: design.split('\n'),
+    fix: [
+      (lastFix ?? attack)?.verdict?.headline ?? '',
+      ...(fixes ?? []).flatMap(({ isTried, label, diff }) => (isTried ? [] : label + diff.join(''))),
+    ],
+    done: [],
+  }[stage];
+  const shown = squeeze(toPlainText(page));
+  expect(
+    needed.filter((part) => !shown.includes(squeeze(part))),
+    stage,
+  ).toEqual([]);
+  expect(
+    encodeSlackBlocks(page, () => undefined).filter((block) => block.type === 'section' && !block.expand),
+  ).toEqual([]);
+}
+
+it('shows the fixes and their code on the first page after giving up', () => {
+  const puzzle = listPuzzles().find(({ id }) => id === 'allergy-chart')!;
+  const view = new PuzzleGame(puzzle).show({ ...NEW_PLAY, call: 0, attack: 'given up' });
+  expectChoicesOnFirstPage(view, listPages(view, 'notation', 'discord')[0]!);
+});
+
 it.each(listPuzzles())('fits every turn of $id in one message on a phone', { tags: 'slow' }, (puzzle) => {
   for (const view of listViews(puzzle))
     for (const platform of ['discord', 'slack'] as const)
@@ -65,6 +96,7 @@ it.each(listPuzzles())('fits every turn of $id in one message on a phone', { tag
           expect(ENCODERS[platform](blocks), toPlainText(blocks)).toHaveLength(1);
           expect(blocks.flatMap(listTooWide)).toEqual([]);
         }
+        if (wording === 'notation') expectChoicesOnFirstPage(view, pages[0]!);
         const shown = toPlainText(pages.flat());
         expect(shown.includes(puzzle.takeaway)).toBe(view.stage === 'done');
         for (const { label } of view.attack?.choices ?? []) expect(toPlainText(pages[0]!)).toContain(label);
