@@ -16,6 +16,8 @@ export interface SlackApiClients {
   /** The client for posting. It never retries, so use it with `performAtMostOnce`. */
   readonly singleAttemptClient: SlackWebClient;
   readonly getRemainingCalls: SlackRateLimiter['getRemainingCalls'];
+  /** Hears of each message and file that these clients create, so that the doctor can delete its samples. */
+  onCreated?(created: { readonly ts: string } | { readonly file: string; readonly thread?: string }): void;
 }
 
 /**

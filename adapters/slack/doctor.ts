@@ -15,7 +15,7 @@ import { authenticateSlackBot, createAppTokenError, REQUIRED_SLACK_SCOPES } from
 import { createTokenKeyring } from './tokens.ts';
 import { createWorkspaceConnector, type SlackWorkspaceOptions } from './workspace.ts';
 
-interface SlackDoctorOptions extends Pick<SlackWorkspaceOptions, 'log' | 'apiUrl'> {
+export interface SlackDoctorOptions extends Pick<SlackWorkspaceOptions, 'log' | 'apiUrl'> {
   readonly botToken?: string;
   readonly appToken?: string;
   /**

@@ -130,6 +130,7 @@ export function createSlackOutbox(services: {
         return { ok: true, ts, channel: await resolveConversation(channelRef.channel) };
       },
     );
+    if (sent.ts) api.onCreated?.({ ts: sent.ts });
     return { channel: sent.channel ?? channelRef.channel, ts: sent.ts ?? '' };
   };
 
@@ -160,7 +161,7 @@ export function createSlackOutbox(services: {
         await retry(sendNext, { delayMs: IMAGE_RETRY_DELAYS_MS, shouldRetry });
       } catch (error) {
         if (!shouldRetry(error)) throw error;
-        log.warn({}, 'Slack rejected an inline image; sharing it in the thread instead');
+        log.warn({ err: error }, 'Slack rejected an inline image; sharing it in the thread instead');
         hasInlineImages = false;
         all = all.map(replaceImagesWithAltText);
       }

@@ -33,7 +33,7 @@ const UPLOAD_RETRY_DELAYS_MS = [200, 500, 1500, 3000];
  * https://docs.slack.dev/messaging/working-with-files#uploading_files.
  */
 export async function uploadSlackFile(
-  { client, singleAttemptClient }: SlackApiClients,
+  { client, singleAttemptClient, onCreated }: SlackApiClients,
   file: SlackUpload,
   share?: SlackFileShareThread,
 ): Promise<string> {
@@ -79,14 +79,16 @@ export async function uploadSlackFile(
     return id;
   };
   // The file exists only once its upload is completed.
-  return performAtMostOnce(
+  await performAtMostOnce(
     complete,
     async () => (await client.files.info({ file: id }).catch(ignoreMissingFile)) && id,
   );
+  onCreated?.({ file: id, thread: share?.thread });
+  return id;
 }
 
 /** Swallows errors that mean that the file does not exist, and rethrows all others. */
-const ignoreMissingFile = (error: unknown): undefined => {
+export const ignoreMissingFile = (error: unknown): undefined => {
   if (!/^file_(?:not_found|deleted)$/.test(getSlackErrorCode(error) ?? '')) throw error;
 };
 

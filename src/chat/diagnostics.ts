@@ -1,6 +1,6 @@
 /** Types and helpers for the health checks that `npm run doctor` runs. */
-import type { Outbox } from './adapter.ts';
-import type { ChannelRef } from './index.ts';
+import type { Outbox, PostedMessage } from './adapter.ts';
+import type { ChannelRef, Reply } from './index.ts';
 
 export interface HealthCheckResult {
   /** A `problem` prevents startup or affects every user. A `warning` is a risk or affects only some users. */
@@ -9,8 +9,20 @@ export interface HealthCheckResult {
   readonly message: string;
 }
 
-/** A read-only check that yields its results. If it throws, the error's message is reported as a problem. */
+/** A check that yields its results. If it throws, the error's message is reported as a problem. */
 export type HealthCheck = AsyncGenerator<HealthCheckResult>;
+
+/** A channel in which the doctor posts samples through the bot's own outbox. Each call rejects if anything is refused. */
+export interface SampleChannel extends Pick<Outbox, 'edit'> {
+  readonly id: string;
+  readonly botUserId: string;
+  post(reply: Reply): Promise<PostedMessage>;
+  /** Gains a function that deletes each message or file as soon as it exists, even if the rest of its post fails. */
+  readonly deletions: (() => Promise<unknown>)[];
+  /** Returns the service's own code and explanation. */
+  describeError(error: unknown): string;
+  close?(): void;
+}
 
 export const createHealthOkResult = (message: string): HealthCheckResult => ({ level: 'ok', message });
 export const createHealthWarningResult = (message: string): HealthCheckResult => ({

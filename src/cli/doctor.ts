@@ -8,41 +8,75 @@ import {
   createHealthWarningResult,
   type HealthCheck,
   type HealthCheckResult,
+  type SampleChannel,
 } from '../chat/diagnostics.ts';
 import type { Platform } from '../chat/index.ts';
 import { createLogger } from '../infra/ops/log.ts';
 import { type AppConfig, parseShardRange, readConfig } from '../lib/config.ts';
-import { EXIT_FAILURE, writeOutput } from './command-line.ts';
+import { EXIT_FAILURE, UsageError, writeOutput } from './command-line.ts';
 import { type PlatformDiagnostics, runDiagnostics } from './doctor/index.ts';
+import { checkSampleMessages, parseSampleTarget, type SampleTarget } from './doctor/samples.ts';
+
+interface ConfiguredPlatform extends PlatformDiagnostics {
+  openSampleChannel?(target: SampleTarget, store: Store | undefined): Promise<SampleChannel>;
+}
 
 const DETAILS = `
 Checks the native modules, database, data folder, certificate keys, clock, time zones, fonts and local model, and the
 tokens, scopes, permissions and intents of Discord and Slack. With MODEL_URL, it also tests whether the model can call
 tools, which it needs to conduct interviews.
-Run it with the bot's account and environment. It changes nothing, so the bot can keep running.
+Run it with the bot's account and environment. The bot can keep running, and without --post nothing changes.
 
 Exit status: 0 no problems (warnings are allowed), 1 a problem was found, 2 a setting is malformed.`;
 
 export function configureCliCommand(command: Command): void {
-  command.addHelpText('after', DETAILS).action(async () => {
-    const config = readConfig(process.env);
-    const counts = { ok: 0, warning: 0, problem: 0 };
-    const report = (area: string, finding: HealthCheckResult) => {
-      counts[finding.level]++;
-      const label = finding.level === 'ok' ? finding.level : finding.level.toUpperCase();
-      writeOutput(`${label.padEnd(9)}${area.padEnd(10)}${finding.message}`);
-    };
-    const platforms = [...listConfiguredPlatforms(config)];
-    const platformNames = platforms.map(({ name }) => name).join(', ');
-    report('settings', createHealthOkResult(`Enabled platforms: ${platformNames}.`));
-    if (!config.WEB_TOKEN && isReachableFromOtherMachines({ publicUrl: config.PUBLIC_URL }))
-      report('settings', createHealthWarningResult(MISSING_WEB_TOKEN_MESSAGE));
-    await runDiagnostics(config, platforms, Date.now, report);
-    writeOutput(
-      `\n${formatCountWithNoun(counts.problem, 'problem')}, ${formatCountWithNoun(counts.warning, 'warning')}.`,
-    );
-    if (counts.problem > 0) process.exitCode = EXIT_FAILURE;
-  });
+  command
+    .option(
+      '--post <channel>',
+      'also post, edit and delete a sample of each kind of message in this Discord or Slack channel (ID or link)',
+      parseSampleTarget,
+    )
+    .addHelpText('after', DETAILS)
+    .action(async ({ post }) => {
+      const config = readConfig(process.env);
+      const counts = { ok: 0, warning: 0, problem: 0 };
+      const report = (area: string, finding: HealthCheckResult) => {
+        counts[finding.level]++;
+        const label = finding.level === 'ok' ? finding.level : finding.level.toUpperCase();
+        writeOutput(`${label.padEnd(9)}${area.padEnd(10)}${finding.message}`);
+      };
+      const platforms = [...listConfiguredPlatforms(config)];
+      const platformNames = platforms.map(({ name }) => name).join(', ');
+      if (post) platforms.push(createSampleDiagnostics(post, platforms));
+      report('settings', createHealthOkResult(`Enabled platforms: ${platformNames}.`));
+      if (!config.WEB_TOKEN && isReachableFromOtherMachines({ publicUrl: config.PUBLIC_URL }))
+        report('settings', createHealthWarningResult(MISSING_WEB_TOKEN_MESSAGE));
+      await runDiagnostics(config, platforms, Date.now, report);
+      writeOutput(
+        `\n${formatCountWithNoun(counts.problem, 'problem')}, ${formatCountWithNoun(counts.warning, 'warning')}.`,
+      );
+      if (counts.problem > 0) process.exitCode = EXIT_FAILURE;
+    });
+}
+
+/** @throws UsageError if the channel's platform is not configured. */
+function createSampleDiagnostics(
+  target: SampleTarget,
+  platforms: readonly ConfiguredPlatform[],
+): PlatformDiagnostics {
+  const { platformName: name } = target;
+  const open = platforms.find((platform) => platform.name === name)?.openSampleChannel;
+  if (!open) throw new UsageError(`--post names a ${name} channel, but no ${name} token is set.`);
+  return {
+    name,
+    async examine(store) {
+      const channel = await open(target, store);
+      // Ctrl-C must leave time to delete the current sample, and under npm it arrives twice.
+      const interruption = new AbortController();
+      for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interruption.abort());
+      return checkSampleMessages(channel, Date.now(), interruption.signal);
+    },
+  };
 }
 
 /** Lists the channels that have a daily question, where the bot needs permission to post unprompted. */
@@ -67,7 +101,7 @@ async function* checkCookieSecret(stored: string | undefined, config: AppConfig)
     yield createHealthOkResult('The cookie secret is readable.');
 }
 
-function* listConfiguredPlatforms(config: AppConfig): Generator<PlatformDiagnostics> {
+function* listConfiguredPlatforms(config: AppConfig): Generator<ConfiguredPlatform> {
   const log = createLogger(config, () => {});
   const { DISCORD_TOKEN: token, SLACK_BOT_TOKEN: botToken } = config;
   yield {
@@ -87,26 +121,29 @@ function* listConfiguredPlatforms(config: AppConfig): Generator<PlatformDiagnost
           await listScheduledChannels(store, 'discord'),
         );
       },
+      async openSampleChannel({ channel }) {
+        const { openDiscordSampleChannel } = await import('../../adapters/discord/sample-channel.ts');
+        return openDiscordSampleChannel({ log, token, apiUrl: config.DISCORD_API_URL }, channel);
+      },
     };
+  const getSlackSettings = (store: Store | undefined) => {
+    const { SECRET_KEY: secretKey = '', SECRET_KEY_FALLBACK: fallbackKey } = config;
+    const multiWorkspace = botToken
+      ? undefined
+      : { secretKey, fallbackKey, installations: store?.installations };
+    return { log, apiUrl: config.SLACK_API_URL, botToken, appToken: config.SLACK_APP_TOKEN, multiWorkspace };
+  };
   if (botToken || config.SLACK_CLIENT_ID)
     yield {
       name: 'Slack',
       url: config.SLACK_API_URL ?? 'https://slack.com/api/',
       async examine(store) {
         const { checkSlackHealth } = await import('../../adapters/slack/doctor.ts');
-        const {
-          SLACK_API_URL: apiUrl,
-          SLACK_APP_TOKEN: appToken,
-          SECRET_KEY: secretKey = '',
-          SECRET_KEY_FALLBACK: fallbackKey,
-        } = config;
-        const multiWorkspace = botToken
-          ? undefined
-          : { secretKey, fallbackKey, installations: store?.installations };
-        return checkSlackHealth(
-          { log, apiUrl, botToken, appToken, multiWorkspace },
-          await listScheduledChannels(store, 'slack'),
-        );
+        return checkSlackHealth(getSlackSettings(store), await listScheduledChannels(store, 'slack'));
+      },
+      async openSampleChannel(target, store) {
+        const { openSlackSampleChannel } = await import('../../adapters/slack/sample-channel.ts');
+        return openSlackSampleChannel(getSlackSettings(store), target);
       },
     };
 }

@@ -31,6 +31,7 @@ const EXCUSES: readonly (readonly [command: RegExp, reason: string])[] = [
   [/quorum model install\b/, 'It downloads a model. .ci/run runs it.'],
   [/quorum lab etcd\b/, 'It needs etcd. `npm run test:full -- tests/lab` runs the experiment.'],
   [/^(DISCORD|SLACK)_\w+=/, 'It needs a real token. tests/e2e runs the bot against emulated platforms.'],
+  [/quorum doctor --post\b/, 'It needs a real token. tests/e2e/cli runs it against emulated platforms.'],
   [/^export MODEL_URL=/, 'It needs a language model. The tests use a scripted server instead.'],
   [/^\/invite @quorum$/, "It is Slack's own command."],
 ];

@@ -94,6 +94,18 @@ it('runs every check, continues after problems and changes nothing', async () =>
   ]);
 });
 
+it('tries each kind of message with --post', async () => {
+  const discord = await closeAfterTest(startFakeDiscord());
+  const slack = await closeAfterTest(FakeSlackServer.start(manifestScopes));
+  const { env } = await BotProcess.createForPlatforms(join(root, 'post.db'), discord, slack);
+  const [slackChannel = ''] = slack.world.channels.keys();
+  for (const channel of [discord.channelId, slackChannel]) {
+    const { status, stdout } = await runCliAsync('doctor', ['--post', channel], env);
+    expect([status, stdout.match(/^ok .* Posted, edited and deleted/gm)?.length], stdout).toEqual([0, 8]);
+  }
+  expect((await runCliAsync('doctor', ['--post', 'general'], env)).status).toBe(2);
+});
+
 it('names the requirement of a native module that fails to load or crashes', async () => {
   const consequence = 'it is off';
   const failOnOldLinux = `{ throw new Error('No binding', { cause: new Error('version GLIBC_2.33 not found') }) }`;

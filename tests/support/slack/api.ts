@@ -326,6 +326,14 @@ export const SLACK_API_METHODS: Readonly<Record<string, (call: SlackApiCall) => 
     return { files: uploads.map(({ file }) => ({ id: file.id, title: file.title })) };
   },
 
+  'files.delete'(call) {
+    const file = call.world.files.get(call.text('file'));
+    if (file?.readyAt === undefined) throw new SlackRejectionError('file_not_found');
+    if (file.deleted) throw new SlackRejectionError('file_deleted');
+    file.deleted = true;
+    return {};
+  },
+
   'files.info': handleFilesInfo,
 
   'users.info'(call) {
