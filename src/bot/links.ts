@@ -4,10 +4,12 @@
  * the command includes them in its `actions.ts` and handles them.
  */
 
+import { truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
 import { type Button, buttons, type ChannelRef, type MessageBlock } from '../chat/index.ts';
 import { defineActions, integerArg, noArgs, traceEventIndexArg, uniquenessTagArg } from './action-id.ts';
 import type { RequestContext } from './command.ts';
+import { MAX_BUTTON_LABEL_LENGTH } from './stepper.ts';
 
 /** `part` comes from `formatFollowUpSlug`. */
 export const judgedProblemArgs = z.object({
@@ -93,12 +95,20 @@ export const SET_UP_PLAN_BUTTON: Button = {
   label: 'Set up study plan',
 };
 
+/** Returns `label` if a phone shows all of it, and otherwise `fallback`, which is cut at a word if it must be. */
+export const fitButtonLabel = (label: string, fallback = label): string =>
+  label.length <= MAX_BUTTON_LABEL_LENGTH ? label : truncateAtWord(fallback, MAX_BUTTON_LABEL_LENGTH);
+
 /** Builds a button for `mock:solo` or `mock:behavioral`. Outside a direct message, its label warns of the public thread. */
 export const createStartInterviewButton = (
   action: string,
   label: string,
   { isDirect }: Pick<ChannelRef, 'isDirect'>,
-): Button => ({ action, label: isDirect ? label : `${label} in a public thread`, style: 'primary' });
+): Button => ({
+  action,
+  label: isDirect ? label : fitButtonLabel(`${label} in a public thread`, 'Interview in a public thread'),
+  style: 'primary',
+});
 
 /** Builds the three ways to meet the judge, with which the welcome leads. */
 export const createFirstStepButtons = (channelRef: ChannelRef): Button[] => [

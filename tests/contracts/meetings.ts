@@ -47,7 +47,7 @@ export function describeMeetingContract({ name, start }: Pick<AdapterUnderTest, 
       const [ana, ben] = [chat.person('Ana'), chat.person('Ben')];
       await joinPartnerPool(ana);
       expect((await waitForText(ana, 'No one else is looking for a partner yet')).buttons).toContain(
-        'Start a solo interview in a public thread',
+        'Go solo in a public thread',
       );
       await joinPartnerPool(ben);
       await waitForText(ben, 'matched with Ana');

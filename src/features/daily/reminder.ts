@@ -5,9 +5,9 @@
  * slow down and then stop. `src/bot/reminder-status.ts` clears them, after which they are daily again.
  */
 
-import { formatApproximateDuration, formatCountWithNoun, truncateAtWord } from '@quorum/util';
+import { formatApproximateDuration, formatCountWithNoun } from '@quorum/util';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import { crossFeatureActions } from '../../bot/links.ts';
+import { crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
 import { type Button, buttons, type MessageBlock, type Platform, text } from '../../chat/index.ts';
 import type { Learner, LearnerRepository } from '../../infra/db/index.ts';
 import { countDaysBetween } from '../../lib/time/index.ts';
@@ -29,7 +29,6 @@ const DAYS_BETWEEN_SLOW_REMINDERS = 7;
 const SECONDS_PER_REVIEW = 30;
 /** A day of full-time study has to fit in one Discord message. */
 const MAX_LISTED_TASKS = 10;
-const MAX_BUTTON_LABEL_LENGTH = 70;
 
 export const buildOptOutButtons = (kind: 'personal' | 'reminder'): Button[] => [
   { action: dailyActions.later.id(), label: 'Not today' },
@@ -87,7 +86,7 @@ async function describeOpenWork(
     return (
       first && {
         summary: lines.join('\n'),
-        start: { action: first.actionId, label: truncateAtWord(first.title, MAX_BUTTON_LABEL_LENGTH) },
+        start: { action: first.actionId, label: fitButtonLabel(first.title, 'Start the next task') },
       }
     );
   }

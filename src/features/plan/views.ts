@@ -1,7 +1,7 @@
 /** Presents the plan: today's tasks, one week at a time, and the next task on the course's home screen. */
 
-import { formatCountWithNoun, joinWithAnd, truncateAtWord } from '@quorum/util';
-import { SET_UP_PLAN_BUTTON } from '../../bot/links.ts';
+import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
+import { fitButtonLabel, SET_UP_PLAN_BUTTON } from '../../bot/links.ts';
 import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
 import {
   type Button,
@@ -110,7 +110,7 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
       ? [
           buttons({
             action: task.actionId,
-            label: truncateAtWord(next ? task.title : `Work ahead: ${task.title}`, 70),
+            label: next ? 'Start the next task' : fitButtonLabel(`Work ahead: ${task.title}`, 'Work ahead'),
             ...(next && { style: 'primary' }),
           }),
         ]

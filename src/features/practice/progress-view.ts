@@ -2,7 +2,7 @@
 
 import { formatCountWithNoun, formatPercent, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { createStartInterviewButton, crossFeatureActions } from '../../bot/links.ts';
+import { createStartInterviewButton, crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
 import { buttons, type ChannelRef, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
 import type { ChartViews } from '../../infra/render/index.ts';
 import { addDays } from '../../lib/time/index.ts';
@@ -16,16 +16,13 @@ const CALENDAR_DAYS = 17 * 7;
 
 const formatRecallPercent = (fraction: number): string => formatPercent(fraction, 0);
 
-/** A button's label has to leave room for the warning about a public thread. */
-const MAX_STEP_LABEL_LENGTH = 55;
-
 /** Shows each area of readiness with its evidence, and one button for each area's next step. */
 export function buildReadinessBlocks(
   { target, areas, caveat }: Readiness,
   channelRef: ChannelRef,
 ): MessageBlock[] {
   const steps = areas.map(({ nextStep: { label, actionId, startsInterview } }) => {
-    const short = truncateAtWord(label, MAX_STEP_LABEL_LENGTH);
+    const short = fitButtonLabel(label);
     return {
       action: actionId,
       label: startsInterview ? createStartInterviewButton(actionId, short, channelRef).label : short,

@@ -60,7 +60,7 @@ it.each(['the web app', 'Discord', 'Slack'])(
     await ana.submit({ time: '18:30' });
     await ana.press(await waitForText('Your mock interview is booked'), 'Today’s plan');
     await waitForText('Your next mock interview is booked for');
-    await press('Lesson: ');
+    await press('Start the next task');
     await waitForText('page 1 of');
     await press('Start now');
     expect((await waitForText('This Senior SDE interview takes')).text).not.toContain('open a thread');

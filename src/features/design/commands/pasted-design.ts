@@ -1,7 +1,8 @@
 /** Answers a design that was sent to the bot without a command. */
 
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
-import { InvalidInputError, truncateAtWord } from '@quorum/util';
+import { InvalidInputError } from '@quorum/util';
+import { fitButtonLabel } from '../../../bot/links.ts';
 import { buttons, footnote, type Reply, reply, text } from '../../../chat/index.ts';
 import { looksLikeDrawing } from '../../../drawings/formats.ts';
 import { judgeActions } from '../actions.ts';
@@ -45,7 +46,7 @@ export async function offerToUsePastedDesign(
     buttons(
       ...pasted.problems.slice(0, MAX_SUBMIT_BUTTONS).map(({ id, title }) => ({
         action: judgeActions.pasted.id({ problemId: id, designId, authorId: context.learner.id }),
-        label: truncateAtWord(`Submit: ${title}`, 70),
+        label: fitButtonLabel(`Submit: ${title}`, `Submit: ${id}`),
       })),
       listButton,
     ),

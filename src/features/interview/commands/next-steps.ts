@@ -1,9 +1,8 @@
 /** Builds the buttons that lead from a scorecard to a lesson, a simulation or a question. */
 
 import { createRunConfig } from '@quorum/sim';
-import { truncateAtWord } from '@quorum/util';
 import type { ActionInteraction } from '../../../bot/command.ts';
-import { crossFeatureActions } from '../../../bot/links.ts';
+import { crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
 import { type Button, buttons, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
 import type { LearningResourceRef } from '../../../content/problems/index.ts';
 import { getCurriculum } from '../../course/index.ts';
@@ -13,8 +12,6 @@ import { mockInterviewActions } from '../actions.ts';
 import type { Scorecard } from '../score.ts';
 import type { InterviewContext } from '../services.ts';
 
-const MAX_LABEL_LENGTH = 70;
-
 /** Gives advice with links to resources, and mentions any questions added to the candidate's reviews. */
 export function buildNextStepBlocks(
   { nextSteps }: Scorecard,
@@ -23,7 +20,7 @@ export function buildNextStepBlocks(
   if (nextSteps.length === 0) return [];
   const resourceButtons = nextSteps.flatMap(({ lesson }, i) => {
     const button = lesson && createResourceButton(lesson, context);
-    return button ? [{ ...button, label: `${i + 1}. ${button.label}` }] : [];
+    return button ? [{ ...button, label: fitButtonLabel(`${i + 1}. ${button.label}`) }] : [];
   });
   const reviewSteps = nextSteps.filter(
     ({ question }) => question !== undefined && context.learning.isKnownQuestion(question),
@@ -59,7 +56,7 @@ function createResourceButton(
     return (
       lesson && {
         action: crossFeatureActions.learn.open.id({ lessonId: lesson.id }),
-        label: truncateAtWord(`Lesson: ${lesson.title}`, MAX_LABEL_LENGTH),
+        label: `Lesson: ${lesson.title}`,
       }
     );
   }
@@ -68,7 +65,7 @@ function createResourceButton(
   return (
     presetDefinition && {
       action: mockInterviewActions.run.id({ scenarioId: scenario, preset }),
-      label: truncateAtWord(`Simulation: ${presetDefinition.title}`, MAX_LABEL_LENGTH),
+      label: `Simulation: ${presetDefinition.title}`,
     }
   );
 }

@@ -288,7 +288,7 @@ it.each(['/help', '/learn'])(
       .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
       .filter(({ action }) => /^(design|mock):/.test(action));
     expect(offers.map(({ label }) => label).join()).toMatch(
-      /^Play a puzzle,Solve a problem,Take a mock interview[^,]*$/,
+      /^Play a puzzle,Solve a problem,Interview in a public thread$/,
     );
     for (const { action } of offers) {
       await user.sendEvent({ kind: 'press', action });

@@ -404,10 +404,7 @@ it('says what works on Discord where it cannot hear, and holds no meeting there'
   // A private reply cannot have a thread, so the interview starts under a public message.
   const cy = server.person('Cy');
   await cy.command('/mock history');
-  await cy.press(
-    await waitForMatch(cy, /haven’t taken a mock interview/),
-    'Start an interview in a public thread',
-  );
+  await cy.press(await waitForMatch(cy, /haven’t taken a mock interview/), 'Interview in a public thread');
   await cy.waitForMessages(
     (all) => all.filter(({ text }) => /Mention me in each message/.test(text)).length === 2,
   );

@@ -5,6 +5,7 @@ import { canSender } from '../../../../bot/assistant-policy.ts';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommand, getFormFieldValue, UserError } from '../../../../bot/command.ts';
 import { formatUnknownCommandMessage as formatUnknownCommandReply } from '../../../../bot/fallback-reply.ts';
+import { fitButtonLabel } from '../../../../bot/links.ts';
 import {
   type Button,
   buttons,
@@ -161,7 +162,14 @@ async function answerQuestion(
       ),
       buttons(
         ...written.citations.map((source) =>
-          createPageButton(source, openAction, `Source: ${formatLocationTitle(source)}`),
+          createPageButton(
+            source,
+            openAction,
+            fitButtonLabel(
+              `Source: ${formatLocationTitle(source)}`,
+              `Source: ${(source.page ?? source.lesson).title}`,
+            ),
+          ),
         ),
       ),
       ...listOtherAnswers(
@@ -255,11 +263,15 @@ const createPageButton = (
   label: string,
 ): Button => ({
   action: learnActions[openAction].id({ lessonId: lesson.id, pageId: page?.id ?? '' }),
-  label: truncateAtWord(label, 70),
+  label,
 });
 
 const createSeeButton = ({ passage }: LessonSearchAnswer, openAction: PageOpenAction): Button =>
-  createPageButton(passage, openAction, `See ${formatLocationTitle(passage)}`);
+  createPageButton(
+    passage,
+    openAction,
+    fitButtonLabel(`See ${formatLocationTitle(passage)}`, `See ${passage.lesson.title}`),
+  );
 
 interface PassageLocation {
   readonly lesson: Lesson;

@@ -1,7 +1,7 @@
 /** The course's home screen, its topic screens and the result of the placement quiz. */
 
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
-import { crossFeatureActions, SET_UP_PLAN_BUTTON } from '../../../../bot/links.ts';
+import { crossFeatureActions, fitButtonLabel, SET_UP_PLAN_BUTTON } from '../../../../bot/links.ts';
 import {
   type Button,
   buttons,
@@ -41,7 +41,7 @@ const buildNextStepText = ({ label, reason }: CourseRecommendation): MessageBloc
   text(`**Next: ${label}.** ${reason}`);
 const buildNextStepButton = ({ label, actionId }: CourseRecommendation): Button => ({
   action: actionId,
-  label: truncateAtWord(label, 70),
+  label: fitButtonLabel(label, 'Take the next step'),
   style: 'primary',
 });
 const createPlanButton = (label: string): Button => ({ action: crossFeatureActions.plan.today.id(), label });
@@ -127,9 +127,10 @@ export async function buildTopicProgressBlocks(
       160,
     );
   const firstUnread = lessons.find((lesson) => getUnreadPages(lesson, progress.pageViews).length > 0);
+  const getTitle = (lesson: Lesson) => lesson.scenario?.title ?? 'Overview';
   const createLessonButton = (lesson: Lesson): Button => ({
     action: buildReadLessonActionId(lesson),
-    label: lesson.scenario?.title ?? 'Overview',
+    label: fitButtonLabel(getTitle(lesson)),
     ...(lesson === firstUnread && { style: 'primary' }),
   });
   return [
@@ -137,8 +138,7 @@ export async function buildTopicProgressBlocks(
     text(
       lessons
         .map(
-          (lesson) =>
-            `- **${createLessonButton(lesson).label}** (${describeReadState(lesson)}): ${summarizeLesson(lesson)}`,
+          (lesson) => `- **${getTitle(lesson)}** (${describeReadState(lesson)}): ${summarizeLesson(lesson)}`,
         )
         .join('\n'),
     ),

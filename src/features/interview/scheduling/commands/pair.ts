@@ -71,7 +71,7 @@ const PAIRING_INTRO =
   'I’ll match you with a partner and find a time that works for both of you. You’ll each interview the other for 45 minutes, and I’ll provide the problems and an interviewer guide.';
 const SOLO_BUTTON: Button = {
   action: mockInterviewActions.solo.id(),
-  label: 'Start a solo interview in a public thread',
+  label: 'Go solo in a public thread',
 };
 const matchesLearner =
   ({ id }: Pick<InterviewContext['learner'], 'id'>) =>
