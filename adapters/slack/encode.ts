@@ -84,7 +84,15 @@ export function createSlackBlockEncoder(commands: readonly string[]): SlackBlock
 export function encodeSlackBlocks(blocks: readonly MessageBlock[], getImageId: ImageIdLookup): SlackBlock[] {
   const encodeOne = <K extends MessageBlock['kind']>(block: Extract<MessageBlock, { kind: K }>) =>
     BLOCK_ENCODERS[block.kind as K](block, getImageId);
-  return blocks.flatMap((block) => encodeOne(block));
+  return blocks.flatMap((block) => encodeOne(block)).map((block) => dropRepeatedTitle(block, blocks));
+}
+
+/** Slack shows a title above its image, which is only noise if the message's text says the same. */
+function dropRepeatedTitle(block: SlackBlock, all: readonly MessageBlock[]): SlackBlock {
+  if (block.type !== 'image' || !block.title) return block;
+  const prose = toPlainText(all.filter(({ kind }) => kind === 'heading' || kind === 'text'));
+  const { title, ...untitled } = block;
+  return prose.includes(title.text) ? untitled : block;
 }
 
 /** Packs blocks into as few messages as possible, and always returns at least one. */

@@ -132,15 +132,13 @@ function renderBlocks(tokens: readonly Token[], depth: number): string[] {
         out.push(...toCodeFenceChunks(token.content));
         break;
       case 'bullet_list_open':
-      case 'ordered_list_open':
-        out.push(
-          renderList(
-            inner,
-            depth,
-            token.type === 'ordered_list_open' ? Number(token.attrGet('start') ?? 1) : undefined,
-          ),
-        );
+      case 'ordered_list_open': {
+        const first = token.type === 'ordered_list_open' ? Number(token.attrGet('start') ?? 1) : undefined;
+        // A blank line is taller than the gap between sections, so a title would seem to belong to the list above it.
+        const introduction = tokens[i - 1]?.type === 'paragraph_close' ? `${out.pop()}\n` : '';
+        out.push(introduction + renderList(inner, depth, first));
         break;
+      }
       case 'blockquote_open':
         out.push(
           renderBlocks(inner, depth)

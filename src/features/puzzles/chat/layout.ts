@@ -10,13 +10,14 @@ const MAX_LINES_IN_CODE_BLOCK = 32;
 /** Even where a message can be longer, a turn shouldn't be. */
 const DEFAULT_PAGE_LENGTH = 5000;
 /** Allowances for the markup that an adapter adds. */
-const MARKUP_LENGTH = { message: 40, code: 10, line: 2 };
+const MARKUP_LENGTH = { message: 40, code: 13, line: 2 };
 
 export interface Section {
   /** Lower ranks get the earlier pages. A pinned section is on every page. */
   readonly rank: number | 'pinned';
   readonly lines: readonly string[];
   readonly isCode?: boolean;
+  readonly language?: 'diff';
 }
 
 /** Wraps a line of code at spaces. The rest of it is indented further than its start, which follows `gutter`. */
@@ -32,6 +33,10 @@ export function wrapCode(line: string, gutter = ''): string[] {
   }
   return [...lines, rest];
 }
+
+/** Wraps a line of a diff. Every part repeats the sign, or it would look unchanged. */
+export const wrapDiffLine = (line: string): string[] =>
+  wrapCode(line.slice(2), '  ').map((part) => line.charAt(0) + part.slice(1));
 
 /** A part of a section that is never split between pages. */
 interface Piece {
@@ -82,7 +87,8 @@ export function layOutTurn(
     const contents = getElementOrThrow(pages, index).flatMap((piece) =>
       piece.section === section ? piece.content : [],
     );
-    return contents.length > 0 ? (section.isCode ? code : text)(contents.join('\n')) : [];
+    if (contents.length === 0) return [];
+    return section.isCode ? code(contents.join('\n'), section.language) : text(contents.join('\n'));
   });
   const label = `${next === 0 ? 'Back' : 'More'} (${index + 1}/${pages.length})`;
   return {

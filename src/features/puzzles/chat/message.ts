@@ -17,7 +17,7 @@ import { offerPlayable } from '../../../chat/request-context.ts';
 import { puzzleActions, type Wording } from '../actions.ts';
 import type { PuzzleState } from '../api.ts';
 import { buildNotationSection, buildTablesSection, formatSteps, presentAttack } from './attack.ts';
-import { layOutTurn, type Section, wrapCode } from './layout.ts';
+import { layOutTurn, type Section, wrapDiffLine } from './layout.ts';
 
 type MessageContext = Pick<RequestContext, 'channelRef' | 'user' | 'guestSessions'> & {
   readonly learner: { readonly id: number };
@@ -144,9 +144,10 @@ function presentFix(turn: Turn): Stage {
   const { view, wording, toAction } = turn;
   const fixes = requireDefined(view.fixes, 'the fixes');
   const options = fixes.flatMap(({ label, diff, isTried }, index): Section[] => {
-    const lines =
-      wording === 'english' ? [] : diff.flatMap((line) => wrapCode(line.slice(2), line.slice(0, 2)));
-    return isTried ? [] : [pin(`**Fix ${index + 1}:** ${label}`), { rank: 0, isCode: true, lines }];
+    const lines = wording === 'english' ? [] : diff.flatMap(wrapDiffLine);
+    return isTried
+      ? []
+      : [pin(`**Fix ${index + 1}:** ${label}`), { rank: 0, isCode: true, language: 'diff', lines }];
   });
   return {
     name: 'Fix it',

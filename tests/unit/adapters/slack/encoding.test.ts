@@ -171,6 +171,7 @@ describe('Slack blocks', () => {
     ['[a link](https://e.org/?a=1&b=2)', '<https://e.org/?a=1&amp;b=2|a link>'],
     ['see https://e.org/a.', 'see <https://e.org/a>.'],
     ['[click](javascript:alert(1))', '[click](javascript:alert(1))'],
+    ['**Title**\n- one\n\nAfter', '*Title*\n• one\n\nAfter'],
     ['- one\n- two\n  - inner', '• one\n• two\n    ◦ inner'],
     ['3. three\n4. four', '3. three\n4. four'],
     ['> said\n> twice', '> said\n> twice'],
@@ -181,4 +182,19 @@ describe('Slack blocks', () => {
   ])('convert %j to %j', (markdown, expected) => {
     expect(toMrkdwnChunks(markdown)).toEqual([expected]);
   });
+});
+
+it('shows an image’s title only if the text doesn’t already say it', () => {
+  const image = {
+    kind: 'image',
+    name: 'a.png',
+    mime: 'image/png',
+    bytes: new Uint8Array(),
+    alt: 'a',
+    title: 'n1 leads',
+  } as const;
+  const encodeBelow = (title: string) =>
+    encodeSlackBlocks([{ kind: 'heading', text: title }, image], () => 'F1')[1];
+  expect(encodeBelow('Raft')).toHaveProperty('title');
+  expect(encodeBelow('Raft: n1 leads')).not.toHaveProperty('title');
 });

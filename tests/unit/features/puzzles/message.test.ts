@@ -7,7 +7,7 @@ import { buildMovePicker, MAX_BUTTON_LABEL_LENGTH } from '../../../../src/bot/st
 import { type MessageBlock, type Platform, toPlainText } from '../../../../src/chat/index.ts';
 import { listPuzzles } from '../../../../src/content/puzzles.ts';
 import type { Wording } from '../../../../src/features/puzzles/actions.ts';
-import { CODE_COLUMNS, wrapCode } from '../../../../src/features/puzzles/chat/layout.ts';
+import { CODE_COLUMNS, wrapCode, wrapDiffLine } from '../../../../src/features/puzzles/chat/layout.ts';
 import { buildPuzzleMessage } from '../../../../src/features/puzzles/chat/message.ts';
 
 /** Lists every turn of a game at par, every move that leaves it, a given-up attack and every fix. */
@@ -61,7 +61,7 @@ function expectChoicesOnFirstPage(
   { stage, design, fixes, lastFix, attack }: PuzzleView,
   page: MessageBlock[],
 ) {
-  const squeeze = (source: string) => source.replace(/\s/g, '');
+  const squeeze = (source: string) => source.replace(/[\s+-]/g, '');
   const needed = {
     call: design.split('\n'),
     break: design.split('\n'),
@@ -110,6 +110,10 @@ it('wraps code without losing any, even without spaces or with a deep indent', (
     expect(lines.join('').replaceAll(' ', '')).toBe(line.replaceAll(' ', ''));
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(CODE_COLUMNS);
   }
+});
+
+it('repeats the sign of a changed line that wraps', () => {
+  expect(wrapDiffLine(`+ ${'word '.repeat(10)}`).map(([sign]) => sign)).toEqual(['+', '+']);
 });
 
 it('uses a menu only for more moves than buttons can hold', () => {

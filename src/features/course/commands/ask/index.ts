@@ -270,7 +270,7 @@ const createSeeButton = ({ passage }: LessonSearchAnswer, openAction: PageOpenAc
   createPageButton(
     passage,
     openAction,
-    fitButtonLabel(`See ${formatLocationTitle(passage)}`, `See ${passage.lesson.title}`),
+    fitButtonLabel(`See ${formatLocationTitle(passage)}`, `See ${passage.lesson.title.replace(/:.*/, '')}`),
   );
 
 interface PassageLocation {

@@ -71,7 +71,9 @@ export async function buildCourseHome(context: CourseContext): Promise<MessageBl
     learner.interviewDate === undefined ? 0 : countDaysUntil(learner, learner.interviewDate, now());
   const rows = course.topics.map((topic) => {
     const topicProgress = getTopicProgress(topic, progress);
-    return `${formatProgressBar(topicProgress)} **${topic.title}** · ${formatProgressCounts(topicProgress)}`;
+    const { read, lessons } = topicProgress;
+    // The topic's own page has the other counts, which would make every row wrap on a phone.
+    return `${formatProgressBar(topicProgress)} **${topic.title}**${read > 0 ? ` · ${read}/${lessons.length} lessons` : ''}`;
   });
   return [
     heading(
@@ -104,9 +106,6 @@ function formatProgressBar({ read, lessons, learned, questions }: TopicProgress)
   const share = (read / (lessons.length || 1) + learned / (questions || 1)) / 2;
   return '▰'.repeat(share === 0 ? 0 : Math.max(1, Math.floor(share * 5))).padEnd(5, '▱');
 }
-
-const formatProgressCounts = ({ read, lessons, learned, questions }: TopicProgress): string =>
-  `${read}/${lessons.length} lessons, ${learned}/${questions} questions`;
 
 export async function buildTopicProgressBlocks(
   topic: QuestionTopic,
