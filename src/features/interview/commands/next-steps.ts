@@ -20,7 +20,9 @@ export function buildNextStepBlocks(
   if (nextSteps.length === 0) return [];
   const resourceButtons = nextSteps.flatMap(({ lesson }, i) => {
     const button = lesson && createResourceButton(lesson, context);
-    return button ? [{ ...button, label: fitButtonLabel(`${i + 1}. ${button.label}`) }] : [];
+    if (!button) return [];
+    const label = `${i + 1}. ${button.label}`;
+    return [{ ...button, label: fitButtonLabel(label, label.replace(/:.*/, '')) }];
   });
   const reviewSteps = nextSteps.filter(
     ({ question }) => question !== undefined && context.learning.isKnownQuestion(question),
