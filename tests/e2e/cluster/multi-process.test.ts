@@ -199,7 +199,7 @@ describe.skipIf(isPrivatePostgresUnavailable)('a process that did not start the 
     await ned.press(notice, 'Cancel');
     await waitForOnlyMessage(ned, /Only the person who started/);
     await max.press(notice, 'Cancel');
-    await waitForOnlyMessage(max, /^Canceled/);
+    expect([notice.private, (await waitForOnlyMessage(max, /^Canceled/)).private]).toEqual([true, true]);
   });
 
   it('reopens a form whose submission was rejected', async () => {

@@ -168,7 +168,9 @@ it('finds the problem that a pasted design answers', async () => {
   for (const { id, title } of sampleSweep(await listJudgedTitles(), 2)) {
     const [answer] = (await requireJudgedTarget(id)).answers;
     const reply = await group.attempt(ana, answer!.text);
-    expect.soft(toPlainText(reply!.blocks), id).toContain(`[Submit: ${title.length <= 22 ? title : id}]`);
+    expect
+      .soft(toPlainText(reply!.blocks), id)
+      .toContain(title.length <= 22 ? `[Submit: ${title}]` : `[Submit ${id}]`);
   }
 });
 

@@ -204,7 +204,7 @@ export class FakeDiscordState {
       mentions: [...getDisplayedText(body).matchAll(/<@!?(\d+)>/g)]
         .filter(([, id]) => canMention(body, 'users', id))
         .flatMap(([, id]) => this.users.get(id!) ?? []),
-      mention_roles: [...content.matchAll(/<@&(\d+)>/g)]
+      mention_roles: [...getDisplayedText(body).matchAll(/<@&(\d+)>/g)]
         .map(([, role]) => role)
         .filter((role) => canMention(body, 'roles', role)),
       attachments: [],

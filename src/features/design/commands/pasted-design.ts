@@ -46,7 +46,7 @@ export async function offerToUsePastedDesign(
     buttons(
       ...pasted.problems.slice(0, MAX_SUBMIT_BUTTONS).map(({ id, title }) => ({
         action: judgeActions.pasted.id({ problemId: id, designId, authorId: context.learner.id }),
-        label: fitButtonLabel(`Submit: ${title}`, `Submit: ${id}`),
+        label: fitButtonLabel(`Submit: ${title}`, `Submit ${id}`),
       })),
       listButton,
     ),

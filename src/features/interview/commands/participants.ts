@@ -40,7 +40,7 @@ import { formatInterviewTimeLeft } from '../views/interview.ts';
 /** Role rotation considers this many of each person's past interviews. */
 const ROLE_HISTORY_LENGTH = 20;
 const MAX_OBSERVERS = 20;
-/** This leaves room for the heading and footnotes in one Discord message, which holds 2,000 characters. */
+/** This leaves room for the heading and footnotes in one plain Discord message, which holds 2,000 characters. */
 const MAX_GUIDE_PAGE_LENGTH = 1600;
 
 export async function handleJoinInterview(

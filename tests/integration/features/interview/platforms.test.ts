@@ -305,7 +305,7 @@ describe.each([
       const message = await waitForMatch(reader, pattern);
       const all = await reader.waitForMessages((seen) => countButtons(seen) <= 5);
       expect(countButtons(all)).toBeLessThanOrEqual(5);
-      for (const { id, text } of all.filter(({ text }) => !text.includes('Working on it')))
+      for (const { id, text } of all)
         longest.set(id, Math.max(longest.get(id) ?? 0, text.split(/\s+/).length));
       return message;
     };

@@ -83,7 +83,9 @@ it('does not repeat a follow-up with an image whose response was lost', async ()
   expect(await ana.waitForMessages(containsText('second'))).toHaveLength(2);
 });
 
-it('keeps any reply within the limits, with every file and button, and its key in the main part', () => {
+it('keeps any reply within the limits, with every file and button, and its key in the main part', {
+  tags: 'slow',
+}, () => {
   const block = fc.oneof(
     fc.constantFrom(image, file, next),
     fc.constantFrom(1, 1, 1990, 3995).map((length) => text('x'.repeat(length))),
