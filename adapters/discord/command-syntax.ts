@@ -8,7 +8,7 @@ const CODE_PATTERN = /```[\s\S]*?```|`(\/[a-z][^`\n]{0,300})`|`[^`\n]+`/g;
 /** Returns the name of a command's entry in the picker, such as `mock start`, or undefined if it has none. */
 function findPickerName({ name, subcommands }: CommandSpec, subcommand: string | undefined) {
   if (!subcommands) return name;
-  const entries = subcommands.filter(({ isInPicker }) => isInPicker);
+  const entries = subcommands.filter(({ isInPicker = true }) => isInPicker);
   if (!entries.some((entry) => entry.name === subcommand)) return undefined;
   return entries.length === 1 ? name : `${name} ${subcommand}`;
 }

@@ -43,7 +43,7 @@ function encodeCommand(
   spec: CommandSpec,
   installs: readonly ApplicationIntegrationType[] | undefined,
 ): CommandBody {
-  const entries = spec.subcommands?.filter(({ isInPicker }) => isInPicker) ?? [];
+  const entries = spec.subcommands?.filter(({ isInPicker = true }) => isInPicker) ?? [];
   return {
     type: ApplicationCommandType.ChatInput,
     name: spec.name,

@@ -33,7 +33,7 @@ export interface CommandSpec {
   readonly subcommands?: readonly {
     readonly name: string;
     readonly summary: string;
-    /** True if Discord's picker lists it. If only one subcommand is listed, it appears under the command's own name. */
+    /** False if Discord's picker leaves it out. If only one subcommand is listed, it appears under the command's own name. */
     readonly isInPicker?: boolean;
     readonly options: readonly CommandOptionSpec[];
     readonly assistantTool?: AssistantToolSpec | undefined;

@@ -92,5 +92,5 @@ it('makes the commands in a lesson clickable in the web app’s chat', async () 
 
   await sendComposerMessage(page, '/help');
   for (const name of ['All commands', '/privacy export']) await clickButton(name);
-  expect(await getComposer(page).inputValue()).toBe('/privacy');
+  expect(await getComposer(page).inputValue()).toBe('/privacy export');
 });

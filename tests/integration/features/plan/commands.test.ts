@@ -407,7 +407,7 @@ describe('following a plan', () => {
   it('keeps the goal when accounts are linked, exports it and erases it', async () => {
     const user = await submitGoal({ hours: '7.5' });
     const other = createUser('discord');
-    await user.linkAccount(/link (?:code=)?([\w-]+)\*/.exec(await other.runCommand('/settings link'))![1]!);
+    await user.linkAccount(/code is \*\*([\w-]+)/.exec(await other.runCommand('/settings link'))![1]!);
     expect(await other.runCommand('/plan setup')).toContain('February 1, 2027 · 7.5 hours per week');
     expect(other.form('Change plan').fields.map(({ value }) => value)).toEqual([
       '2027-02-01',
