@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 interface Message {
@@ -9,6 +10,7 @@ interface Message {
 /** A web user who stays subscribed to the event stream. */
 export class Guest {
   readonly #url: string;
+  readonly #stream = new EventEmitter();
   readonly #headers: Readonly<Record<string, string>>;
 
   private constructor(url: string, cookie: string) {
@@ -62,6 +64,12 @@ export class Guest {
     return performance.now() - startMs;
   }
 
+  /** Like `requestImage`, but it waits on the event stream, so the server spends no time on polls. */
+  async requestImageWithoutPolling(text: string): Promise<void> {
+    const arrival = once(this.#stream, 'image', { signal: AbortSignal.timeout(300_000) });
+    await Promise.all([arrival, this.write(text)]);
+  }
+
   /** Calls an endpoint such as `design/submit`, and returns the body of its response, even if that is an error. */
   async call(endpoint: string, input: object, signal?: AbortSignal): Promise<string> {
     const body = JSON.stringify({ id: randomUUID(), input });
@@ -84,7 +92,8 @@ export class Guest {
   async #listen(): Promise<void> {
     const stream = await fetch(`${this.#url}/api/stream`, { headers: this.#headers }).catch(() => undefined);
     try {
-      for await (const chunk of stream?.body ?? []) void chunk;
+      for await (const chunk of stream?.body ?? [])
+        if (Buffer.from(chunk).includes('images/')) this.#stream.emit('image');
     } catch {
       // The stream fails when the bot is stopped, which is expected.
     }

@@ -146,6 +146,15 @@ program
   });
 
 program
+  .command('simulate')
+  .description("Compares the server's CPU time for `/simulate` with that of another checkout.")
+  .argument('<folder>', 'the other checkout, already built')
+  .action(async (folder) => {
+    const { compareSimulateTime } = await import('./simulate.ts');
+    reportAndExit(await compareSimulateTime(folder), program.opts().json);
+  });
+
+program
   .command('test-time')
   .description('Runs `npm test` in another checkout and in this one, and compares their CPU time.')
   .argument('<folder>', 'the other checkout, with its packages installed')

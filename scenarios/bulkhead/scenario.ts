@@ -196,6 +196,7 @@ export default defineScenario({
       },
     ],
     headline: formatHeadline,
+    headlineChart: ({ actors }) => (actors.some(({ id }) => id === 'reports') ? undefined : 'calls'),
     span: (run) => findRejectionSpan(run) ?? findSlowdownSpan(run),
     footer: (params) =>
       `Aggregated over about ${formatThousands(estimateBulkheadCallCount(params))} calls. Callers do not retry or time out.`,

@@ -58,6 +58,7 @@ export const rateLimiterPresentation: ScenarioDisplayConfig<RateLimiterParams, R
     },
   ],
   headline: formatHeadline,
+  headlineChart: () => 'requests in the last second',
   span: findBusiestSpan,
   footer: (params) =>
     `One client, which never retries. ${isBucket(params) ? `The bucket’s capacity is ${params.capacity}.` : 'The window is one second.'}`,

@@ -193,6 +193,8 @@ export default defineScenario({
       },
     ],
     headline: formatRdsHeadline,
+    headlineChart: ({ params, metrics }) =>
+      params.mode === 'replica' && metrics.failovers === 0 ? 'ReplicaLag' : undefined,
     span: findRdsHighlightSpan,
     footer: formatRdsAssumptionsFooter,
   },

@@ -118,6 +118,11 @@ export default defineScenario({
       },
     ],
     headline: formatHeadline,
+    headlineChart: ({ params, metrics }) => {
+      // A redelivery happens to one message, which only the lanes can show.
+      if (metrics.receives > metrics.sent) return undefined;
+      return params.tenants > 1 ? 'Age of the oldest message, including processing' : 'Messages in the queue';
+    },
     span: findHighlightSpan,
     window: (run) => ({ from: 0, to: Math.min(run.durationUs, findLastActivityUs(run) * 1.06 + 1_000_000) }),
     footer: (params) =>

@@ -248,6 +248,7 @@ export default defineScenario({
       },
     ],
     headline: formatHeadline,
+    headlineChart: ({ params }) => (params.timeout === 0 ? 'caller latency, including timeouts' : undefined),
     span: (run) => (run.params.workload === 'contended' ? findContentionSpan(run) : findRecoverySpan(run)),
     footer: (params) =>
       params.workload === 'service'

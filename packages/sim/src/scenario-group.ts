@@ -140,6 +140,7 @@ export function mergeVariantsIntoScenario<const V extends readonly ScenarioVaria
       charts: [...new Set(variants.flatMap((variant) => variant.presentation.charts ?? []))],
       headline: (run) => selectVariant(run.params).presentation.headline(run),
       headlineChecks: (run) => selectVariant(run.params).presentation.headlineChecks?.(run),
+      headlineChart: (run) => selectVariant(run.params).presentation.headlineChart?.(run),
       span: (run) => selectVariant(run.params).presentation.span?.(run),
       window: (run) => selectVariant(run.params).presentation.window?.(run),
       footer(params, isQuestion) {

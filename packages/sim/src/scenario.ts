@@ -255,6 +255,11 @@ export interface ScenarioDisplayConfig<P, M = NoMetrics> {
    * to failures of these checks, and the badge still counts the others. By default, it points to all of them.
    */
   headlineChecks?(run: SimulationRun<P, M>): readonly string[] | undefined;
+  /**
+   * Returns the title of the chart that the headline is about, which the first image in chat then shows. By default,
+   * that image shows the lanes, or the first chart if there are at most two lanes.
+   */
+  headlineChart?(run: SimulationRun<P, M>): string | undefined;
   /** Returns the time interval that shows the run's key metric. */
   span?(
     run: SimulationRun<P, M>,

@@ -105,6 +105,9 @@ export const singleKeyPresentation: ScenarioDisplayConfig<SingleKeyParams, Singl
       limit: { legend: 'needed', value: 1 },
     },
   ],
+  // The lanes can't show how many queries pile up in a stampede.
+  headlineChart: ({ events }) =>
+    events.some((e) => e.kind === 'sample' && e.value > 2) ? 'database load' : undefined,
   headline: (run) =>
     getViolationHeadline(run, {
       'no duplicate queries': 'The lease fails to prevent duplicate queries',

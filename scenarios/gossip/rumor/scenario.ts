@@ -141,6 +141,7 @@ export const rumorScenarioVariant = defineVariant({
       },
     ],
     headline: formatRumorHeadline,
+    headlineChart: () => 'Spread',
     span: findRumorSpreadSpan,
     window: getRumorTimeWindow,
     footer: formatRumorFooter,

@@ -87,6 +87,8 @@ export const kinesisLoadPresentation: ScenarioDisplayConfig<KinesisLoadParams, K
   },
   charts: tracks,
   headline: formatKinesisLoadHeadline,
+  headlineChart: ({ params }) =>
+    hasConsumerSlowdown(params) ? 'iterator age' : 'longest delay in each batch',
   span: findKinesisLoadHighlightSpan,
   footer(params) {
     const prefix = `Aggregates about ${formatThousands(estimateKinesisRecordCount(params))} records. `;

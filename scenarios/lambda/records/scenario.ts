@@ -155,6 +155,7 @@ export const eventSourceMappingVariant = defineVariant({
       },
     ],
     headline: formatEventSourceMappingHeadline,
+    headlineChart: () => 'iterator age',
     span: findBlockedShardSpan,
     footer:
       'AWS documents polling once per second, but the retry delay is assumed. Each shard processes one batch at a time.',

@@ -201,6 +201,8 @@ export const syncInvocationVariant = defineVariant({
       },
     ],
     headline: formatSyncInvocationHeadline,
+    headlineChart: ({ params, metrics }) =>
+      params.provisioned > 0 && !metrics.throttled_share ? 'concurrency' : undefined,
     span: findSyncInvocationHighlightSpan,
     footer: formatLambdaAssumptionsFooter,
   },

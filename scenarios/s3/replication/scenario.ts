@@ -156,6 +156,8 @@ export const crossRegionReplicationScenario = defineVariant({
       },
     ],
     headline: formatS3ReplicationHeadline,
+    headlineChart: ({ events }) =>
+      events.some((e) => e.kind === 'fault' && e.fault === 'crash') ? undefined : 'replication lag',
     span: findReplicationRiskSpan,
     footer:
       'The lag distribution is assumed, since AWS does not document one. Replication is one-way, and both buckets are versioned.',

@@ -10,6 +10,9 @@ export const simulateActions = {
   ...crossFeatureActions.simulate,
   ...defineActions('simulate', {
     step: runArgs.extend({ step: traceEventIndexArg, tag: uniquenessTagArg }),
+    explore: eventArgs,
+    figure: runArgs,
+    details: runArgs,
     list: z.object({ tag: uniquenessTagArg }),
     preset: z.object({ scenarioId: z.string() }),
     seed: runArgs,

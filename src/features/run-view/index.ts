@@ -2,7 +2,7 @@
  * The chat message that shows a simulation run. Several features use it, and it has no commands of its own.
  *
  * Reading order:
- * 1. `message.ts` builds the message: a timeline, a summary and buttons to step through the run.
+ * 1. `message.ts` builds the messages: an overview, and the steps, full figure and details behind its buttons.
  * 2. `checks.ts` reports the run's checks, and `fault-picker.ts` offers the faults that can be injected at a given moment.
  * 3. `jobs.ts` declares the simulation and drawing jobs that `worker.ts` runs.
  * 4. `store/` saves a run's configuration under the short id that its buttons carry.
@@ -24,7 +24,9 @@ export {
   buildRunStepButtons,
   formatRunAltText,
   showAnimatedRun,
+  showFullFigure,
   showRunComparison,
+  showRunDetails,
   simulateAndShowRun,
 } from './message.ts';
 export type { RunViewStore } from './services.ts';

@@ -4,6 +4,7 @@ import type { ComparedRunConfigs, RunConfig, RunSummary } from '@quorum/sim';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { RenderedImage } from '../../infra/render/index.ts';
 import { getImageByteCount } from '../../infra/render/jobs.ts';
+import type { KeyMoment } from '../../infra/render/overview/key-moments.ts';
 import type { TimelineOptions } from '../../infra/render/timeline/frame.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
 
@@ -21,7 +22,19 @@ function getRunKey({ runConfig, against }: TimelineJobInput): string | undefined
   return against ? undefined : JSON.stringify(runConfig);
 }
 
-/** Simulates a run and renders its timeline as a PNG. */
+/** Simulates a run, chooses its key moments and renders the small timeline that chat shows first, as a PNG. */
+export const runOverviewJob: WorkerJobDescriptor<
+  Pick<TimelineJobInput, 'runConfig' | 'theme' | 'step'>,
+  RenderedRun & { readonly keyMoments: readonly KeyMoment[] }
+> = {
+  name: 'overview',
+  isThemed: true,
+  metrics: [recordSimulationJobMetric, recordImageJobMetric],
+  getWorkloadKey: getRunKey,
+  getOutputBytes: getImageByteCount,
+};
+
+/** Simulates a run and renders its full figure as a PNG. */
 export const runTimelineImageJob: WorkerJobDescriptor<TimelineJobInput, RenderedRun> = {
   name: 'timeline',
   isThemed: true,

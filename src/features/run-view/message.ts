@@ -4,6 +4,7 @@
 
 import type { ComparedRunConfigs, RunConfig } from '@quorum/sim';
 import {
+  formatPropertyResult,
   formatSimulateCommandArgs,
   formatTitledHeadline,
   formatVirtualTime,
@@ -21,26 +22,31 @@ import {
   type MessageBlock,
   privateReply,
   type Reply,
+  reply,
   text,
 } from '../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
 import {
   findMatchingRecordings,
   formatRecordingButtonLabel,
   listRecordingSummaries,
 } from '../../content/recordings/index.ts';
 import type { ImageWithAltText, RenderedImage } from '../../infra/render/index.ts';
+import type { KeyMoment } from '../../infra/render/overview/key-moments.ts';
 import { JobTimeoutError } from '../../infra/workers/errors.ts';
 import { simulateActions } from './actions.ts';
 import { formatCheckResults, formatMutantCheckResults } from './checks.ts';
-import { runTimelineImageJob, simulationSummaryJob, timelineAnimationJob } from './jobs.ts';
+import { runOverviewJob, runTimelineImageJob, simulationSummaryJob, timelineAnimationJob } from './jobs.ts';
 import type { RunViewContext } from './services.ts';
+
+const KEY_MOMENT_LABEL = 'Key moment ⏭';
 
 interface RunViewOptions {
   /** The index of the event to show. */
   readonly step?: number;
 }
 
-/** Simulates a run and shows either all of it or one step. */
+/** Simulates a run and shows either its overview or one step. */
 export const simulateAndShowRun = (
   runConfig: RunConfig,
   context: RunViewContext,
@@ -74,36 +80,103 @@ async function buildRunReply(
   context: RunViewContext,
   view: RunViewOptions,
 ): Promise<Reply> {
-  const { picture, summary } = await context.workers.run(runTimelineImageJob, { runConfig, ...view });
+  const { picture, summary, keyMoments } = await context.workers.run(runOverviewJob, { runConfig, ...view });
   // The config is saved only after it has run, so an invalid one never gets an id.
-  const id = await context.store.runs.save(runConfig, context.now());
-  const opening: MessageBlock[] = [
+  const runId = await context.store.runs.save(runConfig, context.now());
+  const story = [
+    ...keyMoments.map((moment) => `${formatVirtualTime(moment.atUs)}  ${moment.text}`),
+    ...summary.verdicts.map(formatPropertyResult),
+  ];
+  const opening = [
+    heading(formatTitledHeadline(summary)),
+    buildRunImageBlock(runConfig, picture, { ...summary, story }),
+  ];
+  if (summary.step) return reply(...opening, ...buildStepBlocks(runId, summary, summary.step, keyMoments));
+
+  const firstStep = keyMoments[0]?.index;
+  const controls: Button[] = [{ action: simulateActions.figure.id({ runId }), label: 'Full figure' }];
+  if (firstStep !== undefined)
+    controls.unshift({
+      action: simulateActions.explore.id({ runId, step: firstStep }),
+      label: KEY_MOMENT_LABEL,
+      style: 'primary',
+    });
+  if (PLATFORM_TRAITS[context.channelRef.platform].isReadByModel)
+    return reply(...opening, ...buildDetailBlocks(runId, summary, runConfig, context), buttons(...controls));
+  return reply(
+    ...opening,
+    ...buildResultBlocks(summary, { isBrief: true }),
+    buttons(...controls, { action: simulateActions.details.id({ runId }), label: 'Details' }),
+  );
+}
+
+function buildStepBlocks(
+  runId: string,
+  summary: RunSummary,
+  step: NonNullable<RunSummary['step']>,
+  keyMoments: readonly KeyMoment[],
+): MessageBlock[] {
+  const keyEventIndexes = keyMoments.map(({ index }) => index);
+  const position = keyEventIndexes.indexOf(step.index);
+  const moment = keyMoments[position];
+  return [
+    text(`**${formatVirtualTime(step.at)}** ${(moment ?? step).text}.`),
+    ...(moment ? [footnote(`Key moment ${position + 1} of ${keyMoments.length}`)] : []),
+    buttons(
+      ...buildRunStepButtons({ ...summary, keyEventIndexes }, (target) =>
+        simulateActions.step.id({ runId, ...target }),
+      ),
+      { action: simulateActions.fault.id({ runId, step: step.index }), label: 'Break something here' },
+      { action: simulateActions.details.id({ runId }), label: 'Details' },
+    ),
+  ];
+}
+
+const buildResultBlocks = (summary: RunSummary, options?: { isBrief: boolean }): MessageBlock[] =>
+  [
+    formatCheckResults(summary, options),
+    summary.truncationReason && `Note: ${summary.truncationReason}.`,
+  ].flatMap((paragraph) => (paragraph ? text(paragraph) : []));
+
+/** Privately shows every panel of a run's diagram. */
+export async function showFullFigure(runConfig: RunConfig, context: RunViewContext): Promise<Reply> {
+  const { picture, summary } = await context.workers.run(runTimelineImageJob, { runConfig });
+  return privateReply(
     heading(formatTitledHeadline(summary)),
     buildRunImageBlock(runConfig, picture, summary),
-  ];
-  if (summary.step) opening.push(text(`**${formatVirtualTime(summary.step.at)}** ${summary.step.text}.`));
-  const blocks = [...opening, text(formatCheckResults(summary))];
-  const metrics = getDisplayableMetrics(summary).slice(0, MAX_SHOWN_METRICS);
-  if (metrics.length > 0)
-    blocks.push(
-      text(metrics.map((f) => `${capitalize(getMetricTitle(f))}: ${formatMetricValue(f)}`).join(' · ')),
-    );
-  if (summary.truncationReason) blocks.push(text(`Note: ${summary.truncationReason}.`));
-  blocks.push(
+  );
+}
+
+/** Privately shows a run's checks, metrics and rarer actions. It has no image, so Slack can show it in the channel. */
+export async function showRunDetails(
+  runId: string,
+  runConfig: RunConfig,
+  context: RunViewContext,
+): Promise<Reply> {
+  const summary = await context.workers.run(simulationSummaryJob, { runConfig });
+  return privateReply(
+    heading(formatTitledHeadline(summary)),
+    ...buildDetailBlocks(runId, summary, runConfig, context),
+  );
+}
+
+function buildDetailBlocks(
+  id: string,
+  summary: RunSummary,
+  runConfig: RunConfig,
+  context: RunViewContext,
+): MessageBlock[] {
+  const metrics = getDisplayableMetrics(summary)
+    .slice(0, MAX_SHOWN_METRICS)
+    .map((metric) => `${capitalize(getMetricTitle(metric))}: ${formatMetricValue(metric)}`);
+  return [
+    ...buildResultBlocks(summary),
+    ...(metrics.length > 0 ? [text(metrics.join(' · '))] : []),
     footnote(
       `${formatReproduceCommand(summary, runConfig, context)} · Anyone can reopen this run with \`/simulate ${id}\``,
     ),
     ...buildRunControls(id, summary, runConfig, buildRecordingButtons(runConfig, context)),
-  );
-  return {
-    blocks,
-    summary: [
-      ...opening,
-      text(formatCheckResults(summary, { isBrief: true })),
-      footnote(`\`/simulate ${id}\``),
-      buttons(...buildPlayheadButtons(id, summary)),
-    ],
-  };
+  ];
 }
 
 /**
@@ -244,17 +317,7 @@ export function buildRunStepButtons(
     step === undefined ? getLast(stepIndexes) : getLast(stepIndexes.filter((m) => m < currentIndex));
   const next = step === undefined ? stepIndexes[0] : stepIndexes.find((m) => m > currentIndex);
   const jump = step === undefined ? keyEventIndexes[0] : keyEventIndexes.find((t) => t > currentIndex);
-  return [createButton('◀ Step', back), createButton('Step ▶', next), createButton('Key moment ⏭', jump)];
-}
-
-function buildPlayheadButtons(id: string, summary: RunSummary): Button[] {
-  const steps = buildRunStepButtons(summary, (target) => simulateActions.step.id({ runId: id, ...target }));
-  if (summary.step)
-    steps.push({
-      action: simulateActions.fault.id({ runId: id, step: summary.step.index }),
-      label: 'Break something here',
-    });
-  return steps;
+  return [createButton('◀ Step', back), createButton('Step ▶', next), createButton(KEY_MOMENT_LABEL, jump)];
 }
 
 function buildRunControls(
@@ -264,17 +327,15 @@ function buildRunControls(
   extraButtons: readonly Button[],
 ): MessageBlock[] {
   return [
-    buttons(...buildPlayheadButtons(id, summary), {
-      action: simulateActions.seed.id({ runId: id }),
-      label: 'New seed',
-      style: 'primary',
-    }),
     buttons(
+      { action: simulateActions.seed.id({ runId: id }), label: 'New seed', style: 'primary' },
       ...(summary.verdicts.length > 0
         ? [{ action: simulateActions.checks.id({ runId: id }), label: 'Show checks' }]
         : []),
       { action: simulateActions.animate.id({ runId: id }), label: 'Animate' },
       { action: simulateActions.compare.id({ runId: id }), label: 'Compare' },
+    ),
+    buttons(
       {
         action: crossFeatureActions.learn.about.id({
           scenarioId: runConfig.scenario,

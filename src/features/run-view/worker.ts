@@ -2,11 +2,15 @@ import type { RunConfig, ScenarioRegistry, SimulationRun } from '@quorum/sim';
 import { chooseRunsToCompare, extendRunPastReaction, summarizeRun } from '@quorum/sim';
 import { LRUCache } from 'lru-cache';
 import { renderTimelineGif } from '../../infra/render/gif.ts';
-import { convertSvgToImage, renderTimelineSvg } from '../../infra/render/render.ts';
+import { chooseKeyMoments } from '../../infra/render/overview/key-moments.ts';
+import { layoutOverview } from '../../infra/render/overview/layout.ts';
+import { buildOverviewView } from '../../infra/render/overview/view.ts';
+import { convertSvgToImage, renderLayoutSvg, renderTimelineSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
 import {
   chooseRunsToCompareJob,
   extendRunJob,
+  runOverviewJob,
   runTimelineImageJob,
   simulationSummaryJob,
   timelineAnimationJob,
@@ -32,6 +36,12 @@ export function createRunJobHandlers(simulations: ScenarioRegistry): JobHandler[
   }
 
   return [
+    defineJobHandler(runOverviewJob, async ({ runConfig, step, theme }, budget) => {
+      const run = getRun(runConfig, budget);
+      const keyMoments = chooseKeyMoments(run);
+      const svg = await renderLayoutSvg(layoutOverview(buildOverviewView(run, keyMoments, step)), theme);
+      return { picture: await convertSvgToImage(svg), summary: summarizeRun(run, { step }), keyMoments };
+    }),
     defineJobHandler(runTimelineImageJob, async ({ runConfig, against, ...options }, budget) => {
       const run = getRun(runConfig, budget);
       const svg = await renderTimelineSvg(run, {

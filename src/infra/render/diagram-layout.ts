@@ -106,8 +106,16 @@ export class DiagramBuilder {
   readonly overlayBoxes: BoxShape[] = [];
   readonly overlayTexts: TextShape[] = [];
 
-  constructor(width: number) {
+  readonly #minFontSize: number;
+
+  constructor(width: number, minFontSize = 0) {
     this.width = width;
+    this.#minFontSize = minFontSize;
+  }
+
+  /** Raises a font size to the smallest that this diagram allows. */
+  clampFontSize(size: number): number {
+    return Math.max(size, this.#minFontSize);
   }
 
   /** Adds a text and returns its width in pixels. */

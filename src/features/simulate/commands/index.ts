@@ -20,7 +20,7 @@ import {
   getFormFieldValue,
   UserError,
 } from '../../../bot/command.ts';
-import { privateReply, type Reply, reply, text } from '../../../chat/index.ts';
+import { privateReply, type Reply, text } from '../../../chat/index.ts';
 import { renderQuizItem } from '../../practice/index.ts';
 import {
   buildFaultPicker,
@@ -28,14 +28,16 @@ import {
   extendRunJob,
   getSelectedFault,
   showAnimatedRun,
+  showFullFigure,
   showRunChecks,
   showRunComparison,
+  showRunDetails,
   simulateActions,
   simulateAndShowRun,
   simulationSummaryJob,
 } from '../../run-view/index.ts';
 import type { SimulateCommandContext, SimulateCommandServices } from '../services.ts';
-import { buildPresetPicker, buildScenarioCatalog } from './catalog.ts';
+import { showFirstPreset, showSampleRun } from './catalog.ts';
 import { buildComparisonPicker } from './comparison-options.ts';
 import { recordingEndpoints, showRecording } from './recordings.ts';
 import { listSuggestions } from './suggestions.ts';
@@ -52,7 +54,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
     scenario: z
       .string()
       .optional()
-      .describe('The scenario to run. Leave it out to see the list.')
+      .describe('The scenario to run. Leave it out to see an example and the list.')
       .meta({ hasAutocomplete: true }),
     preset: z
       .string()
@@ -81,7 +83,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
   }),
   examples: ['/simulate raft preset=leader-crash seed=7'],
   async run({ seed, animate, against, ...input }, context) {
-    if (input.scenario === undefined) return buildScenarioCatalog(context);
+    if (input.scenario === undefined) return showSampleRun(context, seed);
     const extraArgs = tokenizeArguments(input.set ?? '');
     const [id, preset, set] = resolveSpacedNames(
       input.scenario,
@@ -112,15 +114,30 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
   actions: bindActionHandlers(simulateActions, {
     /** Shows a run again, as a new message. */
     open: { policy: allowAll, ackMode: 'reply', run: ({ args }, context) => reopenRun(args, context) },
-    /** Moves the playhead in the same message. */
-    step: { policy: allowAll, ackMode: 'update', run: ({ args }, context) => reopenRun(args, context) },
-    list: {
+    /** Starts stepping, in a message that only this user sees. */
+    explore: { policy: allowAll, ackMode: 'private', run: ({ args }, context) => reopenRun(args, context) },
+    /** Moves the playhead in a private message. Under a public one, it answers privately and leaves that as it is. */
+    step: {
       policy: allowAll,
       ackMode: 'update',
+      run: async ({ args }, context) => ({ ...(await reopenRun(args, context)), private: true }),
+    },
+    figure: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: async ({ args }, context) => showFullFigure(await loadRunConfig(args.runId, context), context),
+    },
+    details: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: async ({ args }, context) =>
+        showRunDetails(args.runId, await loadRunConfig(args.runId, context), context),
+    },
+    list: {
+      policy: allowAll,
+      ackMode: 'reply',
       run: ({ selectedValues: [id] }, context) =>
-        id === undefined
-          ? buildScenarioCatalog(context)
-          : reply(...buildPresetPicker(context.scenarios.get(id))),
+        id === undefined ? showSampleRun(context) : showFirstPreset(context.scenarios.get(id), context),
     },
     preset: {
       policy: allowAll,

@@ -80,7 +80,8 @@ export function findAnomaly(run: SimulationRun): HighlightedAnomaly | undefined 
 }
 
 /** A sentence that starts with a name such as `n1` keeps its lowercase letter. */
-const capitalizeSentence = (text: string) => (/^(the|an?|at|two|no) /.test(text) ? capitalize(text) : text);
+export const capitalizeSentence = (text: string) =>
+  /^(the|an?|at|two|no) /.test(text) ? capitalize(text) : text;
 
 /** A violation that is detected when the run ends has no time to mark. */
 export const getViolationTime = (run: SimulationRun, { kind, at }: PropertyResult): number | undefined =>

@@ -177,12 +177,13 @@ export function layoutNodeLanes(
     readonly lanes: readonly NodeLaneView[];
     readonly faults: readonly FaultIntervalView[];
   }>,
+  nameSize = 24,
 ): void {
   const { view, builder, left } = area;
   view.lanes.forEach((lane, i) => {
     const y = area.y(i);
-    builder.addText(truncateToWidth(lane.node, left - 30, 24, 600), left - 16, y, {
-      size: 24,
+    builder.addText(truncateToWidth(lane.node, left - 30, nameSize, 600), left - 16, y, {
+      size: nameSize,
       weight: 600,
       align: 'right',
     });
@@ -259,8 +260,9 @@ function layoutBarLabel(
 ): void {
   const [x1, x2] = [x(bar.fromUs), x(bar.toUs)];
   const availableWidth = x2 - x1 - 6;
+  const [smallSize, outsideSize] = [builder.clampFontSize(17), builder.clampFontSize(18)];
   const fullSizeLabel = findFittingLabel(bar.labels, availableWidth, 20, 600);
-  const text = fullSizeLabel ?? findFittingLabel(bar.labels, x2 - x1 - 2, 17, 600);
+  const text = fullSizeLabel ?? findFittingLabel(bar.labels, x2 - x1 - 2, smallSize, 600);
   // An abbreviation such as `T3` does not say which state it belongs to, so a longer label outside is better.
   const outsideCandidates =
     text === undefined
@@ -269,9 +271,9 @@ function layoutBarLabel(
         ? bar.labels.slice(0, 2).filter((label) => label !== text)
         : [];
   const outsideLabel =
-    next && isThin(next) && findFittingLabel(outsideCandidates, x(next.toUs) - x2 - 30, 18, 600);
+    next && isThin(next) && findFittingLabel(outsideCandidates, x(next.toUs) - x2 - 30, outsideSize, 600);
   if (outsideLabel) {
-    const width = builder.addText(outsideLabel, x2 + 8, y, { size: 18, weight: 600 });
+    const width = builder.addText(outsideLabel, x2 + 8, y, { size: outsideSize, weight: 600 });
     builder.boxes.push({
       x: roundPx(x2 + 3),
       y: roundPx(y - 10),
@@ -282,7 +284,7 @@ function layoutBarLabel(
     return;
   }
   if (text === undefined) return;
-  const size = fullSizeLabel === undefined ? 17 : 20;
+  const size = fullSizeLabel === undefined ? smallSize : 20;
   const isTight = measureTextWidth(text, size, 600) + 22 > x2 - x1;
   const paint =
     bar.kind === 'crashed' ? 'lost' : bar.kind === 'paused' ? 'warning' : (`on ${bar.tone}` as const);

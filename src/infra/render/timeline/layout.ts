@@ -201,7 +201,8 @@ export function layoutTimeAxis(
   size = 20,
 ): void {
   const { x, left, right } = columns;
-  const ticks = isUnitless ? computeUnitlessTicks(fromUs, toUs, 8) : computeTimeTicks(fromUs, toUs, 8);
+  const maxTicks = builder.width < DIAGRAM_WIDTH_PX ? 6 : 8;
+  const ticks = (isUnitless ? computeUnitlessTicks : computeTimeTicks)(fromUs, toUs, maxTicks);
   let grid = '';
   for (const [y1, y2] of gridRanges)
     for (const us of ticks.at) grid += `M${x(us).toFixed(1)},${roundPx(y1)}V${roundPx(y2)}`;

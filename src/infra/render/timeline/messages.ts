@@ -336,6 +336,7 @@ function labelMessages(
   segments: readonly (ArrowSegment | undefined)[],
 ): void {
   const { view, builder, left, right } = area;
+  const size = builder.clampFontSize(17);
   const placedLabels: Bounds[] = [];
   const lanes = view.lanes.map((_, i) => {
     const y = area.y(i);
@@ -345,7 +346,7 @@ function labelMessages(
   view.messages.forEach((message, i) => {
     const segment = segments[i];
     if (segment === undefined || message.label === '') return;
-    const width = measureTextWidth(message.label, 17) + 8;
+    const width = measureTextWidth(message.label, size) + 8;
     for (const { x, y } of generateLabelPositions(segment, width, gapYs)) {
       const box = { x1: x - width / 2, x2: x + width / 2, y1: y - 10, y2: y + 10 };
       const isFree =
@@ -366,7 +367,7 @@ function labelMessages(
       // Among many arrows, the color shows which one a label belongs to.
       const paint: ColorRole =
         view.labelsBusyArrows && !isBackgroundStyle(message.style) ? `arrow ${message.style}` : 'muted';
-      builder.addText(message.label, x, y, { paint, size: 17, align: 'center' });
+      builder.addText(message.label, x, y, { paint, size, align: 'center' });
       break;
     }
   });

@@ -328,7 +328,9 @@ function layoutOperation(
   const spelledOut = style === 'fail' || style === 'unknown' ? [`${fullLabel} ${outcome}`] : [];
   const addSign = (label: string) => `${sign} ${label}`.trim();
   // The options are in order of preference: the full label anywhere is better than a shortened one.
-  const options = op.labels.flatMap((label) => [20, 17].map((size) => ({ label, size })));
+  const options = op.labels.flatMap((label) =>
+    [20, builder.clampFontSize(17)].map((size) => ({ label, size })),
+  );
   for (const { label, size } of options) {
     const text = findFittingLabel([...spelledOut, addSign(label)], width - 8, size, 600);
     if (text !== undefined) {
@@ -383,5 +385,10 @@ function layoutAlertMarker(builder: DiagramBuilder, x: number, y: number): void 
     stroke: 'background',
     strokeWidth: 2,
   });
-  builder.addOverlayText('!', x, y, { paint: 'on warning', size: 17, weight: 700, align: 'center' });
+  builder.addOverlayText('!', x, y, {
+    paint: 'on warning',
+    size: builder.clampFontSize(17),
+    weight: 700,
+    align: 'center',
+  });
 }

@@ -13,8 +13,10 @@ import type { RunPlotArea, TimeScale } from './frame.ts';
 import { ARROW_STYLES, formatArrowheadPath, getArrowSegment, styleArrowheads } from './messages.ts';
 import type { HighlightedTraceEventView, TimelineView } from './view.ts';
 
+type PlayheadView = Pick<TimelineView, 'lanes' | 'messages' | 'step' | 'untilUs' | 'keepsLaterEventsVisible'>;
+
 /** Draws the playhead with its highlighted event, and the blank area after `untilUs`. */
-export function layoutPlayhead(area: RunPlotArea<TimelineView>, axisTop: number): void {
+export function layoutPlayhead(area: RunPlotArea<PlayheadView>, axisTop: number): void {
   const { view, builder, x, top, bottom, right } = area;
   if (view.untilUs !== undefined && view.untilUs < view.toUs) {
     const at = x(view.untilUs);
@@ -80,7 +82,7 @@ export const createPlayheadLabel = (
   { atUs }: HighlightedTraceEventView,
 ): HighlightedAxisLabel => createHighlightedAxisLabel(atUs, formatTimelineDuration(atUs), columns);
 
-function highlightMessage(area: RunPlotArea<TimelineView>, index: number): void {
+function highlightMessage(area: RunPlotArea<PlayheadView>, index: number): void {
   const { builder, view, left, right } = area;
   const message = getElementOrThrow(view.messages, index);
   const segment = getArrowSegment(area, message);

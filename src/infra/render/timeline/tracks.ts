@@ -186,30 +186,11 @@ export function layoutMetricCharts(
 
 function layoutTrack(context: TrackContext, track: MetricChartView, top: number, height: number): void {
   const { builder, timeScale, endX, fontSizes } = context;
-  const { left, right, x } = timeScale;
-  const y1 = top + TITLE_HEIGHT_PX;
-  const y0 = top + height - BOTTOM_PADDING_PX;
-  const values = [...getChartValues(track), track.sharedPeak ?? 0];
-  const peak = Math.max(...values);
-  const visibleLimits = track.limits.filter((limit) => limit.value <= MAX_THRESHOLD_RATIO * peak);
-  values.push(...visibleLimits.map((limit) => limit.value));
-  const ticks = computeValueTicks(values, clamp(Math.floor((y0 - y1) / 28), 2, 5));
-  const [min, max] = [getElementOrThrow(ticks, 0), getElementOrThrow(ticks, -1)];
-  const y = (value: number) => y0 - ((value - min) / (max - min)) * (y0 - y1);
-  builder.lines.push({
-    path: ticks.map((tick) => formatLinePath(left, y(tick), right, y(tick))).join(''),
-    stroke: 'grid',
-    strokeWidth: 1.5,
-  });
-  for (const tick of ticks)
-    builder.addText(formatCompact(tick), left - 10, y(tick), {
-      paint: 'muted',
-      size: fontSizes.axis,
-      align: 'right',
-    });
+  const { left, right } = timeScale;
+  const bounds = { top: top + TITLE_HEIGHT_PX, bottom: top + height - BOTTOM_PADDING_PX, endX };
+  layoutChartPlot(builder, timeScale, track, bounds, fontSizes.axis);
 
-  const isUnitImplied = track.title.toLowerCase().split(' ').includes(track.unit) || track.unit === '';
-  const title = isUnitImplied ? track.title : `${track.title} (${track.unit})`;
+  const title = formatChartTitle(track);
   const titleStyle = { size: fontSizes.title, weight: 600 } as const;
   const keysLeft =
     left +
@@ -228,8 +209,63 @@ function layoutTrack(context: TrackContext, track: MetricChartView, top: number,
   );
   trackLegend.x = keysLeft;
   builder.revealRegions.push({ x: left, y: top + 4, width: right - left, height: 24, revealX: 0 });
+  for (const { label, stroke, dash } of listChartKeys(track)) trackLegend.add(label, stroke, dash);
+  const visibleLimits = listVisibleLimits(track);
+  for (const limit of track.limits.filter((l) => !visibleLimits.includes(l)))
+    trackLegend.addNote(`${formatLimitLabel(limit)} ↑`);
+}
+
+export const formatChartTitle = ({ title, unit }: MetricChartView): string =>
+  unit === '' || title.toLowerCase().split(' ').includes(unit) ? title : `${title} (${unit})`;
+
+/** Returns the name and look of each line that `layoutChartPlot` draws. */
+export const listChartKeys = (track: MetricChartView) => [
+  ...track.series.map(({ legend, tone }, i) => ({ label: legend, stroke: tone, dash: getSeriesDash(i) })),
+  ...listVisibleLimits(track).map((limit) => ({
+    label: formatLimitLabel(limit),
+    stroke: 'lost' as const,
+    dash: LIMIT_DASH,
+  })),
+];
+
+const getSeriesDash = (index: number) => SERIES_DASH_PATTERNS[index % SERIES_DASH_PATTERNS.length];
+
+function listVisibleLimits(track: MetricChartView): ThresholdLineView[] {
+  const peak = Math.max(...getChartValues(track), track.sharedPeak ?? 0);
+  return track.limits.filter((limit) => limit.value <= MAX_THRESHOLD_RATIO * peak);
+}
+
+/** Draws a chart's value axis and lines, without its title and legend. A step series runs on to `endX`. */
+export function layoutChartPlot(
+  builder: DiagramBuilder,
+  { left, right, x }: TimeScale,
+  track: MetricChartView,
+  { top, bottom, endX = right }: { readonly top: number; readonly bottom: number; readonly endX?: number },
+  fontSize: number,
+): void {
+  const visibleLimits = listVisibleLimits(track);
+  const values = [
+    ...getChartValues(track),
+    track.sharedPeak ?? 0,
+    ...visibleLimits.map(({ value }) => value),
+  ];
+  const ticks = computeValueTicks(values, clamp(Math.floor((bottom - top) / 28), 2, 5));
+  const [min, max] = [getElementOrThrow(ticks, 0), getElementOrThrow(ticks, -1)];
+  const y = (value: number) => bottom - ((value - min) / (max - min)) * (bottom - top);
+  builder.lines.push({
+    path: ticks.map((tick) => formatLinePath(left, y(tick), right, y(tick))).join(''),
+    stroke: 'grid',
+    strokeWidth: 1.5,
+  });
+  for (const tick of ticks)
+    builder.addText(formatCompact(tick), left - 10, y(tick), {
+      paint: 'muted',
+      size: fontSize,
+      align: 'right',
+    });
+
   track.series.forEach((series, i) => {
-    const dash = SERIES_DASH_PATTERNS[i % SERIES_DASH_PATTERNS.length];
+    const dash = getSeriesDash(i);
     const path = buildSeriesPath(series, x, y, endX);
     if (series.chartType === 'area')
       builder.links.push({
@@ -238,7 +274,6 @@ function layoutTrack(context: TrackContext, track: MetricChartView, top: number,
         fillOpacity: 0.3,
       });
     builder.links.push({ path, stroke: series.tone, strokeWidth: 2.6, ...(dash && { dash }) });
-    trackLegend.add(series.legend, series.tone, dash);
   });
   for (const limit of visibleLimits) {
     builder.marks.push({
@@ -247,10 +282,7 @@ function layoutTrack(context: TrackContext, track: MetricChartView, top: number,
       strokeWidth: 2,
       dash: LIMIT_DASH,
     });
-    trackLegend.add(formatLimitLabel(limit), 'lost', LIMIT_DASH);
   }
-  for (const limit of track.limits.filter((l) => !visibleLimits.includes(l)))
-    trackLegend.addNote(`${formatLimitLabel(limit)} ↑`);
 }
 
 export const getChartValues = (track: MetricChartView): number[] =>

@@ -245,7 +245,7 @@ export function buildRunDiagramParts(frame: TimelineBuildContext): RunDiagramPar
 }
 
 /** A span that lies mostly outside the window is omitted, because its label would not match its length. */
-function buildSpanView(run: SimulationRun, from: number, to: number): RunDiagramView['span'] {
+export function buildSpanView(run: SimulationRun, from: number, to: number): RunDiagramView['span'] {
   const span = run.scenario.presentation.span?.(run);
   if (span === undefined || span.to <= span.from) return undefined;
   const visibleShare = (Math.min(to, span.to) - Math.max(from, span.from)) / (span.to - span.from);

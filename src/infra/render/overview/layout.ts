@@ -1,0 +1,233 @@
+/** Lays out the overview of a run: its headline, the numbers of its key moments, a timeline, and what each number means. */
+
+import { clamp, meanBy } from 'es-toolkit/math';
+import {
+  DiagramBuilder,
+  type DiagramLayout,
+  formatCirclePath,
+  formatCrossPath,
+  formatLinePath,
+  roundPx,
+  type TextShapeStyle,
+} from '../diagram-layout.ts';
+import { measureTextWidth, truncateToWidth, wrapText } from '../text-metrics.ts';
+import type { RunPlotArea, TimeScale } from '../timeline/frame.ts';
+import { getLaneHalfHeight, layoutNodeLanes } from '../timeline/lanes.ts';
+import { createRunPlotArea, layoutTimeAxis } from '../timeline/layout.ts';
+import { layoutArrows, layoutMessageArrows } from '../timeline/messages.ts';
+import { layoutClientRows } from '../timeline/operations.ts';
+import { createPlayheadLabel, layoutPlayhead } from '../timeline/step.ts';
+import { formatChartTitle, layoutChartPlot, listChartKeys } from '../timeline/tracks.ts';
+import type { KeyMomentView, OverviewView } from './view.ts';
+
+/** A phone shows the image at half this width, so its smallest text is 10 px there. */
+const WIDTH_PX = 700;
+const FONT_SIZE_PX = 20;
+/** Discord shrinks an image to fit 550 by 350 px, so a taller one would be shown narrower. */
+const TARGET_HEIGHT_PX = 445;
+const MARGIN_PX = 14;
+const RIGHT_PX = WIDTH_PX - MARGIN_PX;
+const LINE_HEIGHT_PX = 24;
+const ROW_HEIGHT_PX = 28;
+const LANE_HEIGHT_PX = { min: 28, max: 60 };
+const MIN_CHART_HEIGHT_PX = 104;
+const SPAN_HEIGHT_PX = 34;
+/** Arrows can't be followed through a narrower gap between the lanes' bars. */
+const MIN_ARROW_GAP_PX = 17;
+const NUMBER_RADIUS_PX = 13;
+const CAPTION_LEFT_PX = MARGIN_PX + 2 * NUMBER_RADIUS_PX + 8;
+const SAMPLE_WIDTH_PX = 26;
+
+/** The result is 700 px wide, and at most 445 px tall unless that would squeeze the timeline too much. */
+export function layoutOverview(view: OverviewView): DiagramLayout {
+  const builder = new DiagramBuilder(WIDTH_PX, FONT_SIZE_PX);
+  const scale = createScale(view);
+  const [chart] = view.charts;
+  const numbersTop = layoutHeadline(builder, view.headline);
+  const top = numbersTop + (view.moments.length > 0 ? 2 * NUMBER_RADIUS_PX + 8 : 0);
+  const scratch = new DiagramBuilder(WIDTH_PX);
+  const spanHeight = view.span ? SPAN_HEIGHT_PX : 0;
+  const footerHeight = ROW_HEIGHT_PX + layoutCaptions(scratch, view, layoutLegend(scratch, view, 0));
+  const freeHeight = TARGET_HEIGHT_PX - top - spanHeight - footerHeight;
+  const laneHeight = chart
+    ? LANE_HEIGHT_PX.min
+    : clamp(Math.floor(freeHeight / Math.max(1, view.lanes.length)), LANE_HEIGHT_PX.min, LANE_HEIGHT_PX.max);
+  const barHeight = meanBy(view.messages, ({ sentAtUs }) =>
+    meanBy(view.lanes, (lane) => 2 * getLaneHalfHeight(lane, sentAtUs)),
+  );
+  const isCramped = laneHeight - barHeight < MIN_ARROW_GAP_PX || view.lanes.length * laneHeight > freeHeight;
+  if (isCramped && view.messages.length > 0 && !view.step) return layoutOverview({ ...view, messages: [] });
+  const area = createRunPlotArea(view, builder, scale, top, laneHeight);
+  const bottom = chart ? Math.max(area.bottom + MIN_CHART_HEIGHT_PX, top + freeHeight) : area.bottom;
+  const axisTop = bottom + spanHeight;
+
+  layoutTimeAxis(
+    builder,
+    scale,
+    view,
+    [[top, bottom]],
+    axisTop,
+    view.step && createPlayheadLabel(scale, view.step),
+  );
+  layoutFaultShading(area, bottom);
+  layoutNodeLanes(area, FONT_SIZE_PX);
+  layoutMessageArrows(area);
+  layoutClientRows(area);
+  if (chart)
+    layoutChartPlot(builder, scale, chart, { top: area.bottom + 12, bottom: bottom - 6 }, FONT_SIZE_PX);
+  layoutSpan(area, bottom);
+  layoutMomentPins(area, numbersTop + NUMBER_RADIUS_PX, bottom);
+  layoutPlayhead(area, axisTop);
+  return builder.build(layoutCaptions(builder, view, layoutLegend(builder, view, axisTop + ROW_HEIGHT_PX)));
+}
+
+function createScale({ lanes, charts, fromUs, toUs }: OverviewView): TimeScale {
+  const nameWidths = lanes.map(({ node }) => Math.min(130, measureTextWidth(node, FONT_SIZE_PX, 600)));
+  const left = Math.ceil(Math.max(charts.length > 0 ? 48 : 0, ...nameWidths)) + 30;
+  return { left, right: RIGHT_PX, x: (us) => left + ((us - fromUs) / (toUs - fromUs)) * (RIGHT_PX - left) };
+}
+
+/** Like the other parts that have a variable height, it returns the y coordinate below it. */
+function layoutHeadline(builder: DiagramBuilder, headline: string): number {
+  const width = RIGHT_PX - MARGIN_PX;
+  const size = [26, 24, 22, 21].find((s) => measureTextWidth(headline, s, 700) <= width) ?? FONT_SIZE_PX;
+  const lines = wrapText(headline, width, size, 2, 700);
+  for (const [i, line] of lines.entries())
+    builder.addText(line, MARGIN_PX, 22 + i * LINE_HEIGHT_PX, { size, weight: 700 });
+  return 18 + lines.length * LINE_HEIGHT_PX;
+}
+
+/** Shades the faults that a key moment explains. One that lasts the whole time would only tint the image. */
+function layoutFaultShading({ view, builder, x, top }: RunPlotArea<OverviewView>, bottom: number): void {
+  for (const { fromUs, toUs, laneIndexes } of view.faults) {
+    if (laneIndexes || toUs - fromUs === view.toUs - view.fromUs) continue;
+    if (!view.moments.some(({ atUs }) => atUs === fromUs)) continue;
+    const width = roundPx(x(toUs) - x(fromUs));
+    builder.areas.push({
+      x: roundPx(x(fromUs)),
+      y: top,
+      width,
+      height: bottom - top,
+      fill: 'fault',
+      fillOpacity: 0.14,
+    });
+  }
+}
+
+/** Draws the run's key measurement as a bracket under the timeline, with its label below. */
+function layoutSpan(
+  { view: { span }, builder, x, left, right }: RunPlotArea<OverviewView>,
+  top: number,
+): void {
+  if (!span) return;
+  const [x1, x2] = [Math.max(left, x(span.fromUs)), Math.min(right, x(span.toUs))];
+  builder.marks.push({ path: `M${roundPx(x1)},${top}v8H${roundPx(x2)}v-8`, stroke: 'span', strokeWidth: 3 });
+  const text = truncateToWidth(span.label, right - left, FONT_SIZE_PX, 600);
+  const width = measureTextWidth(text, FONT_SIZE_PX, 600);
+  builder.addText(text, clamp((x1 + x2 - width) / 2, left, right - width), top + 23, {
+    paint: 'span',
+    weight: 600,
+  });
+}
+
+/** Draws the numbers in a row above the timeline, where they cover nothing, each with a line down to its event. */
+function layoutMomentPins(area: RunPlotArea<OverviewView>, y: number, bottom: number): void {
+  const { view, builder, top } = area;
+  const spacing = 2 * NUMBER_RADIUS_PX + 4;
+  let previousX = Number.NEGATIVE_INFINITY;
+  view.moments.forEach((moment, i) => {
+    const { atUs, laneIndex = -1 } = moment;
+    const x = area.x(atUs);
+    const numberX = Math.min(
+      Math.max(x, previousX + spacing),
+      RIGHT_PX - 4 - (view.moments.length - 1 - i) * spacing,
+    );
+    previousX = numberX;
+    const lane = view.lanes[laneIndex];
+    const dotY = lane && area.y(laneIndex) - getLaneHalfHeight(lane, atUs);
+    const endY = view.charts.length > 0 ? bottom : (dotY ?? bottom);
+    const paint = getMomentPaint(moment);
+    builder.lines.push({
+      path: `${formatLinePath(numberX, y + NUMBER_RADIUS_PX - 2, x, top)}V${roundPx(endY)}`,
+      stroke: paint,
+      strokeWidth: 1.5,
+    });
+    if (dotY !== undefined)
+      builder.marks.push({
+        path: formatCirclePath(x, dotY, 6),
+        fill: paint,
+        stroke: 'background',
+        strokeWidth: 2,
+      });
+    layoutNumber(builder, moment, numberX, y);
+  });
+}
+
+const getMomentPaint = ({ isAnomaly }: KeyMomentView) => (isAnomaly ? 'fault text' : 'text');
+
+function layoutNumber(builder: DiagramBuilder, moment: KeyMomentView, x: number, y: number): void {
+  builder.marks.push({ path: formatCirclePath(x, y, NUMBER_RADIUS_PX), fill: getMomentPaint(moment) });
+  builder.addText(String(moment.number), x, y, { paint: 'background', weight: 700, align: 'center' });
+}
+
+/** Names the chart and its lines, or the arrows. */
+function layoutLegend(
+  builder: DiagramBuilder,
+  { charts, messages, omission }: OverviewView,
+  top: number,
+): number {
+  let x = WIDTH_PX;
+  let bottom = top;
+  const addEntry = (
+    label: string,
+    drawSample?: (x: number, y: number) => void,
+    style: TextShapeStyle = { paint: 'muted' },
+  ) => {
+    const indent = drawSample ? SAMPLE_WIDTH_PX + 6 : 0;
+    const text = truncateToWidth(label, RIGHT_PX - MARGIN_PX - indent, FONT_SIZE_PX, style.weight);
+    if (x + indent + measureTextWidth(text, FONT_SIZE_PX, style.weight) > RIGHT_PX) {
+      x = MARGIN_PX;
+      bottom += LINE_HEIGHT_PX;
+    }
+    const y = bottom - 10;
+    drawSample?.(x, y);
+    x += indent + builder.addText(text, x + indent, y, style) + 16;
+  };
+  for (const chart of charts) {
+    addEntry(formatChartTitle(chart), undefined, { weight: 600 });
+    for (const { label, stroke, dash } of listChartKeys(chart))
+      addEntry(label, (x, y) =>
+        builder.lines.push({
+          path: formatLinePath(x, y, x + SAMPLE_WIDTH_PX, y),
+          stroke,
+          strokeWidth: 4,
+          dash,
+        }),
+      );
+  }
+  const delivered = messages.filter(({ outcome }) => outcome !== 'lost');
+  for (const [style, arrows] of Map.groupBy(delivered, (message) => message.style))
+    addEntry([...new Set(arrows.map(({ name }) => name))].join(', '), (x, y) =>
+      layoutArrows(builder, style, [{ x1: x, y1: y, x2: x + SAMPLE_WIDTH_PX, y2: y, isEndVisible: true }]),
+    );
+  if (delivered.length < messages.length)
+    addEntry('lost', (x, y) =>
+      builder.marks.push({ path: formatCrossPath(x + 18, y, 6), stroke: 'lost', strokeWidth: 3 }),
+    );
+  if (omission) addEntry(`(${omission})`);
+  return bottom;
+}
+
+/** Lists the key moments. A step has no list, because its message describes the event. */
+function layoutCaptions(builder: DiagramBuilder, { moments, step }: OverviewView, top: number): number {
+  let y = top + 6;
+  for (const moment of step ? [] : moments) {
+    layoutNumber(builder, moment, MARGIN_PX + NUMBER_RADIUS_PX, y + ROW_HEIGHT_PX / 2);
+    for (const line of wrapText(moment.text, RIGHT_PX - CAPTION_LEFT_PX, FONT_SIZE_PX, 3)) {
+      builder.addText(line, CAPTION_LEFT_PX, y + ROW_HEIGHT_PX / 2, { paint: getMomentPaint(moment) });
+      y += LINE_HEIGHT_PX;
+    }
+    y += ROW_HEIGHT_PX - LINE_HEIGHT_PX;
+  }
+  return y + 6;
+}
