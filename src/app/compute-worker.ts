@@ -1,34 +1,35 @@
-/** The entry point of the worker threads. It registers the job handlers of every feature. */
+/**
+ * The entry point of the worker threads. It registers the job handlers of every feature.
+ *
+ * Loading them all takes several times as long as answering `/simulate`, so a thread starts with what that needs, and
+ * loads the rest for its first other job. Nothing is loaded on a job's own budget.
+ */
 
 import { flushCompileCache } from 'node:module';
-import { formatVirtualDuration, RunAbortedError } from '@quorum/sim';
-import { createQuestionJobHandlers } from '../content/questions/worker.ts';
-import { designJobHandlers } from '../features/design/worker.ts';
-import { examJobHandlers } from '../features/exam/worker.ts';
-import { exerciseJobHandlers } from '../features/exercises/worker.ts';
-import { interviewJobHandlers } from '../features/interview/worker.ts';
-import { puzzleJobHandlers } from '../features/puzzles/worker.ts';
-import { createRoundJobHandlers, roundPuzzleJob } from '../features/rounds/worker.ts';
-import { chooseRunsToCompareJob, createRunJobHandlers } from '../features/run-view/worker.ts';
-import { recordingJobHandlers } from '../history-files/worker.ts';
-import { loadScenarios } from '../infra/content-loader.ts';
-import { renderJobHandlers } from '../infra/render/worker.ts';
+import { createScenarioRegistry, formatVirtualDuration, RunAbortedError } from '@quorum/sim';
+import { once } from 'es-toolkit/function';
+import {
+  chooseRunsToCompareJob,
+  createRunJobHandlers,
+  findOnlyScenarioId,
+} from '../features/run-view/worker.ts';
+import { importScenario, loadScenarios } from '../infra/content-loader.ts';
 import { createWorkerJobDispatcher } from '../infra/workers/dispatcher.ts';
 import { BudgetExhaustedError } from '../infra/workers/errors.ts';
-import type { JobTimeoutResponse } from '../infra/workers/messages.ts';
+import type { JobAttempt, JobAttemptResult, JobTimeoutResponse } from '../infra/workers/messages.ts';
 
-// The scenarios load before the thread accepts work, so that the first job's budget does not pay for them.
-const simulations = await loadScenarios();
-// This thread may never exit cleanly, which is when Node would save its compiled code for the next one.
-flushCompileCache();
+/** The scenarios that have been loaded so far. */
+let scenarios = createScenarioRegistry([]);
+const runJobHandlers = createRunJobHandlers((id) => scenarios.get(id));
+const dispatchRunJob = createWorkerJobDispatcher(runJobHandlers, toTimeout);
 
 /** These jobs simulate many runs, so the progress of the last one says nothing about the job as a whole. */
-const MULTI_RUN_JOBS = new Set([chooseRunsToCompareJob.name, roundPuzzleJob.name]);
+const multiRunJobs = new Set([chooseRunsToCompareJob.name]);
 
 function toTimeout(error: unknown, jobName: string): JobTimeoutResponse | undefined {
   if (error instanceof BudgetExhaustedError) return { status: 'timed-out' };
   if (!(error instanceof RunAbortedError)) return undefined;
-  if (MULTI_RUN_JOBS.has(jobName)) return { status: 'timed-out' };
+  if (multiRunJobs.has(jobName)) return { status: 'timed-out' };
   return {
     status: 'timed-out',
     progress: {
@@ -39,21 +40,43 @@ function toTimeout(error: unknown, jobName: string): JobTimeoutResponse | undefi
   };
 }
 
-/** The pool calls this to learn that the thread has finished loading. */
-export function ping(): void {}
+const loadFullDispatcher = once(async () => {
+  scenarios = await loadScenarios();
+  const rounds = await import('../features/rounds/worker.ts');
+  multiRunJobs.add(rounds.roundPuzzleJob.name);
+  const handlers = [
+    ...runJobHandlers,
+    ...rounds.createRoundJobHandlers(scenarios),
+    ...(await import('../infra/render/worker.ts')).renderJobHandlers,
+    ...(await import('../content/questions/worker.ts')).createQuestionJobHandlers(scenarios),
+    ...(await import('../features/design/worker.ts')).designJobHandlers,
+    ...(await import('../features/exam/worker.ts')).examJobHandlers,
+    ...(await import('../features/exercises/worker.ts')).exerciseJobHandlers,
+    ...(await import('../features/interview/worker.ts')).interviewJobHandlers,
+    ...(await import('../features/puzzles/worker.ts')).puzzleJobHandlers,
+    ...(await import('../history-files/worker.ts')).recordingJobHandlers,
+  ];
+  flushCompileCache();
+  return createWorkerJobDispatcher(handlers, toTimeout);
+});
 
-export default createWorkerJobDispatcher(
-  [
-    ...renderJobHandlers,
-    ...createRunJobHandlers(simulations),
-    ...createQuestionJobHandlers(simulations),
-    ...createRoundJobHandlers(simulations),
-    ...designJobHandlers,
-    ...examJobHandlers,
-    ...exerciseJobHandlers,
-    ...interviewJobHandlers,
-    ...puzzleJobHandlers,
-    ...recordingJobHandlers,
-  ],
-  toTimeout,
-);
+async function loadDispatcher(attempt: JobAttempt) {
+  const id = findOnlyScenarioId(attempt);
+  if (id === undefined) return loadFullDispatcher();
+  if (scenarios.ids.includes(id)) return dispatchRunJob;
+  const scenario = await importScenario(id);
+  // The error for an unknown scenario lists all the others.
+  if (!scenario) return loadFullDispatcher();
+  scenarios = createScenarioRegistry([...scenarios.ids.map(scenarios.get), scenario]);
+  return dispatchRunJob;
+}
+
+/** The pool calls this to learn that the thread has loaded what its first job needs. */
+export async function ping(attempt: JobAttempt): Promise<void> {
+  await loadDispatcher(attempt);
+  // This thread may never exit cleanly, which is when Node would save its compiled code for the next one.
+  flushCompileCache();
+}
+
+export default async (attempt: JobAttempt): Promise<JobAttemptResult> =>
+  (await loadDispatcher(attempt))(attempt);

@@ -24,19 +24,28 @@ function findAncestorWith(fileName: string): string {
   return directory;
 }
 
+/**
+ * Imports scenarios/<id>/scenario.ts, or returns undefined if there is none. The id may come from a user.
+ *
+ * @throws Error if the scenario's id is not the name of its folder.
+ */
+export async function importScenario(id: string): Promise<Scenario | undefined> {
+  if (!/^[\w-]+$/.test(id)) return undefined;
+  const loaded = await importDefault<Scenario>(join(codeRoot, 'scenarios', id, `scenario${extension}`));
+  if (loaded && loaded.id !== id)
+    throw new Error(`scenarios/${id}/scenario.ts has the id ${loaded.id}; it must be ${id}`);
+  return loaded;
+}
+
 let scenariosPromise: Promise<ScenarioRegistry> | undefined;
 
 /** Imports every scenarios/<id>/scenario.ts once. */
 export function loadScenarios(): Promise<ScenarioRegistry> {
   scenariosPromise ??= (async () => {
-    const folder = join(codeRoot, 'scenarios');
     const scenarios: Scenario[] = [];
-    for (const id of listFolders(folder)) {
-      const loaded = await importDefault<Scenario>(join(folder, id, `scenario${extension}`));
-      if (loaded === undefined) continue;
-      if (loaded.id !== id)
-        throw new Error(`scenarios/${id}/scenario.ts has the id ${loaded.id}; it must be ${id}`);
-      scenarios.push(loaded);
+    for (const id of listFolders(join(codeRoot, 'scenarios'))) {
+      const loaded = await importScenario(id);
+      if (loaded) scenarios.push(loaded);
     }
     // Every command imports this module, and most don't need the simulator.
     const { createScenarioRegistry } = await import('@quorum/sim');

@@ -1,5 +1,5 @@
 import type { RunConfig, ScenarioRegistry, SimulationRun } from '@quorum/sim';
-import { chooseRunsToCompare, extendRunPastReaction, summarizeRun } from '@quorum/sim';
+import { chooseRunsToCompare, extendRunPastReaction, simulate, summarizeRun } from '@quorum/sim';
 import { LRUCache } from 'lru-cache';
 import { renderTimelineGif } from '../../infra/render/gif.ts';
 import { chooseKeyMoments } from '../../infra/render/overview/key-moments.ts';
@@ -7,19 +7,30 @@ import { layoutOverview } from '../../infra/render/overview/layout.ts';
 import { buildOverviewView } from '../../infra/render/overview/view.ts';
 import { convertSvgToImage, renderLayoutSvg, renderTimelineSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
+import type { JobAttempt } from '../../infra/workers/messages.ts';
 import {
   chooseRunsToCompareJob,
   extendRunJob,
   runOverviewJob,
   runTimelineImageJob,
   simulationSummaryJob,
+  type TimelineJobInput,
   timelineAnimationJob,
 } from './jobs.ts';
 
 const MAX_CACHED_RUNS = 4;
 const MAX_CACHED_EVENTS = 200_000;
 
-export function createRunJobHandlers(simulations: ScenarioRegistry): JobHandler[] {
+const SINGLE_RUN_JOBS = [runOverviewJob, runTimelineImageJob, simulationSummaryJob];
+
+/** Returns the id of the scenario that a job runs, if it needs nothing else besides this module. */
+export function findOnlyScenarioId({ jobName, input }: JobAttempt): string | undefined {
+  if (!SINGLE_RUN_JOBS.some(({ name }) => name === jobName)) return undefined;
+  const { runConfig, against } = input as TimelineJobInput;
+  return against ? undefined : runConfig.scenario;
+}
+
+export function createRunJobHandlers(getScenario: ScenarioRegistry['get']): JobHandler[] {
   // Stepping through a run requests the same run once per step.
   const recentRuns = new LRUCache<string, SimulationRun>({
     max: MAX_CACHED_RUNS,
@@ -30,7 +41,7 @@ export function createRunJobHandlers(simulations: ScenarioRegistry): JobHandler[
     const key = JSON.stringify(runConfig);
     const cached = recentRuns.get(key);
     if (cached) return cached;
-    const run = simulations.run(runConfig, { shouldAbort: budget.isExhausted });
+    const run = simulate(getScenario(runConfig.scenario), runConfig, { shouldAbort: budget.isExhausted });
     recentRuns.set(key, run, { size: run.events.length + 1 });
     return run;
   }
@@ -60,12 +71,12 @@ export function createRunJobHandlers(simulations: ScenarioRegistry): JobHandler[
     defineJobHandler(
       extendRunJob,
       (runConfig, budget) =>
-        extendRunPastReaction(simulations.get(runConfig.scenario), runConfig, {
+        extendRunPastReaction(getScenario(runConfig.scenario), runConfig, {
           shouldAbort: budget.isExhausted,
         }) ?? runConfig,
     ),
     defineJobHandler(chooseRunsToCompareJob, ({ runConfig, against }, budget) =>
-      chooseRunsToCompare(simulations.get(runConfig.scenario), runConfig, against, {
+      chooseRunsToCompare(getScenario(runConfig.scenario), runConfig, against, {
         shouldAbort: budget.isExhausted,
       }),
     ),
