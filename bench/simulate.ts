@@ -20,43 +20,49 @@ async function readSettledCpuMs({ pid }: BenchmarkBotProcess): Promise<number> {
   }
 }
 
-/** Starts a server, and returns the CPU time of each command. */
-async function measureCommandsMs(root: string, commands: readonly string[]): Promise<number[]> {
-  const bot = await BenchmarkBotProcess.start(root);
+/** Starts a server for each checkout, and returns its CPU time for each command. They take turns, to share the machine's load. */
+async function measureCommandsMs(roots: readonly string[], commands: readonly string[]): Promise<number[][]> {
+  const bots: BenchmarkBotProcess[] = [];
   try {
-    const guest = await Guest.join(bot.url, 'Ana');
-    const timesMs: number[] = [];
-    let beforeMs = await readSettledCpuMs(bot);
-    for (const command of commands) {
-      await guest.requestImageWithoutPolling(command);
-      const afterMs = await readSettledCpuMs(bot);
-      timesMs.push(afterMs - beforeMs);
-      beforeMs = afterMs;
-    }
-    return timesMs;
+    for (const root of roots) bots.push(await BenchmarkBotProcess.start(root));
+    const servers = await Promise.all(
+      bots.map(async (bot) => ({
+        bot,
+        guest: await Guest.join(bot.url, 'Ana'),
+        totalMs: await readSettledCpuMs(bot),
+        timesMs: [] as number[],
+      })),
+    );
+    for (const command of commands)
+      for (const server of servers) {
+        await server.guest.requestImageWithoutPolling(command);
+        const totalMs = await readSettledCpuMs(server.bot);
+        server.timesMs.push(totalMs - server.totalMs);
+        server.totalMs = totalMs;
+      }
+    return servers.map(({ timesMs }) => timesMs);
   } finally {
-    bot.stop();
+    for (const bot of bots) bot.stop();
   }
 }
 
 /**
- * Starts the two servers in turn. After the last start, each runs every scenario with two new seeds.
+ * After the last start, both servers run every scenario with three new seeds. The first pass also loads and compiles
+ * each scenario, so the later ones are reported separately too.
  *
  * @param baselineRoot A built checkout. The targets are relative to version 1.1.0.
  */
 export async function compareSimulateTime(baselineRoot: string): Promise<BenchmarkResult[]> {
   const { ids } = await loadScenarios();
-  const sweep = [101, 102].flatMap((seed) => ids.map((id) => `/simulate ${id} seed=${seed}`));
-  const baseline: number[][] = [];
-  const own: number[][] = [];
+  const sweep = [101, 102, 103].flatMap((seed) => ids.map((id) => `/simulate ${id} seed=${seed}`));
+  const starts: number[][][] = [];
   for (let start = 1; start <= STARTS; start++) {
     const commands = ['/simulate raft preset=leader-crash', ...(start === STARTS ? sweep : [])];
-    baseline.push(await measureCommandsMs(baselineRoot, commands));
-    own.push(await measureCommandsMs(PROJECT_ROOT, commands));
+    starts.push(await measureCommandsMs([baselineRoot, PROJECT_ROOT], commands));
   }
-  const compare = (name: string, select: (timesMs: number[]) => number[]): BenchmarkResult[] => {
-    const baselineMs = computeUpperMedian(baseline.flatMap(select));
-    const ownMs = computeUpperMedian(own.flatMap(select));
+  const compare = (name: string, from: number, to?: number): BenchmarkResult[] => {
+    const baselineMs = computeUpperMedian(starts.flatMap(([baseline = []]) => baseline.slice(from, to)));
+    const ownMs = computeUpperMedian(starts.flatMap(([, own = []]) => own.slice(from, to)));
     return [
       { name: `${name}, baseline`, value: baselineMs, unit: 'ms' },
       { name, value: ownMs, unit: 'ms' },
@@ -64,7 +70,8 @@ export async function compareSimulateTime(baselineRoot: string): Promise<Benchma
     ];
   };
   return [
-    ...compare('the first after a start', (timesMs) => timesMs.slice(0, 1)),
-    ...compare('the median with a new seed', (timesMs) => timesMs.slice(1)),
+    ...compare('the first after a start', 0, 1),
+    ...compare('the median with a new seed', 1),
+    ...compare('the median for a scenario that has run before', 1 + ids.length),
   ];
 }

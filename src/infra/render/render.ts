@@ -5,7 +5,7 @@
 
 import { getEnvironmentData, isMainThread } from 'node:worker_threads';
 import type { SimulationRun } from '@quorum/sim';
-import sharp from 'sharp';
+import sharp, { type Sharp } from 'sharp';
 import type { DiagramLayout } from './diagram-layout.ts';
 import { configureFonts } from './fonts.ts';
 import { type RenderedImage, SVG_IMAGES_KEY } from './index.ts';
@@ -84,15 +84,15 @@ export function stackSvgs(svgs: readonly string[]): string {
 sharp.cache(false);
 sharp.concurrency(1);
 
-const rasterize = (svg: string) => {
+export const rasterize = (svg: string) => {
   if (isMainThread) configureFonts();
   return sharp(Buffer.from(svg), { density: 72 }).removeAlpha();
 };
 
-export async function convertSvgToPng(svg: string): Promise<RenderedImage> {
-  const { data, info } = await rasterize(svg)
-    .png({ compressionLevel: 3 })
-    .toBuffer({ resolveWithObject: true });
+export const convertSvgToPng = async (svg: string): Promise<RenderedImage> => encodePng(rasterize(svg));
+
+export async function encodePng(image: Sharp): Promise<RenderedImage> {
+  const { data, info } = await image.png({ compressionLevel: 3 }).toBuffer({ resolveWithObject: true });
   return { bytes: data, mime: 'image/png', width: info.width, height: info.height };
 }
 

@@ -90,7 +90,7 @@ function createScale({ lanes, charts, fromUs, toUs }: OverviewView): TimeScale {
 /** Like the other parts that have a variable height, it returns the y coordinate below it. */
 function layoutHeadline(builder: DiagramBuilder, headline: string): number {
   const width = RIGHT_PX - MARGIN_PX;
-  const size = [26, 24, 22, 21].find((s) => measureTextWidth(headline, s, 700) <= width) ?? FONT_SIZE_PX;
+  const size = [24, 22].find((s) => measureTextWidth(headline, s, 700) <= width) ?? FONT_SIZE_PX;
   const lines = wrapText(headline, width, size, 2, 700);
   for (const [i, line] of lines.entries())
     builder.addText(line, MARGIN_PX, 22 + i * LINE_HEIGHT_PX, { size, weight: 700 });
