@@ -142,17 +142,22 @@ export const simulation: UserFlow = async (episode, rng) => {
   const line = `/simulate raft preset=leader-crash seed=${Math.floor(rng() * 1e6)}`;
   const run = await episode.actAndAwaitReply(user, typeCommand(line), {
     name: 'a run',
-    matches: ({ images }) => images.length > 0,
+    matches: ({ images, buttons }) => images.length > 0 && buttons.includes('Full figure'),
   });
+  const copy = await episode.actAndAwaitReply(
+    user,
+    pressButton(run, 'Key moment ⏭'),
+    matchButton('a private copy', 'Step ▶', user),
+  );
+  allowDirectMessageReply(episode, user, copy.tries);
   await episode.options.halfway();
-  const step = run.buttons.find((label) => /Step/.test(label))!;
   await episode.actUntilAnswered(
     'a step',
     user,
-    pressButton(run, step),
-    () => episode.refresh(run).images[0]?.bytes.length !== run.images[0]!.bytes.length,
+    pressButton(copy, 'Step ▶'),
+    () => episode.refresh(copy).text !== copy.text,
   );
-  episode.transcript.push(normalizeMessage(run), normalizeMessage(episode.refresh(run)));
+  episode.transcript.push(normalizeMessage(run), normalizeMessage(episode.refresh(copy)));
 };
 
 /** The button that opens a form, and the form's title. */

@@ -140,6 +140,6 @@ export const studyGroupFlows: Readonly<Record<string, (group: TestStudyGroup) =>
   },
   async 'settings, lessons and a private run'(group) {
     await performSteps(group, ana, '/settings remind=08:00', '/settings link', '/privacy erase', '/learn');
-    await performSteps(group, ana, ['/simulate lock', { private: true }]);
+    await performSteps(group, ana, ['/simulate lock animate=on', { private: true }]);
   },
 };

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ScenarioRegistry } from '@quorum/sim';
+import type { ScenarioRegistry, SimulationRun } from '@quorum/sim';
 import { chooseRunsToCompare, extendRunPastReaction, generateRunQuestion, summarizeRun } from '@quorum/sim';
 import { questionGenerationJob } from '../../src/content/questions/jobs.ts';
 import {
@@ -23,6 +23,7 @@ import { buildRoundImageView } from '../../src/features/rounds/scene.ts';
 import {
   chooseRunsToCompareJob,
   extendRunJob,
+  runOverviewJob,
   runTimelineImageJob,
   simulationSummaryJob,
   timelineAnimationJob,
@@ -30,6 +31,7 @@ import {
 import { recordingImageJob } from '../../src/history-files/jobs.ts';
 import type { ChartViews, RenderedImage } from '../../src/infra/render/index.ts';
 import { chartRenderJob, figureRenderJob, timelineViewRenderJob } from '../../src/infra/render/jobs.ts';
+import { chooseKeyMoments } from '../../src/infra/render/overview/key-moments.ts';
 import type { JobBudget, WorkerJobDescriptor } from '../../src/infra/workers/job.ts';
 import type { WorkerPool } from '../../src/infra/workers/pool.ts';
 import { simulateAndBuildDesignView } from '../../src/load-simulator/diagram/figure.ts';
@@ -123,10 +125,17 @@ export class FakeWorkers implements WorkerPool {
   }
 }
 
+export const createOverviewOutput = (run: SimulationRun, step?: number) => ({
+  picture: PIXEL_PICTURE,
+  summary: summarizeRun(run, { step }),
+  keyMoments: chooseKeyMoments(run),
+});
+
 /** Stubs every job so that simulations really run but each image is a single pixel. */
 export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): FakeWorkers {
   const picture = PIXEL_PICTURE;
   return workers
+    .stub(runOverviewJob, ({ runConfig, step }) => createOverviewOutput(scenarios.run(runConfig), step))
     .stub(runTimelineImageJob, ({ runConfig, ...options }) => ({
       picture,
       summary: summarizeRun(scenarios.run(runConfig), options),

@@ -3,7 +3,7 @@
  *
  * Reading order:
  * 1. `commands/index.ts` is the command and its buttons.
- * 2. `commands/catalog.ts` lists the scenarios, and `commands/comparison-options.ts` lists what a run can be
+ * 2. `commands/catalog.ts` offers the scenarios and presets, and `commands/comparison-options.ts` lists what a run can be
  *   compared with.
  * 3. `commands/recordings.ts` shows a recording of a real server next to its simulation.
  */

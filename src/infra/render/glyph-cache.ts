@@ -19,6 +19,8 @@ import { listCharacterOffsets } from './text-metrics.ts';
 const SIMPLE_TEXT = /^[ -~·×→–’“”…€]*$/;
 /** Letters are positioned to a third of a pixel, because whole pixels would space them unevenly. */
 const SUBPIXELS = 3;
+/** Sixteen shades make an edge look as smooth as 256 do, and compress better. */
+const COVERAGE_STEP = 17;
 const CHANNELS = 3;
 
 /** For each subpixel offset, a flat list of the x, y and coverage (0 to 255) of every pixel with ink. */
@@ -107,7 +109,8 @@ function listInk(
     for (let x = 1; x < side; x++) {
       let sum = 0;
       for (let i = 0; i < SUBPIXELS; i++) sum += coverage[(y * side + x) * SUBPIXELS + i - shift]!;
-      if (sum > 0) ink.push(x - left, y - baseline, Math.round(sum / SUBPIXELS));
+      const level = Math.round(sum / SUBPIXELS / COVERAGE_STEP);
+      if (level > 0) ink.push(x - left, y - baseline, level * COVERAGE_STEP);
     }
   return new Int16Array(ink);
 }

@@ -2,7 +2,8 @@
  * Renders images: view data -> Vega -> SVG -> PNG. The bot renders in a worker thread, through the jobs in `jobs.ts`.
  *
  * Start with `timeline/view.ts`, which decides what the diagram of a run shows, and `timeline/layout.ts`, which positions
- * it. `render.ts` turns a layout into an image, and `charts/` holds the Vega-Lite charts.
+ * it. `overview/` draws a smaller one for phones from the same parts.
+ * `render.ts` turns a layout into an image, and `charts/` holds the Vega-Lite charts.
  */
 export type { ChartViews } from './charts/index.ts';
 

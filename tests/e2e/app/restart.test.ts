@@ -44,7 +44,7 @@ afterAll(async () => {
 
 const SIMULATE_COMMAND = 'simulate raft preset=leader-crash seed=7';
 const countRunMessages = (seen: readonly VisibleMessage[]) =>
-  seen.filter((m) => m.buttons.includes('Step ▶')).length;
+  seen.filter((m) => m.buttons.includes('Key moment ⏭')).length;
 
 const STOPS: [name: string, signal: NodeJS.Signals, delayMs: number, isLate?: true][] = [
   ['kill -9 while it is shown', 'SIGKILL', 500],

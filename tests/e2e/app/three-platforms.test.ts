@@ -73,7 +73,7 @@ describe('one process on three platforms', () => {
     const shown = await runOnEveryPlatform(async (user) => {
       await user.command('/simulate raft preset=leader-crash seed=7');
       return user.waitForMessages(
-        (s) => listImages(s).length === 1 && findLastWithButton(s, 'Step ▶') !== undefined,
+        (s) => listImages(s).length === 1 && findLastWithButton(s, 'Key moment ⏭') !== undefined,
       );
     });
     const [first, ...others] = shown.map((seen) => listImages(seen)[0]!);
@@ -137,20 +137,21 @@ describe('one process on three platforms', () => {
     it('steps and reseeds a run from an old message', async () => {
       await runOnEveryPlatform(async (user, platform) => {
         const old = findLastWithButton(
-          await user.waitForMessages((s) => findLastWithButton(s, 'Step ▶') !== undefined),
-          'Step ▶',
+          await user.waitForMessages((s) => findLastWithButton(s, 'Key moment ⏭') !== undefined),
+          'Key moment ⏭',
         )!;
         const before = listImages([old])[0]!;
-        await user.press(old, 'Step ▶');
-        const stepped = await user.waitForMessages((s) =>
-          s.some((m) => m.id === old.id && m.buttons.includes('Break something here')),
-        );
-        const after = listImages(stepped.filter((m) => m.id === old.id))[0]!;
+        await user.press(old, 'Key moment ⏭');
+        const stepped = findLastWithButton(
+          await user.waitForMessages((s) => findLastWithButton(s, 'Break something here') !== undefined),
+          'Break something here',
+        )!;
+        expect(stepped.private, platform).toBe(true);
+        const after = listImages([stepped])[0]!;
         expect(Buffer.from(after.bytes).equals(Buffer.from(before.bytes)), platform).toBe(false);
-        const current = stepped.find((m) => m.id === old.id)!;
-        await user.press(await expandReply(user, current), 'New seed');
+        await user.press(await expandReply(user, old), 'New seed');
         await user.waitForMessages(
-          (s) => listImages(s.filter((m) => m.buttons.includes('Step ▶'))).length === 2,
+          (s) => listImages(s.filter((m) => m.buttons.includes('Full figure'))).length === 2,
         );
       });
     });

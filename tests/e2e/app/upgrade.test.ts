@@ -96,7 +96,7 @@ describe('a database created by 1566209', () => {
     const state = await readState();
     expect(pendingKeys).toHaveLength(2);
     expect(state.simulation).toMatchObject([{ typed: '/simulate paxos seed=3' }, { from: { bot: true } }]);
-    expect(JSON.stringify(state.simulation)).toContain('simulate:step:');
+    expect(JSON.stringify(state.simulation)).toContain('simulate:explore:');
     expect(state.interview.slice(-2)).toMatchObject([
       { typed: 'What latency do we need for a redirect?' },
       { from: { bot: true } },
@@ -185,7 +185,7 @@ describe('a database created by 02cd3e9b', () => {
 
   it('answers the pending deliveries', async () => {
     expect(pendingKeys).toHaveLength(2);
-    expect(await readAll(signIn('latecomer'))).toContain('simulate:step:');
+    expect(await readAll(signIn('latecomer'))).toContain('simulate:explore:');
     expect(selectColumn('select words from utterances order by position').at(-1)).toContain(
       'A redirect should',
     );

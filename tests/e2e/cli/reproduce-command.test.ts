@@ -15,13 +15,17 @@ import type { AppServices } from '../../../src/app/services.ts';
 import { parseArgumentLine, validateCommandOptions } from '../../../src/bot/argument-parser.ts';
 import type { RequestContext } from '../../../src/bot/command.ts';
 import { toPlainText } from '../../../src/chat/index.ts';
-import { runTimelineImageJob } from '../../../src/features/run-view/jobs.ts';
-import { showRunComparison, simulateAndShowRun } from '../../../src/features/run-view/message.ts';
+import { runOverviewJob, runTimelineImageJob } from '../../../src/features/run-view/jobs.ts';
+import {
+  showRunComparison,
+  showRunDetails,
+  simulateAndShowRun,
+} from '../../../src/features/run-view/message.ts';
 import simulateCommand from '../../../src/features/simulate/commands/index.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { toCanonicalJson } from '../../../src/infra/db/content-id.ts';
 import { QUORUM_MAIN } from '../../support/process.ts';
-import { createFakeWorkers, PIXEL_PICTURE } from '../../support/workers.ts';
+import { createFakeWorkers, createOverviewOutput, PIXEL_PICTURE } from '../../support/workers.ts';
 
 /**
  * Repeating a printed command must reproduce the run that was shown, including its faults, parameters and
@@ -35,12 +39,18 @@ function createRecordingContext() {
   const context = {
     now: () => 0,
     chatEvent: {},
+    channelRef: { platform: 'page' },
     scenarios,
     store: { runs: { save: async () => '9f3k2x7q', get: async () => undefined } },
-    workers: createFakeWorkers(scenarios).stub(runTimelineImageJob, ({ runConfig, against }) => {
-      renderedConfigs.push(toCanonicalJson([runConfig, against]));
-      return { picture: PIXEL_PICTURE, summary: summarizeRun(scenarios.run(runConfig)) };
-    }),
+    workers: createFakeWorkers(scenarios)
+      .stub(runOverviewJob, ({ runConfig }) => {
+        renderedConfigs.push(toCanonicalJson([runConfig]));
+        return createOverviewOutput(scenarios.run(runConfig));
+      })
+      .stub(runTimelineImageJob, ({ runConfig, against }) => {
+        renderedConfigs.push(toCanonicalJson([runConfig, against]));
+        return { picture: PIXEL_PICTURE, summary: summarizeRun(scenarios.run(runConfig)) };
+      }),
   } as unknown as RequestContext & AppServices;
   return { drawn: renderedConfigs, context };
 }
@@ -85,7 +95,7 @@ describe('a printed command', () => {
     const { drawn: renderedConfigs, context } = createRecordingContext();
     const { blocks } =
       against === undefined
-        ? await simulateAndShowRun(config, context)
+        ? await simulateAndShowRun(config, context).then(() => showRunDetails('9f3k2x7q', config, context))
         : await showRunComparison(
             chooseRunsToCompare(scenarios.get(config.scenario), config, against),
             context,

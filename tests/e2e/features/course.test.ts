@@ -54,8 +54,8 @@ it.each(['Discord', 'Slack'])(
     );
 
     await ana.command('/simulate');
-    await ana.choose(await waitForText('Choose a scenario to run'), ['dynamodb']);
-    await ana.waitForMessages((seen) => seen.some((m) => m.buttons.includes('Lesson')));
+    await ana.choose(await waitForText('n1 takes over', 1), ['dynamodb']);
+    expect((await expandReply(ana, await waitForText('One of 5 partitions', 1))).buttons).toContain('Lesson');
   },
 );
 

@@ -121,9 +121,11 @@ it.each(['Discord', 'Slack', 'the web app'])(
     expect(successMessage).toMatchObject({ id: task.id, private: true });
 
     await ana.press(successMessage, 'Run without the bug');
-    await ana.press(await waitForText(/checks passed/), 'Step ▶');
-    await ana.press(await waitForText(/28 ms\W* c1/), 'Break something here');
+    await ana.press(await waitForText(/checks passed/), 'Key moment ⏭');
+    await ana.press(await waitForText(/67 ms\W* c1 pauses.*Key moment 1/s), 'Break something here');
     await ana.choose(await waitForText(/Which fault do you want/, 0), ['crash.l1']);
-    await waitForText(/crash:l1:28/);
+    const isFork = (m: VisibleMessage) => m.images.some(({ alt }) => alt.includes('l1 crashes'));
+    await ana.press((await ana.waitForMessages((seen) => seen.some(isFork))).find(isFork)!, 'Details');
+    await waitForText(/crash:l1:67/, 0);
   },
 );

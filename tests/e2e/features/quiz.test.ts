@@ -79,6 +79,7 @@ it('orders the Quiz me questions by relevance: first the run, then its protocol,
   const { learning, store } = site;
   const ana = new TestUser(() => site, 'Ana');
   await ana.runCommand('/simulate raft figure-8');
+  await ana.press('Details');
   await ana.press('Quiz me');
   const { filter } = (await store.practiceSessions.getItem(1, 0))!.session;
   learning.generators.createInstanceId = async () => undefined;

@@ -251,7 +251,8 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['settings', 'hour', '=Europe/Lisbon'],
     ['settings', 'browser', 'interviews/1'],
     ['settings', 'public', 'on'],
-    ['simulate', 'open step seed animate checks compare typed', '<run>'],
+    ['simulate', 'open step figure details seed animate checks compare typed', '<run>'],
+    ['simulate', 'explore', '<run>:1'],
     ['simulate', 'beside', '<run>=fencing-token'],
     ['simulate', 'fault fork', '<run>:1=crash.l1'],
     ['simulate', 'list', '=lock'],
@@ -342,6 +343,7 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
   });
   await group.perform(ana, '/help', { text: design });
   await group.perform(ana, '/simulate lock');
+  await group.perform(ana, '/simulate lock animate=on');
   await group.perform(ana, '/simulate lock', { private: true });
   for (const step of ['/daily post at=23:59 runs=0', '/daily now', '/round start next lock', '/quiz level=5'])
     await group.perform(ana, step);
@@ -397,7 +399,7 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
     design: findArgument('design:pasted', 3),
     details: findArgument('reply:details'),
     ownProblem: ownProblemId,
-    run: findArgument('simulate:step'),
+    run: findArgument('simulate:explore'),
     sandbox,
     savedDesign,
     share: findArgument('reply:share'),

@@ -111,7 +111,7 @@ it('fits every page of every interviewer guide in one Discord message', async ()
 
 it('lets only the requester share a reply, once, and only while they can read the channel', async () => {
   const group = await TestStudyGroup.open();
-  await group.perform(ana, '/simulate lock', { private: true });
+  await group.perform(ana, '/simulate lock animate=on', { private: true });
   const share = group.controls.findLast(({ action }) => action.startsWith('reply:share'))!;
   expect(await group.attempt(ben, share)).toMatchObject({ isRejection: true });
   group.nonMembers.add(ana.user.id);

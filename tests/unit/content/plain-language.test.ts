@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { AppServices } from '../../../src/app/services.ts';
 import { parseArgumentLine, validateCommandOptions } from '../../../src/bot/argument-parser.ts';
 import type { RequestContext } from '../../../src/bot/command.ts';
-import { runTimelineImageJob } from '../../../src/features/run-view/jobs.ts';
+import { runOverviewJob } from '../../../src/features/run-view/jobs.ts';
 import { buildComparisonPicker } from '../../../src/features/simulate/commands/comparison-options.ts';
 import simulate from '../../../src/features/simulate/commands/index.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
@@ -23,7 +23,7 @@ describe('plain-language input', () => {
       const runs: unknown[] = [];
       const context = {
         scenarios,
-        workers: new FakeWorkers().stub(runTimelineImageJob, ({ runConfig }) =>
+        workers: new FakeWorkers().stub(runOverviewJob, ({ runConfig }) =>
           Promise.reject(runs.push(runConfig)),
         ),
       } as unknown as RequestContext & AppServices;

@@ -105,6 +105,7 @@ describe('course commands', () => {
     await cleo.runCommand('/simulate');
     await cleo.choose('Choose a scenario', 'raft');
     await cleo.choose('Choose a preset', 'figure-8');
+    await cleo.press('Details');
     expect(await cleo.press('Lesson')).toMatch(/^Entries from earlier terms/);
     expect(cleo.button('Exercise').action).toBe('exercise:open:leader-election');
     expect(await cleo.press('Related')).toMatch(/Read next:.*DynamoDB/);

@@ -164,6 +164,7 @@ describe('/exercise break', () => {
       /\*\*1\*\* · Ben \(you\): 1 move.*\n\*\*2\*\* · Ana: 2 moves.*\nPar/,
     );
     expect(await ben.press('Run without the bug')).toMatch(/✓ (All \d+|\d+ other) checks passed/);
+    await ben.press('Details');
     expect(await ben.press('Show checks')).toMatch(/✓ \*\*Monotonic fencing tokens\*\* \(passed\): \w+/);
     const secondAccount = new TestUser(() => site, 'Ana again');
     await playSolution(secondAccount, 'same-token');
@@ -217,9 +218,11 @@ describe('injecting a fault into any run', () => {
   it('extends a run that would end before the cluster reacts', async () => {
     const ana = new TestUser(() => site, 'Ana');
     await ana.runCommand('/simulate raft preset=leader-crash seed=22 duration=860');
-    for (let i = 0; i < 30 && !/\*\* n5 restarts/.test(ana.replyText); i++) await ana.press('Key moment ⏭');
+    while (!ana.button('Key moment ⏭').disabled) await ana.press('Key moment ⏭');
+    for (let i = 0; i < 100 && !/\*\* n5 restarts/.test(ana.replyText); i++) await ana.press('Step ▶');
     await ana.press('Break something here');
-    expect(await chooseOption(ana, 'crash.n1')).toMatch(/takes over.*duration=1\d00 inject=crash:n1:830/s);
+    await chooseOption(ana, 'crash.n1');
+    expect(await ana.press('Details')).toMatch(/takes over.*duration=1\d00 inject=crash:n1:830/s);
   });
 
   it('fits the select limits of every platform, even for a large cluster', () => {

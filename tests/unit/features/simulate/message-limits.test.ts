@@ -12,11 +12,19 @@ import type { AppServices } from '../../../../src/app/services.ts';
 import type { RequestContext } from '../../../../src/bot/command.ts';
 import { type MessageBlock, toPlainText } from '../../../../src/chat/index.ts';
 import { showRunChecks } from '../../../../src/features/run-view/checks.ts';
-import { runTimelineImageJob, simulationSummaryJob } from '../../../../src/features/run-view/jobs.ts';
-import { showRunComparison, simulateAndShowRun } from '../../../../src/features/run-view/message.ts';
+import {
+  runOverviewJob,
+  runTimelineImageJob,
+  simulationSummaryJob,
+} from '../../../../src/features/run-view/jobs.ts';
+import {
+  showRunComparison,
+  showRunDetails,
+  simulateAndShowRun,
+} from '../../../../src/features/run-view/message.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
-import { FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
+import { createOverviewOutput, FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
 
 /**
  * Stepping through a run edits one message in place, so content that did not fit would be posted in pieces.
@@ -51,9 +59,15 @@ describe('a run fits in one message on every platform', async () => {
     const context = {
       now: () => 0,
       scenarios,
+      channelRef: { platform: 'slack' },
       chatEvent: { private: true, user: {}, channelRef: { platform: 'slack', channel: 'C0STUDY0001' } },
       store: { deliveries: { markHandled() {} }, runs: { save: async () => '9f3k2x7q' } },
       workers: new FakeWorkers()
+        .stub(runOverviewJob, ({ runConfig, step }) => {
+          const output = createOverviewOutput(getCachedRun(runConfig), step);
+          recorded.summary = output.summary;
+          return output;
+        })
         .stub(runTimelineImageJob, ({ runConfig, ...options }) => {
           recorded.summary = summarizeRun(getCachedRun(runConfig), options);
           return { picture: { ...PIXEL_PICTURE, width: 1200, height: 675 }, summary: recorded.summary };
@@ -67,8 +81,12 @@ describe('a run fits in one message on every platform', async () => {
     const recorded = createRecordingContext();
     const { context } = recorded;
     const config = createRunConfig(scenarios.get(id), preset);
-    const { blocks } = await simulateAndShowRun(config, context);
-    expectSingleMessage(blocks);
+    const replies = [
+      await simulateAndShowRun(config, context),
+      await showRunDetails('9f3k2x7q', config, context),
+    ];
+    for (const reply of replies) expectSingleMessage(reply.blocks);
+    const blocks = replies.flatMap((reply) => reply.blocks);
     expect(toPlainText(blocks)).not.toMatch(/NaN|undefined|Infinity|\[object/);
     // Shares must be shown as percentages, and units must not be repeated.
     expect(toPlainText(blocks)).not.toMatch(/\d share\b|\b(\w{3,}): [\d.,]+ \1 · /i);
