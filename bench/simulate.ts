@@ -9,6 +9,8 @@ import { Guest } from './guest.ts';
 import { readProcess } from './processes.ts';
 
 const STARTS = 5;
+/** V8 collects the garbage of a start some ten seconds later, which must not count against the first command. */
+const SETTLING_MS = 15_000;
 const MAX_RATIO = 0.5;
 
 /** Returns the CPU time of all the server's threads once it stops rising, so that work after a reply counts too. */
@@ -29,16 +31,15 @@ async function measureCommandsMs(roots: readonly string[], commands: readonly st
       bots.map(async (bot) => ({
         bot,
         guest: await Guest.join(bot.url, 'Ana'),
-        totalMs: await readSettledCpuMs(bot),
         timesMs: [] as number[],
       })),
     );
+    await sleep(SETTLING_MS);
     for (const command of commands)
-      for (const server of servers) {
-        await server.guest.requestImageWithoutPolling(command);
-        const totalMs = await readSettledCpuMs(server.bot);
-        server.timesMs.push(totalMs - server.totalMs);
-        server.totalMs = totalMs;
+      for (const { bot, guest, timesMs } of servers) {
+        const beforeMs = readProcess(bot.pid)?.cpuMs ?? Number.NaN;
+        await guest.requestImageWithoutPolling(command);
+        timesMs.push((await readSettledCpuMs(bot)) - beforeMs);
       }
     return servers.map(({ timesMs }) => timesMs);
   } finally {

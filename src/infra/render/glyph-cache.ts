@@ -6,14 +6,13 @@
 
 import { getOrThrow } from '@quorum/util';
 import { partition } from 'es-toolkit/array';
-import sharp from 'sharp';
 import { type DiagramLayout, getLabelExtent, type TextShape } from './diagram-layout.ts';
 import { FONT_FAMILY } from './font-family.ts';
 import type { RenderedImage } from './index.ts';
 import { BASELINE_OFFSET_EM, renderLayoutSvg } from './layout-svg.ts';
 import { type ColorTheme, THEME_PALETTES } from './palette.ts';
-import { convertSvgToPng, encodePng, rasterize } from './render.ts';
-import { listCharacterOffsets } from './text-metrics.ts';
+import { convertPixelsToPng, convertSvgToPng, rasterize } from './render.ts';
+import { listCharacterOffsets, measureTextWidth } from './text-metrics.ts';
 
 /** Other characters may join with their neighbors or come from another font. This also bounds the cache. */
 const SIMPLE_TEXT = /^[ -~·×→–’“”…€]*$/;
@@ -52,7 +51,7 @@ export async function renderLayoutPng(
       blendInk(pixels, width, ink, Math.floor(position / SUBPIXELS), baseline, color);
     });
   }
-  return encodePng(sharp(pixels, { raw: { width, height, channels: CHANNELS } }));
+  return convertPixelsToPng(pixels, width, height);
 }
 
 function blendInk(
@@ -90,11 +89,12 @@ async function cacheGlyphs(shapes: readonly TextShape[]): Promise<void> {
   );
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${missing.size * cell.side}"><rect width="100%" height="100%"/><g transform="scale(${SUBPIXELS},1)" font-family="${FONT_FAMILY}" fill="#fff">${letters.join('')}</g></svg>`;
   const coverage = await rasterize(svg).extractChannel(0).raw().toBuffer();
-  [...missing.keys()].forEach((key, i) => {
+  [...missing].forEach(([key, { size, weight }], i) => {
+    const inkWidth = Math.min(cell.side, Math.ceil(measureTextWidth(key[0]!, size, weight)) + 2 * cell.left);
     const cellCoverage = coverage.subarray(i * cell.side * width);
     glyphs.set(
       key,
-      Array.from({ length: SUBPIXELS }, (_, shift) => listInk(cellCoverage, cell, shift)),
+      Array.from({ length: SUBPIXELS }, (_, shift) => listInk(cellCoverage, cell, inkWidth, shift)),
     );
   });
 }
@@ -102,11 +102,12 @@ async function cacheGlyphs(shapes: readonly TextShape[]): Promise<void> {
 function listInk(
   coverage: Buffer,
   { side, left, baseline }: { side: number; left: number; baseline: number },
+  inkWidth: number,
   shift: number,
 ): Int16Array {
   const ink: number[] = [];
   for (let y = 0; y < side; y++)
-    for (let x = 1; x < side; x++) {
+    for (let x = 1; x < inkWidth; x++) {
       let sum = 0;
       for (let i = 0; i < SUBPIXELS; i++) sum += coverage[(y * side + x) * SUBPIXELS + i - shift]!;
       const level = Math.round(sum / SUBPIXELS / COVERAGE_STEP);

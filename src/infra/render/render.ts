@@ -3,9 +3,10 @@
  * The bot's main thread does not import this module.
  */
 
+import { createRequire } from 'node:module';
 import { getEnvironmentData, isMainThread } from 'node:worker_threads';
 import type { SimulationRun } from '@quorum/sim';
-import sharp, { type Sharp } from 'sharp';
+import type { Sharp } from 'sharp';
 import type { DiagramLayout } from './diagram-layout.ts';
 import { configureFonts } from './fonts.ts';
 import { type RenderedImage, SVG_IMAGES_KEY } from './index.ts';
@@ -80,6 +81,8 @@ export function stackSvgs(svgs: readonly string[]): string {
   return `<svg xmlns="http://www.w3.org/2000/svg" ${size}>${panels.join('')}</svg>`;
 }
 
+// Every new worker thread loads sharp, and its CommonJS build loads a third faster than its ES module.
+const sharp: typeof import('sharp').default = createRequire(import.meta.url)('sharp');
 // Each image uses one core, and the libvips cache would only waste memory.
 sharp.cache(false);
 sharp.concurrency(1);
@@ -91,7 +94,11 @@ export const rasterize = (svg: string) => {
 
 export const convertSvgToPng = async (svg: string): Promise<RenderedImage> => encodePng(rasterize(svg));
 
-export async function encodePng(image: Sharp): Promise<RenderedImage> {
+/** @param rgb Three bytes per pixel, row by row. */
+export const convertPixelsToPng = (rgb: Uint8Array, width: number, height: number): Promise<RenderedImage> =>
+  encodePng(sharp(rgb, { raw: { width, height, channels: 3 } }));
+
+async function encodePng(image: Sharp): Promise<RenderedImage> {
   const { data, info } = await image.png({ compressionLevel: 3 }).toBuffer({ resolveWithObject: true });
   return { bytes: data, mime: 'image/png', width: info.width, height: info.height };
 }
