@@ -3,7 +3,7 @@
  * score from what the scenario already says about the run, so this works for any seed, setting or injected fault.
  */
 
-import { type FaultName, type SimulationRun, type TraceEvent, TraceNarrator } from '@quorum/sim';
+import { type SimulationRun, type TraceEvent, TraceNarrator } from '@quorum/sim';
 import { formatPercent } from '@quorum/util';
 import { maxBy, uniq } from 'es-toolkit/array';
 import { memoize } from 'es-toolkit/function';
@@ -57,7 +57,7 @@ const SCORES = {
   sameInstant: -2,
 };
 
-const RECOVERIES: readonly FaultName[] = ['restart', 'resume', 'heal'];
+const RECOVERIES = ['restart', 'resume', 'heal'];
 const STOP_WORDS = new Set(
   'a an the and or but of to in on at by for from with as is are has have it its that so now after until ms s'.split(
     ' ',
