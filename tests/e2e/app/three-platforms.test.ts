@@ -8,7 +8,6 @@ import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
 import { BotProcess, QUORUM_MAIN } from '../../support/process.ts';
-import { expandReply } from '../../support/replies.ts';
 import { createSlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
@@ -149,7 +148,9 @@ describe('one process on three platforms', () => {
         expect(stepped.private, platform).toBe(true);
         const after = listImages([stepped])[0]!;
         expect(Buffer.from(after.bytes).equals(Buffer.from(before.bytes)), platform).toBe(false);
-        await user.press(await expandReply(user, old), 'New seed');
+        await user.press(old, 'Details');
+        const seen = await user.waitForMessages((s) => findLastWithButton(s, 'New seed') !== undefined);
+        await user.press(findLastWithButton(seen, 'New seed')!, 'New seed');
         await user.waitForMessages(
           (s) => listImages(s.filter((m) => m.buttons.includes('Full figure'))).length === 2,
         );
