@@ -123,7 +123,9 @@ async function showReply(
   const idempotencyKey = `answer ${chatEvent.id}`;
   const existingId = noticeId ?? (to ? undefined : getEditedMessageId(request));
   if (existingId && (await messageWriter.edit(existingId, reply, idempotencyKey))) return;
-  await messageWriter.post(chatEvent.channelRef, reply, { event: event.id, idempotencyKey, to });
+  // If the message to edit is gone, as after an erasure, its replacement must be just as private.
+  const recipient = ackMode.type === 'update' && chatEvent.private ? chatEvent.user.id : to;
+  await messageWriter.post(chatEvent.channelRef, reply, { event: event.id, idempotencyKey, to: recipient });
 }
 
 async function reportDisplayFailure(

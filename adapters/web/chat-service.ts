@@ -25,7 +25,7 @@ import { upgradeWebEventPayload } from './legacy-events.ts';
 import { OVERLOAD_RETRY_SECONDS } from './limits.ts';
 import { createWebChannelRef, WebMessageWriter } from './message-writer.ts';
 import type { WebServices } from './options.ts';
-import { createWebOutbox, listOtherRecentPosters } from './outbox.ts';
+import { createWebOutbox } from './outbox.ts';
 import { hasChannel, listSharedChannels } from './register.ts';
 import { parseMarkdownToRichText } from './rich-text.ts';
 import type {
@@ -228,6 +228,21 @@ async function prepareForm(
     message,
     seal: createFormSignature(secret, id, message, form.action),
   };
+}
+
+const MAX_SCANNED_MESSAGES = 200;
+
+/** Lists the other users who have recently posted in a channel. */
+async function listOtherRecentPosters(
+  store: WebServices['store'],
+  channel: string,
+  viewerId: string,
+): Promise<readonly NamedUser[]> {
+  const { messages } = await store.listRecentMessages({ channel, viewerId, limit: MAX_SCANNED_MESSAGES });
+  const people = new Map(messages.map(({ from }) => [from.id, from]));
+  return [...people.values()]
+    .filter(({ id, bot }) => !bot && id !== viewerId)
+    .map(({ id, name }) => ({ id, name }));
 }
 
 /**

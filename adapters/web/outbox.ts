@@ -1,6 +1,6 @@
 import type { Outbox, PostedMessage } from '../../src/chat/adapter.ts';
 import { isGuestId } from '../../src/chat/guest-sessions.ts';
-import type { ChannelRef, NamedUser } from '../../src/chat/index.ts';
+import type { ChannelRef } from '../../src/chat/index.ts';
 import { getDirectMessageChannelName, isDirectChannel } from '../../src/chat/web-store.ts';
 import { isWebUserId } from './auth.ts';
 import { createWebChannelRef, type WebMessageWriter } from './message-writer.ts';
@@ -54,25 +54,11 @@ export function createWebOutbox(store: WebServices['store'], messages: WebMessag
     },
     findByDedupeKey,
     checkCanPost,
-    async findMember(name, { channel }) {
-      const posters = await listOtherRecentPosters(store, channel, '');
-      const matches = posters.filter((one) => one.name.toLowerCase() === name.toLowerCase());
+    async findMember(name) {
+      const matches = (await store.listMembers()).filter(
+        (one) => one.name.toLowerCase() === name.toLowerCase(),
+      );
       return matches.length === 1 ? matches[0] : undefined;
     },
   };
-}
-
-const MAX_SCANNED_MESSAGES = 200;
-
-/** Lists the other users who have recently posted in a channel. */
-export async function listOtherRecentPosters(
-  store: WebServices['store'],
-  channel: string,
-  viewerId: string,
-): Promise<readonly NamedUser[]> {
-  const { messages } = await store.listRecentMessages({ channel, viewerId, limit: MAX_SCANNED_MESSAGES });
-  const people = new Map(messages.map(({ from }) => [from.id, from]));
-  return [...people.values()]
-    .filter(({ id, bot }) => !bot && id !== viewerId)
-    .map(({ id, name }) => ({ id, name }));
 }

@@ -48,12 +48,10 @@ export function withWelcomeMessage(bot: Bot, { learners }: BotStore): Bot {
   };
 }
 
-/** Help and a schedule's settings already say what to do next, so a welcome would only compete with them. */
+/** Help, setup and the daily question already say what to do next, so a welcome would only compete with them. */
 const isIntroduction = ({ blocks }: Reply): boolean =>
   blocks.some(
-    (block) =>
-      block.kind === 'buttons' &&
-      block.buttons.some(({ action }) => /^(help:|daily:(start|setup|manage))/.test(action)),
+    (block) => block.kind === 'buttons' && block.buttons.some(({ action }) => /^(help|daily):/.test(action)),
   );
 
 function hasRoomForWelcome({ blocks }: Reply): boolean {

@@ -273,8 +273,8 @@ export interface Outbox {
    */
   isWorkspaceMember?(user: Pick<ChatUser, 'platform' | 'workspaceId' | 'id'>): Promise<boolean>;
   /**
-   * Finds a person, but never a bot, by their id or, in the web app, by a name that only one recent poster in the
-   * channel has. It rejects if the platform gives no answer.
+   * Finds a person, but never a bot, by their id or, in the web app, by a name that only one member has.
+   * It rejects if the platform gives no answer.
    */
   findMember?(idOrName: string, channelRef: ChannelRef): Promise<NamedUser | undefined>;
   /** Returns an address that opens the channel from outside the platform, if it has one. */

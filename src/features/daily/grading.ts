@@ -7,6 +7,7 @@ import {
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
+import { recordPractice } from '../practice/index.ts';
 import { getPostedQuestion } from './post-content.ts';
 import { getPostShuffleSeed } from './present.ts';
 import type { DailyPostingServices } from './services.ts';
@@ -44,7 +45,11 @@ export async function gradeDailyAnswer(
   const response = fromStoredResponse(question, answer.response);
   const { manualGrading } = getQuestionKindHandler(question);
   const writtenAnswer = toQuestionAnswer(question, response);
-  if (manualGrading && writtenAnswer) await learning.saveDraft(item, manualGrading.getText(writtenAnswer));
+  if (manualGrading && writtenAnswer) {
+    await learning.saveDraft(item, manualGrading.getText(writtenAnswer));
+    // Its grade may come on a later day, and must not take this one out of the streak.
+    await recordPractice({ learner, channelRef: schedule.channelRef, store }, answer.at);
+  }
   // If the chosen option no longer exists, the session stays unanswered and asks the question again.
   else if (response.kind !== 'removed-option') {
     const answered = await learning.submitAnswer(item, response, {

@@ -9,7 +9,12 @@ import { MINUTE_MS } from '@quorum/util';
 import { getLearnerStudyDate, getLocalDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { buttons, footnote, type MessageBlock, text } from '../../chat/index.ts';
-import { isGeneratedQuestionId, type Question, toReviewCardId } from '../../content/questions/index.ts';
+import {
+  getQuestionKindHandler,
+  isGeneratedQuestionId,
+  type Question,
+  toReviewCardId,
+} from '../../content/questions/index.ts';
 import { addDays, getLocalMinuteOfDay } from '../../lib/time/index.ts';
 import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
@@ -125,6 +130,9 @@ async function moveReminderToOwnerZone(
   return { ...schedule, timezone };
 }
 
+/** A written answer gets no verdict from code, so a channel is asked for one only if it has fewer other questions than this. */
+const MIN_GRADABLE_QUESTIONS = 14;
+
 /**
  * Picks the day's question, which is generated from a new run on some dates and comes from the bank on
  * others.
@@ -167,7 +175,8 @@ async function pickQuestion(
   };
   const generated = shouldUseGeneratedQuestion(generatedPercent, seed) ? await generateQuestion() : undefined;
   if (generated) return generated;
-  const question = questions[0];
+  const gradable = questions.filter((one) => !getQuestionKindHandler(one).manualGrading);
+  const [question] = owner === undefined && gradable.length >= MIN_GRADABLE_QUESTIONS ? gradable : questions;
   return question
     ? { instanceId: question.id, question }
     : generatedPercent > 0

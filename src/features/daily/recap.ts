@@ -3,16 +3,12 @@
 import { DAY_MS, formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { disambiguateNames, escapeDisplayName, shortenDisplayName } from '../../chat/display-names.ts';
 import { buttons, type ChannelRef, type MessageBlock, text } from '../../chat/index.ts';
-import {
-  getOutcomeForScore,
-  getQuestionKindHandler,
-  getShuffledOptionOrder,
-} from '../../content/questions/index.ts';
+import { getOutcomeForScore, getQuestionKindHandler, type Question } from '../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { getLeaderboardPeriodKey, loadRanking, takeCurrentMembers } from '../practice/index.ts';
 import { getPostedQuestion } from './post-content.ts';
-import { buildOwnAnswerButton, getPostShuffleSeed } from './present.ts';
+import { buildOwnAnswerButton } from './present.ts';
 import { getPostedPuzzle, listSolvers } from './puzzle.ts';
 import type { DailyPostingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
@@ -24,6 +20,19 @@ const TOP_THREE = { lastRank: 3, maxRows: 5 };
 
 const formatNames = (members: readonly { readonly name: string }[]): string =>
   members.map(({ name }) => escapeDisplayName(shortenDisplayName(name))).join(', ');
+
+/** A shorter answer, such as a number, means little without the sentence that asked for it. */
+const MIN_STANDALONE_ANSWER_LENGTH = 40;
+
+function describeAnswer(question: Question): string {
+  const answer = getQuestionKindHandler(question).formatShortSolution(question);
+  const asked = question.prompt
+    .split(/(?<=[.?!]) (?=[A-Z])|\n\n/)
+    .findLast((sentence) => sentence.endsWith('?'));
+  return asked && answer.length < MIN_STANDALONE_ANSWER_LENGTH
+    ? `${answer} (${asked.replaceAll('\n', ' ')})`
+    : answer;
+}
 
 /** Returns no blocks for a schedule's first post, or while the previous one is open. */
 export async function buildRecap(
@@ -54,14 +63,10 @@ export async function buildRecap(
     .join(' · ');
   // A narrow schedule can ask the same question twice in a row.
   const isRepeated = previous.question === post.question && previous.puzzle === post.puzzle;
-  const answer = isRepeated
-    ? undefined
-    : (getPostedPuzzle(previous)?.kind.name ??
-      (question &&
-        getQuestionKindHandler(question).formatShortSolution(
-          question,
-          getShuffledOptionOrder(question, getPostShuffleSeed(previous.id)),
-        )));
+  const puzzle = getPostedPuzzle(previous);
+  const answer =
+    !isRepeated &&
+    (puzzle ? `${puzzle.kind.name} (*${puzzle.title}*)` : question && describeAnswer(question));
   const isYesterday = previous.day === addDays(post.day, -1);
   const lines = [
     answer &&
@@ -78,7 +83,8 @@ export async function buildRecap(
 }
 
 /**
- * Says who got a post right, or returns an empty string if nothing was graded. Hidden and former members are only counted.
+ * Says who got a post right, or returns an empty string if nothing was graded. Former members are only counted.
+ * Hidden ones are left out, because in a small group a count would give their result away.
  * @param others The other members in the same message, whose names may look alike.
  */
 export async function describeResult(
@@ -87,19 +93,16 @@ export async function describeResult(
   services: DailyPostingServices,
   others: readonly { readonly learner: number; readonly name: string }[] = [],
 ): Promise<string> {
-  const players = await services.store.dailyPosts.listAnswers(post.id);
+  const players = (await services.store.dailyPosts.listAnswers(post.id)).filter(({ hidden }) => !hidden);
   if (!players.some(({ score }) => post.puzzle || score !== null)) return '';
   const winners = post.puzzle
     ? await listSolvers(post, post.puzzle, players, services.store)
     : players.filter(({ score }) => getOutcomeForScore(score ?? 0) === 'right');
   if (winners.length === 0) return 'No one got it on the first try.';
-  const visible = winners.filter(({ hidden }) => !hidden);
-  const { members } = await takeCurrentMembers(visible, MAX_NAMED_WINNERS, channelRef, services);
+  const { members } = await takeCurrentMembers(winners, MAX_NAMED_WINNERS, channelRef, services);
   const tally = `${winners.length} of ${players.length} got it`;
   if (members.length === 0) return `${tally}.`;
-  const names = formatNames(
-    disambiguateNames(members, [...others, ...players.filter(({ hidden }) => !hidden)]),
-  );
+  const names = formatNames(disambiguateNames(members, [...others, ...players]));
   const unnamedCount = winners.length - members.length;
   return `${tally}: ${names}${unnamedCount > 0 ? ` and ${unnamedCount} more` : ''}.`;
 }

@@ -41,8 +41,6 @@ export interface InterviewState {
   readonly isFollowUpTask?: true;
   /** Older interviews have none, so read a finished one's with `loadInterviewScope`. */
   readonly scope?: InterviewScope;
-  /** Set if the candidate named the interviewers, who may therefore never have come. */
-  readonly hasNamedInterviewers?: true;
   /** The messages that show a pair or panel interview. The state machine never reads this. */
   readonly cardPosts?: CardPosts;
 

@@ -10,6 +10,7 @@ import type { Learner } from '../../infra/db/index.ts';
 import { INTERVIEW_POINTS, recordAchievement, recordPractice } from '../practice/index.ts';
 import type { BehavioralRoundInput } from './behavioral/state-machine.ts';
 import { type InterviewState, isPractice } from './interview.ts';
+import type { InterviewParticipant } from './participants.ts';
 import type { InterviewContext } from './services.ts';
 import type { InterviewMove } from './state-machine.ts';
 import type { BehavioralRound } from './store/behavioral-rounds.ts';
@@ -72,15 +73,22 @@ function award(
   );
 }
 
+/** Anyone can be named or let a timer run, so only a vote, whatever it says, shows that a team interview took place. */
+function listEarners(
+  { learner, state }: InterviewRecord,
+  participants: readonly InterviewParticipant[],
+): number[] {
+  const voters = participants.flatMap((one) => (one.ballot && one.role !== 'observer' ? one.learner : []));
+  return state.format && voters.length === 0 ? [] : [learner, ...voters];
+}
+
 /** Lists those who have already been through this problem with this candidate. Solo and team interviews count apart. */
 async function listRepeaters({ id, learner, state }: InterviewRecord, store: Store): Promise<number[]> {
   const repeaters: number[] = [];
   for (const other of await store.interviews.listByLearner(learner, HISTORY_LENGTH)) {
     const isSame = other.state.problem === state.problem && !other.state.format === !state.format;
     if (other.id === id || !isSame || countActiveMinutes(other.state) === 0) continue;
-    const participants = await store.interviews.listParticipants(other.id);
-    if (other.state.hasNamedInterviewers && !participants.some(({ ballot }) => ballot)) continue;
-    repeaters.push(learner, ...participants.flatMap((one) => (one.role === 'observer' ? [] : one.learner)));
+    repeaters.push(...listEarners(other, await store.interviews.listParticipants(other.id)));
   }
   return repeaters;
 }
@@ -110,17 +118,14 @@ export async function creditIfOver(record: InterviewRecord, store: Store): Promi
   // An abandoned interview can be closed days later, on a day when nobody practiced.
   const at = state.clock.endReason === 'left' ? record.at + state.stageStartMs : state.clock.since;
   const repeaters = await listRepeaters(record, store);
-  // Anyone can be named, so then only a vote, whatever it says, shows that an interviewer was there.
-  const present = (await store.interviews.listParticipants(record.id)).filter(
-    ({ ballot }) => ballot || !state.hasNamedInterviewers,
-  );
-  if (state.hasNamedInterviewers && present.every(({ role }) => role === 'observer')) return;
-  const people = [{ learner: record.learner, role: 'candidate' }, ...present];
+  const participants = await store.interviews.listParticipants(record.id);
+  const earners = listEarners(record, participants);
+  const people = [record, ...participants];
   // Every transaction locks learners in the same order, which prevents deadlocks.
-  for (const { learner: id, role } of people.sort((a, b) => a.learner - b.learner)) {
+  for (const { learner: id } of people.sort((a, b) => a.learner - b.learner)) {
     const learner = await store.learners.get(id);
     if (!learner) continue;
-    if (role === 'observer' || repeaters.includes(id))
+    if (!earners.includes(id) || repeaters.includes(id))
       await recordPractice({ learner, channelRef, store }, at);
     else
       await award(record, learner, perMinute * (await countUnpaidMinutes(id, minutes, at, store)), at, store);

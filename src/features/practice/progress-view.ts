@@ -2,7 +2,7 @@
 
 import { formatCountWithNoun, formatPercent, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { createStartInterviewButton, crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
+import { crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
 import { buttons, type ChannelRef, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
 import type { ChartViews } from '../../infra/render/index.ts';
 import { addDays } from '../../lib/time/index.ts';
@@ -22,10 +22,10 @@ export function buildReadinessBlocks(
   channelRef: ChannelRef,
 ): MessageBlock[] {
   const steps = areas.map(({ nextStep: { label, actionId, startsInterview } }) => {
-    const short = fitButtonLabel(label);
+    const isPublic = startsInterview && !channelRef.isDirect;
     return {
       action: actionId,
-      label: startsInterview ? createStartInterviewButton(actionId, short, channelRef).label : short,
+      label: fitButtonLabel(isPublic ? `${label.replace(/:.*/, '')} (public)` : label),
     };
   });
   return [

@@ -28,7 +28,7 @@ export interface WorkerPoolLimits {
 }
 
 export interface WorkerPoolOptions extends WorkerPoolLimits {
-  /** The absolute path of a module that exports a dispatcher as its default and an empty function named `ping`. */
+  /** The absolute path of a module that exports a dispatcher as its default and a `ping` that loads what a job needs. */
   readonly workerFile: string;
 }
 

@@ -380,7 +380,7 @@ describe('a database created by version 1.1, with ungraded daily answers', () =>
     await sendAndRead(signIn('ben'), '/settings public=off');
     await server.kill();
     await server.start();
-    await expect.poll(readResult, { timeout: 60_000 }).toContain('Ana and 1 more');
+    await expect.poll(readResult, { timeout: 60_000 }).toContain(': Ana.');
     await expectDailyAnswersCreditedOnce();
   });
 });

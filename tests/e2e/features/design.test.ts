@@ -373,7 +373,7 @@ it.each(['Discord', 'Slack'])(
     ).toHaveLength(1);
 
     await player.press(end, 'Share in channel');
-    const shared = await waitFor(/Rosa.*Break it \(par\).*design review shelter-adoption/s, other);
+    const shared = await waitFor(/Rosa.*Break it \(par\).*puzzle.shelter-adoption/s, other);
     expect(shared.buttons).toEqual(['Play']);
     expect(shared.text).not.toContain(kind.name);
     await player.press(end, 'Next puzzle');

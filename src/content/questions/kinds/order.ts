@@ -60,8 +60,7 @@ export const orderingQuestionHandler: SelectableQuestionHandler<OrderingQuestion
       ? { ...answer, order }
       : undefined;
   },
-  formatShortSolution: ({ items }, displayOrder) =>
-    `The order was ${items.map((_, i) => OPTION_LETTERS[displayOrder.indexOf(i)]).join(', ')}.`,
+  formatShortSolution: ({ items }) => items.map((item) => item.replace(/\.$/, '')).join(' → '),
   formatSolution: (question, displayOrder) => ({ right: formatSteps(question, displayOrder), wrong: [] }),
   getFeedback(question, answer, displayOrder) {
     const mistakeIndex = answer === undefined ? -1 : findFirstMistake(answer);

@@ -7,6 +7,7 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { createCommandButton } from '../../../bot/command-buttons.ts';
+import { setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
 import {
   buttons,
   type ChannelRef,
@@ -89,6 +90,9 @@ async function startSchedule(interaction: ActionInteraction, context: DailyConte
     .catch(() => 'Please try again in a minute.');
   if (obstacle) throw new UserError(`I can’t post in that channel. ${obstacle}`);
   const schedule = await saveSchedule(settings, existing, context);
+  // The problem of the week defaults to the organizer's time zone, which Discord doesn't report.
+  if (context.learner.timezone === undefined && getFormFieldValue(interaction, 'timezone'))
+    await setLearnerTimezone(context.learner, schedule.timezone, context.store);
   const status = { posted: 'is in', pending: 'is on its way to', dropped: 'couldn’t be posted in' }[
     await postTodaysQuestionNow(schedule, context)
   ];

@@ -276,7 +276,7 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
     summary: [text(`**${INTERVIEW_STAGES[stage].title}**`), ...(isTimeUp(state) ? [] : content)],
     status: [
       ...(await buildMentionBlocks(
-        isFirst ? [candidate, ...interviewers, ...observers] : [],
+        isFirst ? [candidate, ...interviewers, ...observers] : isTimeUp(state) ? interviewers : [],
         channelRef,
         services,
       )),
@@ -292,7 +292,7 @@ function buildClosingCard(team: TeamInterview): Card {
   const hasVotes = pending.length < team.interviewers.length;
   const note = hasVotes
     ? `From ${formatTimeTag(getVotingDeadline(team.interviewers))}, anyone who has voted can show the debrief.`
-    : 'Scores stay hidden until then.';
+    : 'Scores stay hidden until then, and leaderboard points come with the votes.';
   return {
     section: 'over',
     summary: [text('That’s the end of the interview.')],

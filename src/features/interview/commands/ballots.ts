@@ -115,7 +115,7 @@ export async function handleHireVote(
   };
   const wasRecorded = await context.store.transaction(async () => {
     const isNew = await context.store.interviews.saveBallot(record.id, context.learner.id, ballot);
-    if (record.state.hasNamedInterviewers) await creditIfOver(record, context.store);
+    await creditIfOver(record, context.store);
     return isNew;
   });
   // If the process crashed after saving the vote, the retry must still announce it.

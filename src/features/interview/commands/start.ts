@@ -132,7 +132,6 @@ async function createInterview(
           ...chooseConductor(options, context),
           ...(options.listeningLimit && !options.listeningLimit.receivesMentions && { unreadStages: [] }),
           ...(format && { cardPosts: { opening: buildTeamOpening(state, problem, options.listeningLimit) } }),
-          ...(options.interviewers.length > 0 && { hasNamedInterviewers: true }),
         },
         at: now,
       },

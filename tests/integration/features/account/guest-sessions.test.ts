@@ -63,6 +63,8 @@ beforeEach(async () => {
   posts = [];
   const outbox = {
     getChannelAccess: async () => access,
+    checkCanPost: async () => undefined,
+    async edit() {},
     post: async (_channelRef: unknown, reply: Reply) => posts.push(reply),
   } as unknown as Outbox;
   unconfigured = await createTestApp(

@@ -278,7 +278,7 @@ describe('free-text questions', () => {
   });
 });
 
-it.each(['/help', '/learn'])(
+it.each(['/plan', '/learn'])(
   'offers a puzzle, a problem and a mock interview after a first %s',
   { tags: 'slow' },
   async (line) => {

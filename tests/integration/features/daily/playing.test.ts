@@ -83,6 +83,22 @@ it('removes members who hide, erase their data or leave, even if they never play
   expect(group.platform.posts).toHaveLength(3);
 });
 
+it('leaves a hidden member out of the tally', async () => {
+  await group.perform(ben, '/settings public=off');
+  for (const member of [ana, ben]) await answer(member);
+  await group.advanceMinutes(DAY_MINUTES);
+  expect(readPosts()[1]).toMatch(inOrder('One (How many votes', '1 of 1 got it: Ana.'));
+});
+
+it('logs the day of a written answer, whenever it is graded', async () => {
+  await group.perform(mia, '/daily post level=5');
+  await group.advanceMinutes(DAY_MINUTES);
+  await group.perform(ana, 'daily:written', { fields: { words: 'The votes are split.' } });
+  expect(await group.site.store.answers.listActivity(await group.getLearnerId(ana), 9)).toMatchObject([
+    { day: '2026-12-18' },
+  ]);
+});
+
 it('keeps the group’s streak over downtime and days off, until nobody plays a post', async () => {
   await answer(ana);
   await group.advanceMinutes(4 * DAY_MINUTES);

@@ -153,9 +153,9 @@ it.each(IS_FULL_SWEEP ? ['Discord', 'Slack'] : ['Discord'])(
     const reminder = await waitForText(ana, 'Today’s plan: 28 days until your interview');
     const [firstTask = ''] = reminder.buttons;
     expect(reminder).toMatchObject({ private: true, buttons: [firstTask, 'Not today', 'Unsubscribe'] });
-    expect(reminder.text).toContain(firstTask);
+    expect(reminder.text).toContain('How to run a design interview');
     await ana.press(reminder, firstTask);
-    await waitForText(ana, `${firstTask.replace(/^.*?: /, '')} · page 1 of`);
+    await waitForText(ana, 'How to run a design interview · page 1 of');
   },
 );
 

@@ -144,10 +144,19 @@ describe('an interview', () => {
     await group.perform(interviewer, 'mock:join:\\d+:interviewer');
     await group.perform(interviewer, 'mock:begin');
   }
-  async function endAfter(minutes: number, candidate = ana) {
+  async function endAfter(minutes: number, candidate = ana, voters = [ana, ben, cho]) {
     group.now += minutes * MINUTE_MS;
+    const { id } = (await group.site.store.interviews.findActive(await group.getLearnerId(candidate)))!;
     await group.perform(candidate, '/mock end');
+    for (const voter of voters) await vote(voter, id);
   }
+  /** The bot refuses anyone who isn't an interviewer or an observer. */
+  const vote = (voter: typeof ana, id: number) =>
+    group.attempt(voter, {
+      kind: 'submit',
+      action: `mock:voted:${id}:11111`,
+      fields: { hire: 'no', because: 'She had no plan.' },
+    });
 
   it('pays both sides of a voice call once, and keeps an observer’s streak', async () => {
     await startPair();
@@ -162,17 +171,13 @@ describe('an interview', () => {
     expect(await readPoints()).toEqual({ Ana: 200, Ben: 200, Cho: 225 });
   });
 
-  it('pays for named interviewers only once they vote', async () => {
+  it('pays interviewers only once they vote', async () => {
     Object.assign(group.platform, { findMember: async (id: string) => ({ id, name: id }) });
     await group.perform(ana, '/mock start problem=chat with=@Ben @Cho');
     await group.attempt(ana, { kind: 'press', action: 'mock:begin:1' });
-    await endAfter(20);
+    await endAfter(20, ana, []);
     expect(await readPoints()).toEqual({});
-    await group.attempt(ben, {
-      kind: 'submit',
-      action: 'mock:voted:1:11111',
-      fields: { hire: 'no', because: 'She had no plan.' },
-    });
+    await vote(ben, 1);
     expect(await readPoints()).toEqual({ Ana: 100, Ben: 100 });
   });
 

@@ -1,0 +1,20 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { WEB_CLIENT_FOLDER } from '../../../support/global-setup.ts';
+import { TestStudyGroup } from '../../../support/group.ts';
+import { joinWebAppOverHttp } from '../../../support/web-http-user.ts';
+import { startTestWebApp } from '../../../support/web-server.ts';
+
+it('tells nobody else in the channel that a member has erased their data', { tags: 'slow' }, async () => {
+  const { bot, store } = (await TestStudyGroup.open()).site;
+  const web = await startTestWebApp({ bot, store: store.webChat, clientDirectory: WEB_CLIENT_FOLDER });
+  onTestFinished(web.close);
+  const ana = await joinWebAppOverHttp(web.url, 'Ana', 'general');
+  const ben = await joinWebAppOverHttp(web.url, 'Ben', 'general');
+  await ana.sendOnce('/privacy erase');
+  const warning = await vi.waitUntil(async () => (await ana.messages()).find(({ from }) => from.bot), 30_000);
+  await ana.press(warning.id, /privacy:erased[^"]*/.exec(JSON.stringify(warning))![0]);
+  await expect
+    .poll(async () => (await ana.listBotReplies()).join(), { timeout: 30_000 })
+    .toContain('has been erased');
+  expect(await ben.listBotReplies()).toEqual([]);
+});
