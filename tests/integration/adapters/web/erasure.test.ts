@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { WEB_CLIENT_FOLDER } from '../../../support/global-setup.ts';
+import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
 import { TestStudyGroup } from '../../../support/group.ts';
 import { joinWebAppOverHttp } from '../../../support/web-http-user.ts';
 import { startTestWebApp } from '../../../support/web-server.ts';
