@@ -35,14 +35,16 @@ function findGreetingChannel(guild: GatewayGuildCreateDispatchData, botUserId: s
   const member = guild.members.find(({ user }) => user.id === botUserId);
   if (!member) return undefined;
   const { botPermissions } = summarizeGuild(guild, member);
-  const { Administrator, ViewChannel, SendMessages } = PermissionFlagsBits;
+  const { Administrator, ViewChannel, SendMessages, ReadMessageHistory } = PermissionFlagsBits;
+  // The history shows whether the greeting has been posted before.
+  const required = ViewChannel | SendMessages | ReadMessageHistory;
   const canWrite = ({ permission_overwrites: overwrites = [] }: APITextChannel) => {
     const granted = applyPermissionOverwrites(botPermissions, overwrites, [
       [guild.id],
       member.roles,
       [botUserId],
     ]);
-    return botPermissions & Administrator || (granted & ViewChannel && granted & SendMessages);
+    return botPermissions & Administrator || (granted & required) === required;
   };
   const channels = guild.channels.filter(
     ({ id, type }) => type === ChannelType.GuildText && id !== guild.rules_channel_id,

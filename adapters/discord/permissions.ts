@@ -159,7 +159,7 @@ export function applyPermissionOverwrites(
   }, base);
 }
 
-export function getRequiredPostingPermissions(
+function getRequiredPostingPermissions(
   place: Pick<ChannelRef, 'thread'>,
 ): readonly (readonly [bigint, string])[] {
   const bit = PermissionFlagsBits;

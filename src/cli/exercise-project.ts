@@ -52,7 +52,7 @@ To grade your solution, run this command in this folder. Add \`--seeds 100\` for
 ${formatQuorumCommand(`grade ${exercise.id} .`)}
 \`\`\`
 
-To submit it in chat, join your files into one, and upload ${BUNDLE_FILE} with \`/exercise submit ${exercise.id}\`.
+To submit it in chat, join your files into one, and upload ${BUNDLE_FILE} with the Submit button under \`/exercise ${exercise.id}\`.
 
 \`\`\`sh
 ${formatQuorumCommand(`exercise bundle --out ${BUNDLE_FILE}`)}

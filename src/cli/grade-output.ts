@@ -97,7 +97,7 @@ export function formatGradeAsText(output: GradeOutput): string {
         ? formatHints(exercise, grade.stage, hintCount)
         : grade.seed !== null && 'Add --hint for a hint.'),
     submissionCode &&
-      `To record this result as graded locally, send this to the bot: /exercise submit ${exercise.id} code=${submissionCode}`,
+      `To record this result as graded locally, send this to the bot (on Discord, in a direct message): /exercise submit ${exercise.id} code=${submissionCode}`,
   ]
     .filter(Boolean)
     .join('\n\n');

@@ -64,7 +64,7 @@ export async function startMockInterview(user: TestUser, args: string): Promise<
 
 /** Returns the latest card on the app's `FakePlatform`, as it looks now. */
 export function getLiveCard({ site, platform }: TestUser): Reply | undefined {
-  const { posts } = site().services.outbox(platform) as FakePlatform;
+  const { posts = [] } = site().services.outbox(platform) as FakePlatform;
   const card = posts.findLast(({ reply }) => /^(card|round)-/.test(reply.dedupeKey ?? ''));
   return card && (card.edits.at(-1) ?? card.reply);
 }

@@ -288,7 +288,7 @@ async function notifyScheduleCreator(
       blocks: [
         text(`I couldn’t post the question of the day. ${reason}`),
         footnote(
-          'The schedule is still active, and I’ll retry every hour until the end of the day. Use `/daily list` to check its status.',
+          'The schedule is still active, and I’ll retry every hour until the end of the day. Use `/setup schedules` in the channel to check its status.',
         ),
       ],
     });

@@ -55,10 +55,11 @@ export async function evaluateCertificateRequirements(
   ];
 }
 
+/** The exams get no command, because `/assess` has their buttons. */
 export const formatCertificateRequirement = ({
   title,
   isMet,
   evidence,
   command,
 }: CertificateRequirementStatus): string =>
-  `${isMet ? '✓' : '○'} ${title}${evidence.length > 0 ? ` (${evidence.join(', ')})` : ''}${isMet ? '' : `: \`${command}\``}`;
+  `${isMet ? '✓' : '○'} ${title}${evidence.length > 0 ? ` (${evidence.join(', ')})` : ''}${isMet || command.startsWith('/assess') ? '' : `: \`${command}\``}`;

@@ -133,12 +133,16 @@ export async function buildWeekSettingsReply(context: WeekContext): Promise<Repl
 
 const startInput = z
   .object({
-    day: z.string().max(20).optional().describe('The day on which each week closes (default: Monday)'),
+    day: z
+      .string()
+      .max(20)
+      .optional()
+      .describe('The day on which each week closes (default: unchanged, or Monday)'),
     at: z
       .string()
       .max(40)
       .optional()
-      .describe('The time at which it closes (default: 09:00)')
+      .describe('The time at which it closes (default: unchanged, or 09:00)')
       .meta({ title: 'Time' }),
     timezone: z
       .string()
@@ -208,7 +212,7 @@ export const startSubcommand = defineSubcommand<WeekServices, typeof startInput>
 const nextInput = z
   .object({
     problem: problemOption.describe(
-      'A problem that the judge can accept, such as payments, or the id of a proven one of yours',
+      'A problem from the judge’s list, such as payments, or the id of a proven one of yours',
     ),
   })
   .meta({ title: 'Next week’s problem' });

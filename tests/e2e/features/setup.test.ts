@@ -38,7 +38,7 @@ describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
 
     await organizer.command('/setup');
     expect((await organizer.getOpenForm())?.fields).toHaveLength(4);
-    await waitForChange(organizer, /set up.*23:00/, () =>
+    await waitForChange(organizer, /set up.*23:00.*used to be.*07:30/s, () =>
       organizer.submit({ at: '23:00', timezone: 'Lisbon' }),
     );
     expect((await listMessages(member)).filter((one) => !one.private).map(({ text }) => text)).toEqual([

@@ -82,7 +82,12 @@ export async function requireScheduleById(scheduleId: number, context: DailyCont
     schedule.channelRef.platform !== platform ||
     schedule.channelRef.workspaceId !== workspaceId
   )
-    throw new UserError('That daily question schedule no longer exists. Use `/setup` to create one.');
+    throw new UserError(
+      // Discord delivers the reply to a mention as a direct message, which belongs to no server.
+      context.channelRef.isDirect
+        ? 'I can check your permissions only in the channel, so use `/setup schedules` there.'
+        : 'That daily question schedule no longer exists. Use `/setup` to create one.',
+    );
 
   return schedule;
 }

@@ -25,7 +25,7 @@ import { postTodaysQuestionNow } from '../post-now.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
 import { buildContentField, parseScheduleForm } from './forms.ts';
 import { assertManagesChannel } from './resolve-schedule.ts';
-import { getPostNoun, parseScheduleSettings, saveSchedule } from './settings.ts';
+import { describeSchedule, getPostNoun, parseScheduleSettings, saveSchedule } from './settings.ts';
 
 /** Builds the form, or returns `undefined` if its submission is already certain to be refused. */
 export function buildSetupForm({ user, channelRef, timezone }: ChatEvent): Form | undefined {
@@ -38,7 +38,14 @@ export function buildSetupForm({ user, channelRef, timezone }: ChatEvent): Form 
     about: `I’ll post the first question now. To change what is already set up, use \`${formatCommand('/setup schedules')}\`.`,
     submit: 'Start',
     fields: [
-      { kind: 'channel', name: 'channel', label: 'Channel', required: true, value: channelRef.channel },
+      // A thread can belong to a forum, which the picker doesn't offer.
+      {
+        kind: 'channel',
+        name: 'channel',
+        label: 'Channel',
+        required: true,
+        value: channelRef.thread ? undefined : channelRef.channel,
+      },
       { kind: 'line', name: 'at', label: 'Time of day', required: true, maxLength: 20, value: '09:00' },
       {
         kind: 'line',
@@ -93,6 +100,7 @@ async function startSchedule(interaction: ActionInteraction, context: DailyConte
   // The problem of the week defaults to the organizer's time zone, which Discord doesn't report.
   if (context.learner.timezone === undefined && getFormFieldValue(interaction, 'timezone'))
     await setLearnerTimezone(context.learner, schedule.timezone, context.store);
+  const replaced = existing?.nextDueAt !== undefined && describeSchedule(existing, context.now());
   const status = { posted: 'is in', pending: 'is on its way to', dropped: 'couldn’t be posted in' }[
     await postTodaysQuestionNow(schedule, context)
   ];
@@ -100,6 +108,9 @@ async function startSchedule(interaction: ActionInteraction, context: DailyConte
     text(
       `**You’re set up.** Today’s ${getPostNoun(schedule)} ${status} ${formatChannelTag(channelRef.channel)}. From tomorrow, I’ll post ${formatWeekdays(schedule.weekdays)} at ${formatTimeOfDay(schedule.minuteOfDay)} (${schedule.timezone}).`,
     ),
+    ...(replaced && replaced !== describeSchedule(schedule, context.now())
+      ? [text(`The schedule used to be ${replaced}.`)]
+      : []),
     buttons(
       { action: dailyActions.manage.id({ scheduleId: schedule.id }), label: 'Edit' },
       createCommandButton('/setup week', 'Problem of the week'),

@@ -1,4 +1,4 @@
-/** Who has played a channel's post, and what they answered. */
+/** The players of a channel's post, and their answers. */
 
 import { and, count, eq, gt, inArray, isNotNull, isNull, lt, or, sql } from 'drizzle-orm';
 import { upgradeStoredResponse } from '../../../content/questions/legacy-responses.ts';

@@ -99,6 +99,7 @@ async function requireQualifyingAttempt({ store, learner }: ExamContext): Promis
       [
         'To earn the certificate, you still need to complete these requirements:',
         ...unmet.map(formatCertificateRequirement),
+        'Use `/assess` to continue.',
       ].join('\n'),
     );
   const revokedSincePassing = certificates.filter(

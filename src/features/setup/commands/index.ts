@@ -75,8 +75,13 @@ const setupCommand: Command<SetupServices> = defineCommand({
       ),
     );
   },
-  buildGreeting: async (channelRef, { store }) =>
-    (await store.schedules.findByChannel(channelRef)) ? undefined : GREETING,
+  async buildGreeting({ platform, workspaceId, channel }, { store }) {
+    // The bot joins a Discord server as a whole, and Slack one channel at a time.
+    const schedules = await store.schedules.listByWorkspace(platform, workspaceId);
+    return schedules.some(({ channelRef }) => platform === 'discord' || channelRef.channel === channel)
+      ? undefined
+      : GREETING;
+  },
 });
 
 export default setupCommand;
