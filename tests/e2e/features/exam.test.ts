@@ -111,7 +111,8 @@ it('resumes an exam after kill -9 and issues a certificate on Discord, Slack and
   // Start the browser first so that its startup does not use up Slack's three-second acknowledgment deadline.
   await runForEach(({ person }) => person.waitForMessages(() => true));
   const before = await runForEach(async ({ person, waitForPrivateReply, answerQuestions, loadAttempt }) => {
-    await person.command('/assess start');
+    await person.command('/assess');
+    await person.press(await waitForPrivateReply(/Certificate progress/), 'Knowledge exam');
     await person.press(await waitForPrivateReply(/60 minutes/), 'Start exam');
     await answerQuestions(1, RESTART_AT_QUESTION);
     return loadAttempt();
@@ -120,7 +121,8 @@ it('resumes an exam after kill -9 and issues a certificate on Discord, Slack and
   await quorum.start();
   expect(await fetchIssuerKeys()).toEqual([key]);
   const after = await runForEach(async ({ person, waitForPrivateReply, loadAttempt }) => {
-    await person.command('/assess start');
+    await person.command('/assess');
+    await person.press(await waitForPrivateReply(/Your exam is in progress/), 'Resume exam');
     await waitForPrivateReply(
       new RegExp(`already in progress.*Question ${RESTART_AT_QUESTION}.* minutes left`, 's'),
     );

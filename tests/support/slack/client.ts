@@ -1,3 +1,4 @@
+import { SLOW_REPLY_NOTE } from '../../../adapters/slack/status.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import type { SlackJson } from './blockkit.ts';
 import {
@@ -14,6 +15,8 @@ export function listVisibleMessages(world: FakeSlackWorkspace, user: FakeSlackUs
     .filter((m) => {
       const channel = world.channels.get(m.channel)!;
       if (!m.byBot || m.gone || !channel.members.has(user.id)) return false;
+      // This private note depends only on the machine's load, so a test that wants it reads the workspace's messages.
+      if (m.only !== undefined && m.text === SLOW_REPLY_NOTE) return false;
       return m.only === undefined || m.only === user.id;
     })
     .map((m) => toVisibleSlackMessage(world, m));

@@ -40,7 +40,11 @@ describe('progress indicator on Slack', () => {
     const { promise, resolve } = Promise.withResolvers<Reply>();
     chat = await startSlackOverSocket(createScriptedSlackBot({ run: () => promise }));
     await sendRequest(chat);
-    await chat.person('Ana').waitForMessages(containsText(SLOW_REPLY_NOTE));
+    await expect
+      .poll(() => chat.server.world.messages.find(({ text }) => text === SLOW_REPLY_NOTE)?.only, {
+        timeout: 30_000,
+      })
+      .toBe(chat.person('Ana').user.id);
     resolve({ blocks: [text('it ran')] });
     await chat.person('Ana').waitForMessages(containsText('it ran'));
     expect(getTextHistory(({ only }) => !only)).toEqual(['it ran']);
