@@ -34,10 +34,9 @@ it.each(['Discord', 'Slack'])(
       return (await ana.waitForMessages((seen) => seen.some(isMatch))).findLast(isMatch)!;
     };
     await ana.command('/help');
-    await ana.press(
-      await waitForText('Start with a puzzle'),
-      platform === 'Slack' ? '/quorum learn' : '/learn',
-    );
+    await waitForText('I help you');
+    await ana.command('/help learn');
+    await ana.press(await waitForText('Examples'), platform === 'Slack' ? '/quorum learn' : '/learn');
     await ana.choose(await waitForText('Your course'), ['consensus']);
     await ana.press(await waitForText('lessons read ·'), 'Raft');
     await ana.press(await waitForText('page 1 of'), 'Next ▶');

@@ -30,10 +30,13 @@ const UNLISTED_SUBCOMMAND =
 
 /**
  * Lets a test use one spelling on every platform. It returns what a user would choose in Discord's picker, or undefined
- * if they would have to mention the bot. Versions without `/setup` registered every subcommand.
+ * if they would have to mention the bot. Version 1.1 registered every subcommand.
  */
 export function toPickerCommand(world: FakeDiscordState, line: string): string | undefined {
-  if (![...world.commands.values()].flat().some(({ name }) => name === 'setup')) return line;
+  const [name, word] = line.slice(1).split(' ');
+  const registered = [...world.commands.values()].flat().find((one) => one.name === name);
+  const options = (registered?.options ?? []) as APIApplicationCommandOption[];
+  if (!registered || options.some((one) => one.type === Option.Subcommand && one.name === word)) return line;
   const command = line.replace(/^\/design review\b/, '/puzzle').replace(DEFAULT_SUBCOMMAND, '$1');
   return command === line && UNLISTED_SUBCOMMAND.test(line.replace(/ \w+[=:].*/s, '')) ? undefined : command;
 }
