@@ -3,6 +3,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { createGradingTestApp, type GradingTestApp } from '../../support/grading.ts';
+import { run } from '../../support/guest-bot.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { expandReply } from '../../support/replies.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
@@ -52,8 +53,7 @@ it.each(['Discord', 'Slack'])(
       /deposed leader[\s\S]*Not guaranteed: linearizable\s+Highlighted at .*c1: get x → 8/,
     );
 
-    await ana.command('/simulate');
-    await ana.choose(await waitForText('n1 takes over', 1), ['dynamodb']);
+    await ana.choose(await run(ana, '/simulate', /n1 takes over/), ['dynamodb']);
     expect((await expandReply(ana, await waitForText('One of 5 partitions', 1))).buttons).toContain('Lesson');
   },
 );

@@ -89,7 +89,7 @@ const FRIDAY = START + 25 * HOUR_MS;
 
 it('matches two people, reminds them, opens a thread and swaps their roles halfway', async () => {
   const ana = await requestPartner('Ana', 'Europe/Lisbon', { workdays: ['18', '19'] });
-  expect(ana.replyText).toMatch(inOrder('Mon–Fri 18:00–19:00', 'Lisbon', 'Start a solo interview'));
+  expect(ana.replyText).toMatch(inOrder('Mon–Fri 18:00–19:00', 'Lisbon', 'Go solo'));
   expect(await isWaitingForPartner(ana)).toBe(true);
   const ben = await requestPartner('Ben', 'Europe/Madrid', { workdays: ['20', '21'], weekend: ['9'] });
   expect(ben.replyText).toMatch(inOrder('Ana', '2026-12-18 19:00 UTC'));
