@@ -41,7 +41,7 @@ describe('progress indicator on Slack', () => {
     chat = await startSlackOverSocket(createScriptedSlackBot({ run: () => promise }));
     await sendRequest(chat);
     await expect
-      .poll(() => chat.server.world.messages.find(({ text }) => text === SLOW_REPLY_NOTE)?.only, {
+      .poll(() => chat?.server.world.messages.find(({ text }) => text === SLOW_REPLY_NOTE)?.only, {
         timeout: 30_000,
       })
       .toBe(chat.person('Ana').user.id);
