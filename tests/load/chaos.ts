@@ -177,7 +177,13 @@ async function runSoakTest(
         const episode = await runEpisode(flow, users, episodeOptions, rng);
         episodes.push(episode);
         if (i === 0) unfinishedFirstFlows--;
-        if (episode.lost) console.log(`${episode.name} waited in vain for ${episode.lost}`);
+        if (episode.lost) {
+          const latest = episode
+            .listMessages()
+            .slice(-3)
+            .map(({ text, buttons }) => `${text.slice(0, 150)} [${buttons}]`);
+          console.log(`${episode.name} waited in vain for ${episode.lost}, and last saw`, latest);
+        }
         if (isFinished || episode.lost) return;
       }
     }),

@@ -144,20 +144,24 @@ export const simulation: UserFlow = async (episode, rng) => {
     name: 'a run',
     matches: ({ images, buttons }) => images.length > 0 && buttons.includes('Full figure'),
   });
-  const copy = await episode.actAndAwaitReply(
+  // Slack sends the private copy as a direct message, where a regular user also has those of earlier runs.
+  const privateCopy = matchButton('a private copy', 'Step ▶', user);
+  const listCopies = () =>
+    [...episode.listMessages(), ...user.listDirectMessages()].filter(privateCopy.matches);
+  const earlierIds = listCopies().map(({ id }) => id);
+  const { found: copy, tries } = await episode.actUntilAnswered(
+    privateCopy.name,
     user,
     pressButton(run, 'Key moment ⏭'),
-    matchButton('a private copy', 'Step ▶', user),
+    () => listCopies().find(({ id }) => !earlierIds.includes(id)),
   );
-  allowDirectMessageReply(episode, user, copy.tries);
+  episode.expect(privateCopy, 0, tries);
+  allowDirectMessageReply(episode, user, tries);
   await episode.options.halfway();
-  await episode.actUntilAnswered(
-    'a step',
-    user,
-    pressButton(copy, 'Step ▶'),
-    () => episode.refresh(copy).text !== copy.text,
+  const { found: step } = await episode.actUntilAnswered('a step', user, pressButton(copy, 'Step ▶'), () =>
+    listCopies().find(({ id, text }) => id === copy.id && text !== copy.text),
   );
-  episode.transcript.push(normalizeMessage(run), normalizeMessage(episode.refresh(copy)));
+  episode.transcript.push(normalizeMessage(run), normalizeMessage(step));
 };
 
 /** The button that opens a form, and the form's title. */

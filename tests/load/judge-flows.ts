@@ -269,12 +269,9 @@ export function createWeekFlow(deployment: TestDeployment): UserFlow {
     await episode.waitFor('the problem to say that it closed', () =>
       /It closed/.test(episode.refresh(post).text),
     );
-    // Only the member agreed to be named.
+    // A published design has no rank, so nobody wins, and the organizer never agreed to be named.
     const { text } = episode.refresh(results);
-    if (
-      !text.includes('2 members submitted, and 2 solved it') ||
-      !text.includes(`solved it. ${member.name} showed the top design, at`)
-    )
+    if (!text.includes('2 members submitted, and 2 solved it') || text.includes(organizer.name))
       throw new Error(`the right results, but they say: ${text}`);
   };
 }
