@@ -59,7 +59,7 @@ export async function submitHostileFile(bot: Bot, { file, expectedMessage }: Hos
   do {
     const help = await bot.handle(buildCommandEvent('Ana', 'help', ''));
     latenciesMs.push(
-      toPlainText(requireDefined(help, 'the reply to /help').blocks).includes('/exercise')
+      toPlainText(requireDefined(help, 'the reply to /help').blocks).includes('/simulate')
         ? performance.now() - due
         : Number.POSITIVE_INFINITY,
     );

@@ -65,6 +65,7 @@ beforeEach(async () => {
     getChannelAccess: async () => access,
     checkCanPost: async () => undefined,
     async edit() {},
+    findByDedupeKey: async () => undefined,
     post: async (_channelRef: unknown, reply: Reply) => posts.push(reply),
   } as unknown as Outbox;
   unconfigured = await createTestApp(

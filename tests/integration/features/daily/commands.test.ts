@@ -265,7 +265,7 @@ describe('/daily', () => {
 
     await tickAt(NOON + DAY_MS + HOUR_MS);
     expect(platform.posts.map(({ reply }) => reply.dedupeKey?.[0])).toEqual(['d', 't', 'd']);
-    expect(toPlainText(getLastPost().reply.blocks)).toMatch(inOrder('3 of 4', 'Ana, Be\\*n', '1 more'));
+    expect(toPlainText(getLastPost().reply.blocks)).toContain('2 of 3 got it: Ana, Be\\*n.');
     // The bank has one question, so yesterday's answer is also today's.
     expect(toPlainText(getLastPost().reply.blocks)).not.toContain('answer:');
     const closed = toPlainText(post.edits.at(-1)!.blocks);
