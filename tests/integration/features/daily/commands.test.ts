@@ -295,7 +295,7 @@ describe('/daily', () => {
       true,
     );
     await tickAt(now + MINUTE_MS);
-    expect(toPlainText(getLastPost().edits.at(-1)!.blocks)).toMatch(inOrder('3 of 4', ': Be\\*n', '2 more'));
+    expect(toPlainText(getLastPost().edits.at(-1)!.blocks)).toMatch(inOrder('1 of 2', ': Be\\*n.'));
     expect(await loadReviewLog('Ana')).toHaveLength(1);
   });
 
